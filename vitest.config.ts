@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nodeFlags } from './test/support/node-flags.ts';
+import { tierSettings } from './test/support/tiers.ts';
 import { withoutTimeLimits } from './test/support/without-time-limits.ts';
 
 /** With forward slashes on Windows too, as Vitest names modules. */
@@ -36,6 +37,7 @@ export default defineConfig({
   },
   test: {
     include: ['test/**/*.test.ts'],
+    ...tierSettings,
     globalSetup: ['test/support/global-setup.ts'],
     setupFiles: ['test/support/setup.ts'],
     sequence: { sequencer: SlowFirst },

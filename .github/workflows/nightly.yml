@@ -13,6 +13,6 @@ jobs:
     uses: ./.github/workflows/script.yml
     with:
       script: .ci/full
-      timeout-minutes: 120
+      timeout-minutes: 150
       # Each run has other seeds and mutants: 1001, 2001 and so on.
       first-seed: ${{ github.run_number }}001

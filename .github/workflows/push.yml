@@ -14,7 +14,7 @@ jobs:
       matrix:
         include:
           - { steps: types lint unused manifest package, shard: "" }
-          - { steps: docker real-swarm random-faults elections tour, shard: "" }
+          - { steps: real-swarm tour, shard: "" }
           - { steps: tests, shard: 1/4 }
           - { steps: tests, shard: 2/4 }
           - { steps: tests, shard: 3/4 }

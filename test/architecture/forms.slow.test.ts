@@ -2,9 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { memoryForm } from '../../src/simulation/cluster/memory-form.ts';
+import { inFullRun } from '../support/tiers.ts';
 import { currentForms, nameOf, recordedForms } from './forms.ts';
 
-test('the recorded schemas of saved sessions match the types', () => {
+test('the recorded schemas of saved sessions match the types', inFullRun, () => {
   const recorded = recordedForms();
   const current = currentForms();
   expect(

@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
-import { reportSteps } from '../../src/tools/diagnosis/report-steps.ts';
 import { captured } from '../apps/cli/captured.ts';
 import { budgetOf, readRecorded } from './budget.ts';
 import { failingSearch, rowsOf, searches, workOf } from './counts.ts';
-
-reportSteps.triesOtherSeeds = true;
 
 const recorded = readRecorded();
 

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { campaignCommand } from '../../src/apps/cli/campaign/campaign.ts';
 import { assertScenario, holds, plans, tolerance } from '../../src/testing.ts';
+import { withSteps } from '../support/report-steps.ts';
 import type { BenchRow } from './budget.ts';
 import { countWork, type Work } from './count-work.ts';
 
@@ -23,7 +24,14 @@ const faults = { kinds: ['crash'], targets: ['workers'], concurrent: 1, rounds: 
 
 async function campaign(file: string, properties: readonly string[] = [], expected = 0): Promise<void> {
   const { kinds: faultKinds, ...scope } = faults;
-  const code = await campaignCommand(file, { ...scope, faultKinds, seeds, property: properties, workers: 1 });
+  const code = await campaignCommand(file, {
+    ...withSteps('odds'),
+    ...scope,
+    faultKinds,
+    seeds,
+    property: properties,
+    workers: 1,
+  });
   if (code !== expected) throw new Error(`the campaign has exited with ${code}`);
 }
 

@@ -38,6 +38,8 @@ const { tests, unused } = affectedTests([...changed, ...added], {
   files: [...git('ls-files', '-z'), ...added].filter(existsSync),
   read: (file) => readFileSync(file, 'utf8'),
 });
+// A catalogue, such as the lessons, adds its changed items to those of the gate (test/support/tiers.ts).
+process.env.CHANGED_FILES = [...changed, ...added].join('\n');
 const chosen = tests.filter((file) => !(fast && isSlow(file)));
 
 if (unused.length > 0) process.stderr.write(`Not tested, because no test names them: ${unused.join(', ')}\n`);

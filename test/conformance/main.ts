@@ -7,7 +7,7 @@ import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
 import { addressProjects, runAddresses } from './real-swarm/addresses/run.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
-import { outcomesSuite, realSwarmSuite, returnsSuite } from './real-swarm/run.ts';
+import { outcomesSuite, realSwarmSuite, returnsSuite, sampleSuite } from './real-swarm/run.ts';
 import { runSearches, searchNames } from './real-swarm/searches/suite.ts';
 import { runTimes, timeNames } from './real-swarm/times/run.ts';
 import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
@@ -28,6 +28,7 @@ const SUITES = new Map<string, Suite>([
   ['docker', { parts: dockerParts(client28), run: runDocker.bind(undefined, client28) }],
   ['docker-29', { parts: dockerParts(client29), run: runDocker.bind(undefined, client29) }],
   ['real-swarm', realSwarmSuite],
+  ['real-swarm-sample', sampleSuite],
   ['outcomes', outcomesSuite],
   ['returns', returnsSuite],
   ['times', { parts: timeNames, run: runTimes }],

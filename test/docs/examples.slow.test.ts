@@ -3,24 +3,18 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { codeBlocks } from '../../site/markdown.ts';
-import { isFullRun } from '../support/cases.ts';
 import { needs } from '../support/installed.ts';
+import { inBothTiers, tierItems } from '../support/tiers.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 
-/** Their long searches repeat what the tests of those commands and the README's examples show. */
-const longPages = ['tolerance', 'campaigns', 'checking', 'projects', 'many-machines', 'testing'].map(
-  (name) => `docs/guides/${name}.md`,
-);
-
-test.each(examplePages.filter((path) => isFullRun || !longPages.includes(path)))(
-  'the examples of %s',
-  async (path) => {
-    needs('gnu');
-    expect(await withCurrentOutput(path, read(path))).toBe(read(path));
-  },
-);
+test.each(
+  tierItems(examplePages, { inGate: (path) => path.endsWith('/tutorial.md'), pathOf: (path) => path }),
+)('the examples of %s', inBothTiers, async (path) => {
+  needs('gnu');
+  expect(await withCurrentOutput(path, read(path))).toBe(read(path));
+});
 
 test('the Chinese README has the examples of the English one', () => {
   const examples = (path: string) =>

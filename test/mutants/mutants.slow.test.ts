@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needs } from '../support/installed.ts';
+import { inFullRun } from '../support/tiers.ts';
 import { readCaughtBy, withCatches } from './caught-by.ts';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
 import { raftMutants } from './raft.ts';
@@ -61,20 +62,24 @@ test('a missing or duplicate anchor is an error', () => {
   expect(applyMutant(mutant, `(${mutant.anchor})`)).toBe(`(${mutant.replacement})`);
 });
 
-test('a mutant is caught, an edit that changes nothing is not, and an undefined name is an error', async () => {
-  needs('posix');
-  const [mutant] = mutants('M-57');
-  if (mutant === undefined) throw new Error('no mutant');
-  const harmless = { ...mutant, id: 'harmless', replacement: mutant.anchor };
-  const invalid = { ...mutant, id: 'invalid', replacement: 'thereIsNoSuchName' };
-  const tests = new MutantTests([mutant, harmless, invalid]);
-  const file = 'test/simulation/manager/membership/quorum.test.ts';
-  expect((await tests.test(mutant, [[file]])).finding?.file).toBe(file);
-  expect(await tests.test(harmless, [[file]])).toEqual({ reached: 1 });
-  await expect(tests.test(invalid, [[file]])).rejects.toThrow(
-    'invalid cannot run: ReferenceError: thereIsNoSuchName',
-  );
-});
+test(
+  'a mutant is caught, an edit that changes nothing is not, and an undefined name is an error',
+  inFullRun,
+  async () => {
+    needs('posix');
+    const [mutant] = mutants('M-57');
+    if (mutant === undefined) throw new Error('no mutant');
+    const harmless = { ...mutant, id: 'harmless', replacement: mutant.anchor };
+    const invalid = { ...mutant, id: 'invalid', replacement: 'thereIsNoSuchName' };
+    const tests = new MutantTests([mutant, harmless, invalid]);
+    const file = 'test/simulation/manager/membership/quorum.test.ts';
+    expect((await tests.test(mutant, [[file]])).finding?.file).toBe(file);
+    expect(await tests.test(harmless, [[file]])).toEqual({ reached: 1 });
+    await expect(tests.test(invalid, [[file]])).rejects.toThrow(
+      'invalid cannot run: ReferenceError: thereIsNoSuchName',
+    );
+  },
+);
 
 test('a seed of `swarmlab check` is known for at least 90% of the mutants', () => {
   const seeds = readSeeds();

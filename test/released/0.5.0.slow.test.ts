@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { needs } from '../support/installed.ts';
+import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
 const { folder, shell, swarmlab } = filesOf('0.5.0');
@@ -34,7 +35,7 @@ test('the shards of a search say that any one reboot is tolerated', async () => 
   ]);
 });
 
-test('a run with a schedule is exported as a bash script', async () => {
+test('a run with a schedule is exported as a bash script', inFullRun, async () => {
   needs('posix');
   const faults = 'reboot worker2 at 0s; daemon-restart manager2 at 60s';
   const { code, out, err } = await swarmlab('run', 'deploy.sh', '--faults', faults, '--export', 'confirm.sh');

@@ -11,6 +11,7 @@ import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runPlan } from '../../src/tools/run/plan.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
 import { runScript } from '../support/run-script.ts';
+import { inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
 const files = readdirSync(folder)
@@ -69,7 +70,7 @@ test('there are programs', () => {
   expect(files.length).toBe(61);
 });
 
-test.each(scenarioFiles.filter((name) => !(name in mistaken)))('%s', (name) => {
+test.each(tierItems(scenarioFiles.filter((name) => !(name in mistaken))))('%s', inBothTiers, (name) => {
   for (const { failure, promises } of run(name)) {
     expect(failure).toBeUndefined();
     expect(promises).toBeGreaterThan(0);
@@ -77,7 +78,7 @@ test.each(scenarioFiles.filter((name) => !(name in mistaken)))('%s', (name) => {
 });
 
 // With these seeds it picks a machine that is off, and groups that are empty.
-test.each(['5', '6', '8'])('random-faults.ts with seed %s', (seed) => {
+test.each(['5', '6', '8'])('random-faults.ts with seed %s', inFullRun, (seed) => {
   const outcomes = loadScenarios(`${folder}random-faults.ts`).map((each) => runScenario(each, { seed }));
   expect(outcomes.map(({ failure }) => failure)).toEqual([undefined]);
 });
@@ -89,10 +90,14 @@ test.each(Object.entries(mistaken))('%s fails only where it is mistaken', (name,
   expect(failures).toEqual(expected);
 });
 
-test.each(files.filter((name) => name.endsWith('.sh') && name !== 'private-image.sh'))('%s', async (name) => {
-  const { exitCode, output } = await runShell(name);
-  expect(exitCode, output.slice(-500)).toBe(0);
-});
+test.each(tierItems(files.filter((name) => name.endsWith('.sh') && name !== 'private-image.sh')))(
+  '%s',
+  inBothTiers,
+  async (name) => {
+    const { exitCode, output } = await runShell(name);
+    expect(exitCode, output.slice(-500)).toBe(0);
+  },
+);
 
 // It makes the mistake of works-on-one-node.ts.
 test('private-image.sh fails only where it looks for the error of the pull', async () => {

@@ -7,6 +7,7 @@ import { formatVersion, type SessionContent, sessionText } from '../../src/lab/s
 import { Session } from '../../src/lab/session/session.ts';
 import { minute } from '../../src/simulation/model/duration.ts';
 import { decodeGraph } from '../../src/simulation/sim/codec.ts';
+import { inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
 import { releasedSession } from './sessions.ts';
 import { type } from './typist.ts';
 
@@ -81,13 +82,13 @@ const later = {
 };
 
 describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18])('format %i', (format) => {
-  test.each(Object.entries(later))('%s', (name, expected) => {
+  test.each(tierItems(Object.entries(later)))('%s', inBothTiers, (name, expected) => {
     const session = open(releasedSession(format, name));
     session.swarm.advance(10 * minute);
     expect(sight(session)).toEqual(expected);
   });
 
-  test('can be explained', () => {
+  test('can be explained', inFullRun, () => {
     expect(type(open(releasedSession(format, 'cut')), 'lab explain cache')).toMatch(/^cache\b.*\.$/m);
   });
 });

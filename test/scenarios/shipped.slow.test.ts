@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { isFullRun, sampled } from '../support/cases.ts';
+import { inBothTiers, tierItems } from '../support/tiers.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)
@@ -28,19 +28,23 @@ test('another seed gives a different run', () => {
   expect(new Set(digests).size).toBe(2);
 });
 
-describe.each(sampled(scenarios, 12))('%s', (name, scenario) => {
-  test.each(isFullRun && name !== long ? ['2', '7'] : [])('passes with seed %s', (seed) => {
-    expect(runScenario(scenario, { seed }).failure).toBeUndefined();
-  });
+describe.each(tierItems(scenarios, { pathOf: ([name]) => `sim-scenarios/${name}` }))(
+  '%s',
+  inBothTiers,
+  (name, scenario) => {
+    test.each(name === long ? [] : ['2', '7'])('passes with seed %s', (seed) => {
+      expect(runScenario(scenario, { seed }).failure).toBeUndefined();
+    });
 
-  test('passes, and gives the same run for the same seed, observed or not', () => {
-    const seed = 'any text';
-    let [events, lines] = [0, 0];
-    const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
-    expect(watched.failure).toBeUndefined();
-    expect(watched.promises).toBeGreaterThan(0);
-    expect(runScenario(scenario, { seed })).toEqual(watched);
-    expect(events).toBeGreaterThan(watched.events);
-    expect(lines).toBeGreaterThan(20);
-  });
-});
+    test('passes, and gives the same run for the same seed, observed or not', () => {
+      const seed = 'any text';
+      let [events, lines] = [0, 0];
+      const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
+      expect(watched.failure).toBeUndefined();
+      expect(watched.promises).toBeGreaterThan(0);
+      expect(runScenario(scenario, { seed })).toEqual(watched);
+      expect(events).toBeGreaterThan(watched.events);
+      expect(lines).toBeGreaterThan(20);
+    });
+  },
+);

@@ -4,11 +4,10 @@ import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
 import { afterEach } from 'vitest';
-import { reportSteps } from '../../src/tools/diagnosis/report-steps.ts';
 import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
-import { firstSeed } from './cases.ts';
 import { measureCpuTime } from './cpu-time.ts';
 import { failOnStrayOutput } from './stray-output.ts';
+import { firstSeed } from './tiers.ts';
 
 measureCpuTime();
 failOnStrayOutput();
@@ -23,8 +22,3 @@ Reflect.deleteProperty(process.env, 'NODE_EXTRA_CA_CERTS');
 process.env.NODE_OPTIONS = `--import=${new URL('compiler-flags.js', import.meta.url)}`;
 
 fc.configureGlobal({ seed: firstSeed });
-
-// A report takes up to a million events to find a fix, and dozens of runs for its odds. The test files that are about a
-// step turn it on again.
-reportSteps.findsFix = false;
-reportSteps.triesOtherSeeds = false;

@@ -1,4 +1,4 @@
-// A reporter that lists the test files that need the most CPU time (cpu-time.ts).
+// A reporter that lists the CPU time of every test file (cpu-time.ts), the longest first.
 
 import process from 'node:process';
 import type { Reporter, TestModule } from 'vitest/node';
@@ -11,13 +11,10 @@ export default class SlowestFiles implements Reporter {
       return { name: module.relativeModuleId, cpu, wall: (collectDuration + duration) / 1000 };
     });
     const total = files.reduce((sum, { cpu }) => sum + cpu, 0);
-    const column = (seconds: number): string => `${seconds.toFixed(0).padStart(5)} s`;
+    const column = (seconds: number): string => `${seconds.toFixed(1).padStart(6)} s`;
     const lines = files
       .sort((a, b) => b.cpu - a.cpu)
-      .slice(0, 20)
       .map(({ name, cpu, wall }) => `${column(cpu)} of CPU, ${column(wall)}  ${name}\n`);
-    process.stdout.write(
-      `The slowest test files, of ${total.toFixed(0)} s of CPU in all:\n${lines.join('')}`,
-    );
+    process.stdout.write(`The test files took ${total.toFixed(0)} s of CPU:\n${lines.join('')}`);
   }
 }

@@ -5,6 +5,7 @@ import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
 import { print, printError } from '../../tools/io/output.ts';
+import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import type { Bails } from '../../tools/sweep/sweep.ts';
@@ -31,6 +32,7 @@ export interface ToleranceFlags
   extends Omit<SearchOptions, 'properties'>,
     HtmlFlags,
     SweepFlags,
+    StepOptions,
     Pick<CaveatOptions, 'strict' | 'failOn'> {
   readonly property?: readonly string[];
   /** The exit code is 1 unless this many failures are tolerated. */
@@ -82,6 +84,7 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const failures = await failuresOf(report, isDiagnosed ? prepared : [], options, {
       require: required,
       skipsFixes,
+      ...stepOptionsOf(flags),
     });
     const subjects = prepared.map(({ runner }) => runner.subject);
     const links = await causeLinks(flags.playground, report, subjects);
@@ -153,7 +156,7 @@ async function failuresOf(
   { files }: ToleranceReport,
   searches: readonly PreparedSearch[],
   options: readonly CaveatOptions[],
-  scope: { readonly require: number; readonly skipsFixes: boolean },
+  scope: StepOptions & { readonly require: number; readonly skipsFixes: boolean },
 ): Promise<NonNullable<SearchContext['failures']>> {
   const found = [];
   for (const [i, file] of files.entries()) {

@@ -21,6 +21,7 @@ import type { Run } from '../../tools/report/rerun.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
 import { measuring, parseMeasured, readingsOf } from '../../tools/run/measuring.ts';
+import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { choices } from '../../tools/search/fault-options.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
@@ -115,7 +116,7 @@ export function assertScenario<Result>(
 
 async function assertSeeds<Result>(
   target: TestTarget<Result>,
-  given: ScenarioOptions,
+  given: ScenarioOptions & StepOptions,
   verdictError: Error,
 ): Promise<readonly MeasurementSummary[] | undefined> {
   checkOptions('assertScenario', given);
@@ -156,7 +157,7 @@ async function assertSeeds<Result>(
     const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
     const failure = violation ?? checked.broken;
     if (failure !== undefined) {
-      const subject = { ...test, ...settings };
+      const subject = { ...test, ...settings, ...stepOptionsOf(given) };
       const diagnosed = await diagnose(subject, checked, failure, {
         ...givenRuns(subject, runs, schedule, caveatOptions),
         mayContinue: () => progress.step('looking for a fix').then(() => true),

@@ -27,6 +27,7 @@ import type { Deployments } from '../../tools/project/workload.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { checkDefinition } from '../../tools/run/check-test.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
+import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import { boundText } from '../../tools/search/bound.ts';
 import { faultEvidence } from '../../tools/search/evidence.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
@@ -121,7 +122,8 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   for (const each of settings) checkOptions('holds', each);
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : Lab.propertyOf(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
-  const tests = new PlanTests(expectations, Object.assign({}, ...settings));
+  const merged: HoldsOptions & StepOptions = Object.assign({}, ...settings);
+  const tests = new PlanTests({ ...expectations, ...stepOptionsOf(merged) }, merged);
   const predicate = Object.assign(
     (plan: TestPlan) => awaitedTest('holds(...)', () => tests.assertOne(plan)),
     {
@@ -141,7 +143,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   });
 }
 
-type Properties = Pick<Expectations, 'lines' | 'custom' | 'invariants'>;
+type Properties = Pick<Expectations, 'lines' | 'custom' | 'invariants'> & StepOptions;
 
 /** The state behind one predicate: runs its plans and searches, and collects their outcomes. */
 class PlanTests {

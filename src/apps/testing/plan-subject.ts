@@ -12,6 +12,7 @@ import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
 import type { TestDefinition } from '../../tools/run/check-test.ts';
 import { planWorkload } from '../../tools/run/plan-workload.ts';
+import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../tools/run/workload-file.ts';
@@ -22,7 +23,7 @@ import type { TestPlan } from './plan-options.ts';
 import type { TestProgress } from './progress.ts';
 
 /** What `holds` checks in every run, with the progress of the test. */
-export interface Expectations {
+export interface Expectations extends StepOptions {
   readonly progress: TestProgress;
   /** The properties that were given as strings. Those in TypeScript are in `custom`. */
   readonly lines: readonly string[];
@@ -64,6 +65,7 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
     properties,
     needsProperty: !isDeployedFirst(plan),
     invariants,
+    ...stepOptionsOf(expectations),
     scope: plan.faults?.options,
     // Commands may fail when their own machine is lost. A client may not: its test is about that loss.
     ...(plan.faults && !hasClient(plan) && { excuses: excusesOwnMachine(plan.faults.options) }),

@@ -12,6 +12,7 @@ import { type SystemOptions, systemChecks } from '../../tools/project/system.ts'
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { eventLog } from '../../tools/report/event-log.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
+import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caseOf } from '../../tools/search/case.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
@@ -151,7 +152,7 @@ function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
 /** @param isSkipped the search has bailed in an earlier target */
 async function search(
   { name, file, workload }: NamedTarget,
-  { properties = [], replay, bail, ...rest }: ToleranceOptions,
+  { properties = [], replay, bail, ...rest }: ToleranceOptions & StepOptions,
   caveatOptions: CaveatOptions,
   progress: TestProgress,
   isSkipped: boolean,
@@ -180,7 +181,7 @@ async function search(
     ...answerOf(plan, outcomes, [], sweep.hasBailed),
     ...(needsTypeScript && { needsTypeScript }),
   };
-  for (const [example, run] of await diagnosed(answer, planned, caveatOptions))
+  for (const [example, run] of await diagnosed(answer, planned, { ...caveatOptions, ...stepOptionsOf(rest) }))
     failures.set(example, await withPage(run, `${name} with seed ${example.seed}`, runOf(runner, example)));
   return answer;
 }

@@ -17,10 +17,10 @@ import { second } from '../../simulation/model/duration.ts';
 import { races } from '../../simulation/model/races.ts';
 import { type CheckedFailure, causeOfFailure, type Odds, type RunFailure } from '../diagnosis/diagnose.ts';
 import { type OutageLength, wholeOutage } from '../diagnosis/outage.ts';
-import { reportSteps } from '../diagnosis/report-steps.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
+import { skippedSteps } from '../run/report-steps.ts';
 import { openOutageOf } from '../run/violation-causes.ts';
 import { eventBudget, type MayContinue } from './counterexample.ts';
 import { Aim, type Hit, lastRound, type Placement, placementOf, situationOf } from './situation.ts';
@@ -79,7 +79,7 @@ export class Reruns {
     this.#services = servicesThatMatter(original);
     this.seeds = Array.from({ length: maxTriedSeeds + 1 }, (_, i) => String(i + 1))
       .filter((seed) => seed !== this.#seed)
-      .slice(0, reportSteps.triesOtherSeeds ? maxTriedSeeds : 0);
+      .slice(0, subject[skippedSteps]?.includes('odds') ? 0 : maxTriedSeeds);
   }
 
   /** @param schedule its faults hit what they would hit with the original seed */

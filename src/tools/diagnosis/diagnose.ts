@@ -14,10 +14,10 @@ import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
+import { skippedSteps } from '../run/report-steps.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
 import { type WholeOutage, wholeOutage } from './outage.ts';
-import { reportSteps } from './report-steps.ts';
 import type { UserTest } from './user-test.ts';
 
 export interface Advice {
@@ -89,7 +89,8 @@ export async function diagnose(
   return await optionalStep<CheckedFailure>('look for a fix', found, async () => {
     const culprit = await findCulprit(subject, checked, failure);
     const hasCause = causeOfFailure(found) !== undefined || racesBehind(found).length > 0;
-    if (culprit !== undefined || !reportSteps.findsFix || !hasCause) return { ...found, culprit };
+    const isSkipped = subject[skippedSteps]?.includes('fix') === true;
+    if (culprit !== undefined || isSkipped || !hasCause) return { ...found, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');
     return { ...found, ...(await findFix(subject, found, test)) };

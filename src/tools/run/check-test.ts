@@ -12,6 +12,7 @@ import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.t
 import { type ReportedCause, reportedCause } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
 import { FaultHits } from './fault-hits.ts';
+import type { StepOptions } from './report-steps.ts';
 import {
   isFailedCommand,
   runTest,
@@ -74,6 +75,7 @@ export interface CheckedRun extends RunResult {
 /** A test without its seed and its faults: what a series of runs (a *sweep*) has in common. */
 export interface TestDefinition
   extends Pick<Test, 'workload' | 'properties'>,
+    StepOptions,
     Pick<
       CheckOptions,
       | 'keepsGoing'

@@ -1,9 +1,7 @@
 // The exit codes of `swarmlab shell`, as documented in docs/guides/shell.md.
 
-import { spawnSync } from 'node:child_process';
-import process from 'node:process';
 import { expect, test } from 'vitest';
-import { cli } from '../../support/built.ts';
+import { inProcess } from './in-process.ts';
 
 test.each([
   ['exit 3\n', [], 3, /^$/],
@@ -21,9 +19,8 @@ test.each([
     /^--save nosuch\/left\.json: there is no folder nosuch to write to\n$/,
   ],
   ['', ['--speed', 'slow'], 2, /Give a number such as 1, 10 or 60, or max\./],
-])('%j with %j: %i', (input, flags, status, complaint) => {
-  const args = [cli, 'shell', '--managers', '1', '--workers', '0', ...flags];
-  const ended = spawnSync(process.execPath, args, { input, encoding: 'utf8' });
-  expect(ended).toMatchObject({ status, stdout: '' });
-  expect(ended.stderr).toMatch(complaint);
+])('%j with %j: %i', async (input, flags, code, complaint) => {
+  const ended = await inProcess(['shell', '--managers', '1', '--workers', '0', ...flags], undefined, input);
+  expect(ended).toMatchObject({ code, out: '' });
+  expect(ended.err).toMatch(complaint);
 });

@@ -1,13 +1,10 @@
 // `swarmlab --help`, and the old forms that it hides. check/check.slow.test.ts runs `check` as a campaign.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import process from 'node:process';
 import { expect, test } from 'vitest';
-import { cli } from '../../support/built.ts';
+import { inProcess } from './in-process.ts';
 
-const swarmlab = (...args: readonly string[]) =>
-  spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8' });
+const swarmlab = (...args: readonly string[]) => inProcess(args);
 
 /** This page has the help of every command, and test/docs/cli-page.slow.test.ts keeps it current. */
 const page = readFileSync('docs/reference/cli.md', 'utf8');
@@ -61,13 +58,13 @@ test.each(['run', 'check', 'tolerance', 'campaign'])('%s shows a few common flag
   expect(groups.length).toBeGreaterThan(2);
 });
 
-test('`help COMMAND` and `check merge` still work', () => {
-  expect(swarmlab('help', 'run').stdout).toBe(helpOf('run'));
-  expect(swarmlab('check', 'merge', '--help').stdout).toContain('Usage: swarmlab check merge');
+test('`help COMMAND` and `check merge` still work', async () => {
+  expect((await swarmlab('help', 'run')).out).toBe(helpOf('run'));
+  expect((await swarmlab('check', 'merge', '--help')).out).toContain('Usage: swarmlab check merge');
 });
 
-test.each(['--processes', '--workers'])('%s counts the processes of a sweep', (flag) => {
-  const { status, stderr } = swarmlab('self-test', flag, '2', '--queue', 'unused');
-  expect([status, stderr]).toEqual([2, expect.stringContaining("cannot be used with option '--processes")]);
-  expect(swarmlab('worker', flag, '0').stderr).toMatch(/from 1 to 256/);
+test.each(['--processes', '--workers'])('%s counts the processes of a sweep', async (flag) => {
+  const { code, err } = await swarmlab('self-test', flag, '2', '--queue', 'unused');
+  expect([code, err]).toEqual([2, expect.stringContaining("cannot be used with option '--processes")]);
+  expect((await swarmlab('worker', flag, '0')).err).toMatch(/from 1 to 256/);
 });

@@ -12,6 +12,8 @@ import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check
 import { seedsText } from '../../../src/tools/sweep/shard.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { captured } from './captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-merge-'));
@@ -26,7 +28,9 @@ const web = 'docker service create --name web nginx';
 const tiny = file('tiny.sh', `lab cluster --managers 1 --workers 1 --seed 7\n${web}\n`);
 
 const check = (setup: string, flags: Partial<CheckFlags> = {}) =>
-  captured(() => checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, verbose: true, ...flags }));
+  captured(() =>
+    checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, verbose: true, ...withSteps(), ...flags }),
+  );
 
 const shard = async (number: number, flags: Partial<CheckFlags> = {}) =>
   (await check(tiny, { shard: { number, of: 2 }, json: true, ...flags })).out;
@@ -37,7 +41,9 @@ async function merge(...texts: readonly string[]) {
   for (const [i, text] of texts.entries()) writeFileSync(join(shards, `${i + 1}.json`), text);
   const junit = join(shards, 'results.xml');
   writeFileSync(junit, 'the report of an earlier merge');
-  const { code, out, err } = await captured(() => mergeCommand([shards], { verbose: true, junit }));
+  const { code, out, err } = await captured(() =>
+    mergeCommand([shards], { ...withSteps(), verbose: true, junit }),
+  );
   return { code, out, err: err.replaceAll(`${shards}/`, ''), junit: readFileSync(junit, 'utf8') };
 }
 
@@ -164,7 +170,7 @@ describe('a campaign', () => {
     expect([code, err]).toEqual([1, expect.stringContaining('shard 5/5 has no seeds')]);
   });
 
-  test('that is interrupted fails, and so does its merge', async () => {
+  test('that is interrupted fails, and so does its merge', inFullRun, async () => {
     needs('posix');
     const args = [cli, 'check', tiny, '--seeds', '1..9999', '--json'];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });

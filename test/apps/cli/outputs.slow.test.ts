@@ -10,6 +10,7 @@ import { CiReports } from '../../../src/apps/cli/check/ci.ts';
 import { OutputOption } from '../../../src/apps/cli/output-option.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { inProcess } from './in-process.ts';
 
 const files = {
@@ -111,7 +112,7 @@ test.each([
   expect(read(name)).toBe(outcome === 'kept' ? text : files['stack.yml']);
 });
 
-test('a write that fails leaves the stack file whole', () => {
+test('a write that fails leaves the stack file whole', inFullRun, () => {
   const { status, stderr } = bash('ulimit -f 1; swarmlab check stack.yml --fixed stack.yml');
   expect([status, contents()]).toEqual([1, files]);
   expect(stderr).toContain('--fixed stack.yml: it cannot be written (EFBIG');
@@ -146,7 +147,7 @@ test('a check replaces earlier reports before its first trial', () => {
   for (const name of ['old.xml', 'old.sarif']) expect(read(name)).toContain('has not finished');
 });
 
-test('a campaign whose pipe is closed leaves no earlier report', () => {
+test('a campaign whose pipe is closed leaves no earlier report', inFullRun, () => {
   bash('swarmlab campaign deploy.sh --seeds 1..500 --processes 1 --json --junit old.xml | true');
   expect(read('old.xml')).toContain('has not finished');
 });

@@ -9,6 +9,7 @@ import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../support/built.ts';
 import { isInstalled } from '../../support/installed.ts';
 import { nodeFlags } from '../../support/node-flags.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { unwrapped } from '../../tools/report/unwrapped.ts';
 
 const page = readFileSync('docs/guides/programs.md', 'utf8');
@@ -27,17 +28,21 @@ function run(line: string, script: string) {
   return spawnSync(process.execPath, [...nodeFlags, cli, ...args], { cwd: folder, encoding: 'utf8' });
 }
 
-test.runIf(hasDocker)('the flawed script is caught, and the command in the report repeats that', () => {
-  const claim = 'it reports success, but "image web nginx:1.28" is false';
-  const { status, stdout } = run(command, flawed);
-  expect(unwrapped(stdout)).toContain(`fails because of a fault: ${claim}`);
-  expect(stdout).toMatch(/\n {2}output .* deployed\n/s);
-  expect(status).toBe(1);
-  const [replay = ''] = /swarmlab campaign .*--faults .*/.exec(stdout) ?? [];
-  expect(unwrapped(run(replay, flawed).stdout)).toContain(claim);
-});
+test.runIf(hasDocker)(
+  'the flawed script is caught, and the command in the report repeats that',
+  inFullRun,
+  () => {
+    const claim = 'it reports success, but "image web nginx:1.28" is false';
+    const { status, stdout } = run(command, flawed);
+    expect(unwrapped(stdout)).toContain(`fails because of a fault: ${claim}`);
+    expect(stdout).toMatch(/\n {2}output .* deployed\n/s);
+    expect(status).toBe(1);
+    const [replay = ''] = /swarmlab campaign .*--faults .*/.exec(stdout) ?? [];
+    expect(unwrapped(run(replay, flawed).stdout)).toContain(claim);
+  },
+);
 
-test.runIf(hasDocker)('the corrected script passes', () => {
+test.runIf(hasDocker)('the corrected script passes', inFullRun, () => {
   const { status, stdout } = run(command, corrected);
   expect(stdout).toMatch(/^\d\d runs: \d\d passed, 0 failed/m);
   expect(unwrapped(stdout)).toContain('it exits with 1, which is allowed');

@@ -3,9 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { holds, plans } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { describe, expect, test, vi } from 'vitest';
 import { findProgram } from '../../../src/apps/client/environment.ts';
+import { holds } from '../../support/brief-library.ts';
 import { has, isInstalled } from '../../support/installed.ts';
 import { hasDocker, mockEngine, scratch } from './scratch.ts';
 

@@ -6,11 +6,13 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { holds, plans } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/campaign/program-campaign.ts';
+import { holds } from '../../support/brief-library.ts';
 import { cli } from '../../support/built.ts';
 import { isInstalled, needs } from '../../support/installed.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { captured } from '../cli/captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));
@@ -162,16 +164,18 @@ test.each([
 
 const daemon = node("await get('/services'); console.log('up'); setInterval(() => {}, 1000)");
 
-test.each<[Partial<ProgramFlags>, number, RegExp]>([
-  [{}, 1, /it exits with 3 although it should keep running/],
-  [
-    { restart: true },
-    1,
-    /it exits with 3 although.*no response\n.*\n.*GET \/services {2}200.*\[00:.*: it exits with 3, and is restarted/s,
-  ],
-  [{ restart: true, allowExit: [3] }, 0, /1 passed/],
-  [{ restart: true, faults: 'kill program at request 1' }, 0, /1 passed.*it is killed at a request/s],
-])('a program that keeps running crashes, with %j', async (flags, code, text) => {
+test.each<[Partial<ProgramFlags>, number, RegExp]>(
+  tierItems<[Partial<ProgramFlags>, number, RegExp]>([
+    [{}, 1, /it exits with 3 although it should keep running/],
+    [
+      { restart: true },
+      1,
+      /it exits with 3 although.*no response\n.*\n.*GET \/services {2}200.*\[00:.*: it exits with 3, and is restarted/s,
+    ],
+    [{ restart: true, allowExit: [3] }, 0, /1 passed/],
+    [{ restart: true, faults: 'kill program at request 1' }, 0, /1 passed.*it is killed at a request/s],
+  ]),
+)('a program that keeps running crashes, with %j', inBothTiers, async (flags, code, text) => {
   const result = await campaign(daemon, { faults: 'lose response to request 1', duration: '2s', ...flags });
   expect(result.out).toMatch(text);
   expect(result.code).toBe(code);
@@ -201,17 +205,19 @@ async function withChild(rest: string, detached = false) {
   return { command: node(`${start} ${rest}`), started, ended: ended.finally(() => server.close()) };
 }
 
-test.each<[string, string, Partial<ProgramFlags>, string]>([
-  ['it exits', "await get('/info'); process.exit(0)", {}, '1 passed'],
-  ['it times out', '', { timeout: '3s' }, 'it is still running 3s after its start'],
-  ['its duration is over', "await get('/info')", { duration: '3s' }, '1 passed'],
-  [
-    'a property is violated',
-    "await get('/info')",
-    { faults: 'crash manager2 after request 1', property: ['web.running = 3'] },
-    'violated',
-  ],
-])('its processes are ended when %s', async (_, rest, flags, text) => {
+test.each<[string, string, Partial<ProgramFlags>, string]>(
+  tierItems<[string, string, Partial<ProgramFlags>, string]>([
+    ['it exits', "await get('/info'); process.exit(0)", {}, '1 passed'],
+    ['it times out', '', { timeout: '3s' }, 'it is still running 3s after its start'],
+    ['its duration is over', "await get('/info')", { duration: '3s' }, '1 passed'],
+    [
+      'a property is violated',
+      "await get('/info')",
+      { faults: 'crash manager2 after request 1', property: ['web.running = 3'] },
+      'violated',
+    ],
+  ]),
+)('its processes are ended when %s', inBothTiers, async (_, rest, flags, text) => {
   const { command, ended } = await withChild(rest);
   expect((await campaign(command, { faults: 'none', ...flags })).out).toContain(text);
   await ended;
@@ -233,8 +239,9 @@ test.skipIf(!hasPgrep)('a process in a group of its own is ended after its paren
   await ended;
 });
 
-test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
+test.each(tierItems(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const))(
   'its processes are ended, and its folder is removed, when swarmlab gets %s',
+  inBothTiers,
   async (signal) => {
     needs('posix');
     const { command, started, ended } = await withChild('', hasPgrep);

@@ -1,8 +1,10 @@
 // Faults at the requests of a client in manual time.
 
 import Docker from 'dockerode';
-import { type Client, holds, type PlanOptions, plans } from 'swarmlab/testing';
+import { type Client, type PlanOptions, plans } from 'swarmlab/testing';
 import { expect, test, vi } from 'vitest';
+import { holds } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 vi.stubEnv('SWARMLAB_VERBOSE', '1');
 
@@ -98,7 +100,7 @@ test('random rounds find a flaw that needs a fault between two requests', async 
   );
 });
 
-test('the search finds it too, and reports it once', async () => {
+test('the search finds it too, and reports it once', inFullRun, async () => {
   const result = holds('all converged').assertEveryRequest(plans({ ...base, client: trusting }));
   const report = await result.catch((error) => String(error.message));
   expect(report).toMatch(/^run 6: the workload succeeds: violated .* success without a new task/);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { test } from 'vitest';
 import { type ChangeEvent, createLab, type Lab } from '../../../src/index.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 
 type Views = Map<string, string>;
 
@@ -65,37 +65,41 @@ const faults = {
   none: () => {},
 } satisfies Record<string, (lab: Lab, machine: string) => void>;
 
-test('nodes, tasks, updates and the leader follow from events, after every step of the world', () => {
-  const machines = fc.constantFrom('manager1', 'manager2', 'manager3', 'worker1', 'worker2');
-  const step = fc.record({
-    command: fc.constantFrom(...commands),
-    node: machines,
-    delay: fc.nat(6_000),
-    fault: fc.constantFrom(...Object.values(faults)),
-    machine: machines,
-    seconds: fc.nat(40),
-  });
-  const property = fc.property(
-    fc.nat(),
-    fc.noBias(fc.array(step, { minLength: 4, maxLength: 8 })),
-    (seed, steps) => {
-      const lab = createLab({ managers: 3, workers: 2, seed });
-      const views = queried(lab);
-      lab.on('change', (event) => apply(views, event));
-      lab.invariant('the views are equal', () => assert.deepEqual(views, queried(lab)));
-      lab.image('web:bad', { exits: { after: '1s', code: 1 } });
-      lab.docker(create);
-      lab.fork('start');
-      for (const { command, node, delay, fault, machine, seconds } of steps) {
-        const leader = lab.leader();
-        if (leader === undefined) lab.repair();
-        else lab.rejection(() => lab.at(leader).docker(command.replace('MACHINE', node)));
-        lab.wait(`${delay}us`);
-        fault(lab, machine);
-        lab.wait(`${seconds}s`);
-      }
-      lab.endProperty('all');
-    },
-  );
-  fc.assert(property, { numRuns: caseCount(4, 100) });
-});
+test(
+  'nodes, tasks, updates and the leader follow from events, after every step of the world',
+  inBothTiers,
+  () => {
+    const machines = fc.constantFrom('manager1', 'manager2', 'manager3', 'worker1', 'worker2');
+    const step = fc.record({
+      command: fc.constantFrom(...commands),
+      node: machines,
+      delay: fc.nat(6_000),
+      fault: fc.constantFrom(...Object.values(faults)),
+      machine: machines,
+      seconds: fc.nat(40),
+    });
+    const property = fc.property(
+      fc.nat(),
+      fc.noBias(fc.array(step, { minLength: 4, maxLength: 8 })),
+      (seed, steps) => {
+        const lab = createLab({ managers: 3, workers: 2, seed });
+        const views = queried(lab);
+        lab.on('change', (event) => apply(views, event));
+        lab.invariant('the views are equal', () => assert.deepEqual(views, queried(lab)));
+        lab.image('web:bad', { exits: { after: '1s', code: 1 } });
+        lab.docker(create);
+        lab.fork('start');
+        for (const { command, node, delay, fault, machine, seconds } of steps) {
+          const leader = lab.leader();
+          if (leader === undefined) lab.repair();
+          else lab.rejection(() => lab.at(leader).docker(command.replace('MACHINE', node)));
+          lab.wait(`${delay}us`);
+          fault(lab, machine);
+          lab.wait(`${seconds}s`);
+        }
+        lab.endProperty('all');
+      },
+    );
+    fc.assert(property, { numRuns: caseCount(4, 100) });
+  },
+);

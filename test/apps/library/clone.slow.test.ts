@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
+import { caseCount, firstSeed, inBothTiers } from '../../support/tiers.ts';
 
 const machine = fc.constantFrom('manager1', 'manager2', 'worker1', 'worker2');
 const property = fc.constantFrom(
@@ -61,7 +61,7 @@ const examples: [seed: number, before: Step[], after: Step[]][] = [
   ],
 ];
 
-test('a clone without a seed ends as its original does, and leaves it alone', () => {
+test('a clone without a seed ends as its original does, and leaves it alone', inBothTiers, () => {
   const steps = (minLength: number) => fc.array(step, { minLength, maxLength: 7 });
   const ends = fc.property(fc.nat(), steps(3), steps(1), (seed, before, after) => {
     const prepared = (): CreatedLab => {

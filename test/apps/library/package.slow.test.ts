@@ -9,6 +9,7 @@ import { codeBlocks } from '../../../site/markdown.ts';
 import { root } from '../../support/builds.ts';
 import { cli } from '../../support/built.ts';
 import { isInstalled } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { inFolderWith } from '../testing/folder.ts';
 import { findChromium, serveFolder } from '../web/page/browser.ts';
 
@@ -91,6 +92,7 @@ test.skipIf(!hasBrowser).each([
   ['vite', ['node_modules/vite/bin/vite.js', 'build', '--outDir', 'vite']],
 ])(
   'a bundle of %s runs in Chromium as in Node.js, and draws the example of the guide',
+  inFullRun,
   async (folder, args) => {
     expect(node(...args).stderr).not.toContain('externalized');
     const { address, server } = await serveFolder(resolve(folder));

@@ -3,8 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
-import { caseSeeds } from '../../support/cases.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
+import { caseSeeds, inBothTiers } from '../../support/tiers.ts';
 
 const usual = {
   managers: ['manager1', 'manager2', 'manager3'],
@@ -91,7 +91,7 @@ const seeds = caseSeeds(50, 500);
 /** There are twelve comparisons, so one of 800 blocks of seeds fails by chance. */
 const significance = 0.0001;
 
-describe.each(Object.entries(questions))('%s has one distribution', (_, question) => {
+describe.each(Object.entries(questions))('%s has one distribution', inBothTiers, (_, question) => {
   const inNewLabs = (names: Names, first: number) =>
     seeds.map((seed) => question.measure(prepared(question, names, first + seed), names));
   let sample: number[] | undefined;
@@ -106,13 +106,13 @@ describe.each(Object.entries(questions))('%s has one distribution', (_, question
   test('with other seeds', () => expectUsual(inNewLabs(usual, 7_654_000)));
 
   // Seed 1 has its timers in step, so only the clones' own seeds can spread them.
-  test('in clones', () => {
+  test('in clones', inBothTiers, () => {
     const original = prepared(question, usual, 1);
     expectUsual(seeds.map((seed) => question.measure(original.clone({ seed: 20_000 + seed }), usual)));
   });
 });
 
-test('the four workers start their tasks in every order', () => {
+test('the four workers start their tasks in every order', inBothTiers, () => {
   const orders = new Set<string>();
   // 300 fair seeds miss one of 24 orders with a probability under 0.01 %.
   for (const seed of caseSeeds(300, 300)) {

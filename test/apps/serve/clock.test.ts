@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { WallCalendar } from '../../../src/apps/serve/clock.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 const start = 1_800_000_000_000_000;
 
@@ -45,26 +46,30 @@ test('dates keep their order when the system clock is set back', () => {
   expect(calendar.dateOf(second)).toBe(start);
 });
 
-test('however unevenly time passes, a date lies between its request and response, and never changes', () => {
-  const stretch = fc.tuple(fc.integer({ min: 1, max: 60 * minute }), fc.nat(minute));
-  const requests = fc.array(fc.tuple(stretch, stretch, stretch), { minLength: 1 });
-  const property = fc.property(requests, (all) => {
-    const { calendar, clocks, pass } = paced(10);
-    const seen = all.map(([idle, before, after]) => {
-      pass(...idle);
-      const sent = clocks.wall;
-      calendar.mark();
-      pass(...before);
-      const time = clocks.now;
-      pass(...after);
-      calendar.mark();
-      const date = calendar.dateOf(time);
-      expect(date).toBeGreaterThanOrEqual(sent);
-      expect(date).toBeLessThanOrEqual(clocks.wall);
-      expect(calendar.timeOf(sent)).toBeLessThanOrEqual(time);
-      return { time, date };
+test(
+  'however unevenly time passes, a date lies between its request and response, and never changes',
+  inBothTiers,
+  () => {
+    const stretch = fc.tuple(fc.integer({ min: 1, max: 60 * minute }), fc.nat(minute));
+    const requests = fc.array(fc.tuple(stretch, stretch, stretch), { minLength: 1 });
+    const property = fc.property(requests, (all) => {
+      const { calendar, clocks, pass } = paced(10);
+      const seen = all.map(([idle, before, after]) => {
+        pass(...idle);
+        const sent = clocks.wall;
+        calendar.mark();
+        pass(...before);
+        const time = clocks.now;
+        pass(...after);
+        calendar.mark();
+        const date = calendar.dateOf(time);
+        expect(date).toBeGreaterThanOrEqual(sent);
+        expect(date).toBeLessThanOrEqual(clocks.wall);
+        expect(calendar.timeOf(sent)).toBeLessThanOrEqual(time);
+        return { time, date };
+      });
+      expect(seen.map(({ time }) => calendar.dateOf(time))).toEqual(seen.map(({ date }) => date));
     });
-    expect(seen.map(({ time }) => calendar.dateOf(time))).toEqual(seen.map(({ date }) => date));
-  });
-  fc.assert(property);
-});
+    fc.assert(property);
+  },
+);

@@ -1,6 +1,7 @@
 // Lines of the shell that would take all time or memory end with a result or a message, and the server goes on.
 
 import { expect, test } from 'vitest';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { serve } from './served.ts';
 
 const words = 'shop web replica one two three four five six seven eight nine ten eleven!';
@@ -28,17 +29,19 @@ const large = 'x=0123456789abcdef; for i in {1..20}; do x=$x$x; done';
 const memory = 'stopped: variables and arguments grow beyond 128 MiB';
 const busy = 'stopped: a busy loop in the container box';
 
-test.each([
-  [`r='^(a+)+\\1b'; [[ ${letters} =~ $r ]]`, 'regular expression needs too many steps'],
-  [`${large}; while :; do a+=("$RANDOM$x"); done`, memory],
-  [`${large}; while :; do printf -v "v$((i++))" %s "$x"; done`, memory],
-  [`${large}; f() { f "$x"; }; f`, memory],
-  [`${large}; f() { y=$x; (f); }; f`, memory],
-  [`${large}; awk -v x="$x" 'BEGIN { while (1) a[i++] = x }'`, memory],
-  [`${large}; echo "$x" > f; for i in {1..20}; do cp f f$i; done`, 'No space left on device'],
-  ["jq -n '[1] | until(false; . + .)'", 'holding more than 4000000 elements'],
-  ["docker run --name box alpine sh -c 'while :; do :; done'", busy],
-])('%s is stopped', async (line, message) => {
+test.each(
+  tierItems([
+    [`r='^(a+)+\\1b'; [[ ${letters} =~ $r ]]`, 'regular expression needs too many steps'],
+    [`${large}; while :; do a+=("$RANDOM$x"); done`, memory],
+    [`${large}; while :; do printf -v "v$((i++))" %s "$x"; done`, memory],
+    [`${large}; f() { f "$x"; }; f`, memory],
+    [`${large}; f() { y=$x; (f); }; f`, memory],
+    [`${large}; awk -v x="$x" 'BEGIN { while (1) a[i++] = x }'`, memory],
+    [`${large}; echo "$x" > f; for i in {1..20}; do cp f f$i; done`, 'No space left on device'],
+    ["jq -n '[1] | until(false; . + .)'", 'holding more than 4000000 elements'],
+    ["docker run --name box alpine sh -c 'while :; do :; done'", busy],
+  ]),
+)('%s is stopped', inBothTiers, async (line, message) => {
   const { swarm, request } = await serve();
   expect((await swarm.run(line)).stderr).toContain(message);
   expect((await request('GET', '/_ping')).status).toBe(200);

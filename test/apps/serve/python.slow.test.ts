@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { isInstalled } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { openServer } from './instant-runner.ts';
 import { serve } from './served.ts';
 
@@ -49,7 +50,7 @@ test.skipIf(!hasLibrary)('it lists, creates, updates, prunes and follows events'
   });
 });
 
-test.skipIf(!hasLibrary)('it gets the first output of every exec', async () => {
+test.skipIf(!hasLibrary)('it gets the first output of every exec', inFullRun, async () => {
   const { swarm } = await serve();
   const execs = fileURLToPath(new URL('python/execs.py', import.meta.url));
   const { stdout } = await promisify(execFile)(python ?? '', [execs, swarm.host(), '30']);

@@ -10,6 +10,7 @@ import { afterAll, expect, test } from 'vitest';
 import { cli, labClient } from '../../support/built.ts';
 import { isInstalled, needs } from '../../support/installed.ts';
 import { runScript } from '../../support/run-script.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { serve } from './served.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -78,7 +79,7 @@ function runBash(
   });
 }
 
-test.skipIf(!hasDocker)('a script under real bash prints what it prints in the lab', async () => {
+test.skipIf(!hasDocker)('a script under real bash prints what it prints in the lab', inFullRun, async () => {
   needs('gnu');
   const file = join(folder, 'script.sh');
   writeFileSync(file, script);

@@ -10,6 +10,7 @@ import { swarmFromFile } from '../../../src/tools/io/swarm-file.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { type } from '../../released/typist.ts';
 import { isInstalled } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { openServer } from './instant-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
@@ -22,6 +23,7 @@ const [, collect = ''] =
 
 test.skipIf(!isThere)(
   'what the real client lists is the same in both, and the file can be checked',
+  inFullRun,
   async () => {
     const run = async (port: number, line: string): Promise<string> => {
       const env = { ...process.env, DOCKER_HOST: `tcp://127.0.0.1:${port}`, DOCKER_CONFIG: folder };

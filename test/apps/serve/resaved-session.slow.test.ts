@@ -1,17 +1,15 @@
 // A session file that was saved again by an editor opens everywhere that the original does.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { loadSession } from '../../../src/tools/io/session-file.ts';
 import { type } from '../../released/typist.ts';
-import { cli } from '../../support/built.ts';
 import { runScript } from '../../support/run-script.ts';
+import { inProcess } from '../cli/in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,12 +57,7 @@ test('with `lab load-world` in a script', async () => {
   expect(printed).toBe(greetings);
 });
 
-test('with `lab load-world` in the shell', () => {
-  const args = [cli, 'shell', '--load', 'all.json'];
-  const ended = spawnSync(process.execPath, args, {
-    cwd: folder,
-    input: `${greeting}\n${loadEach}`,
-    encoding: 'utf8',
-  });
-  expect(ended).toMatchObject({ status: 0, stdout: `Grüße\n${greetings}`, stderr: '' });
+test('with `lab load-world` in the shell', async () => {
+  const ended = await inProcess(['shell', '--load', 'all.json'], folder, `${greeting}\n${loadEach}`);
+  expect(ended).toMatchObject({ code: 0, out: `Grüße\n${greetings}`, err: '' });
 });

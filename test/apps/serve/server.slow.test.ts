@@ -4,6 +4,7 @@ import { request } from 'node:http';
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { inBothTiers } from '../../support/tiers.ts';
 import { openServer } from './instant-runner.ts';
 
 let served: Awaited<ReturnType<typeof openServer>>;
@@ -195,7 +196,7 @@ describe('bad requests', () => {
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
   });
 
-  test('any rejected request gets a message and changes nothing', async () => {
+  test('any rejected request gets a message and changes nothing', inBothTiers, async () => {
     const word = fc.constantFrom(
       'services',
       'nodes',

@@ -2,8 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import Docker from 'dockerode';
-import { type Client, holds, type PlanOptions, plans } from 'swarmlab/testing';
+import { type Client, type PlanOptions, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
+import { holds } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const base = { managers: [1], workers: [1], setup: ['docker service create --name web --replicas 2 nginx'] };
 const crashes = { kinds: ['crash'], targets: ['worker1'], rounds: 1 } as const;
@@ -48,7 +50,7 @@ test('a violation ends the pending calls of the client, and its report replays i
   expect(ended).toBe(started);
 });
 
-test('a client that never returns does not keep a violation from being reported', async () => {
+test('a client that never returns does not keep a violation from being reported', inFullRun, async () => {
   const client: Client = (swarm) => swarm.sleep('1m').catch(() => new Promise(() => {}));
   const replay = { seed: '1', managers: 1, workers: 1, faults: 'crash worker1 at 1s' };
   expect((await failureOf('web.running >= 2', { client, replay })).report).toContain('violated');

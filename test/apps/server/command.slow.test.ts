@@ -11,6 +11,7 @@ import { startSwarm } from 'swarmlab/server';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { cli, labClient } from '../../support/built.ts';
 import { isInstalled, needs } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -95,6 +96,7 @@ const python = ['/usr/bin/python3', 'python3'].find(
 
 test.skipIf(!isInstalled('python3-pytest', python !== undefined))(
   'the pytest fixture of the docs passes a test, and fails one whose property is violated',
+  inFullRun,
   () => {
     const blocks = readFileSync('docs/guides/test-double.md', 'utf8').matchAll(
       /^```python \S+\n(.*?)^```$/gms,

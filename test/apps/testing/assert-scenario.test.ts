@@ -1,11 +1,12 @@
 import { resolve } from 'node:path';
 import { startSwarm } from 'swarmlab/server';
-import { assertScenario, type Lab } from 'swarmlab/testing';
+import type { Lab } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import type { Plan } from '../../../src/lab/session/plan/plan.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
+import { assertScenario } from '../../support/brief-library.ts';
 import { captured } from '../cli/captured.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 

@@ -2,10 +2,11 @@
 
 import * as fc from 'fast-check';
 import type { Lab } from 'swarmlab';
-import { holds, plans, type TestPlan } from 'swarmlab/testing';
+import { plans, type TestPlan } from 'swarmlab/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { withChainedValues } from '../../../src/apps/testing/chained-values.ts';
 import { SetupKeys } from '../../../src/apps/testing/setup-key.ts';
+import { holds } from '../../support/brief-library.ts';
 import { captured } from '../cli/captured.ts';
 
 const cluster = { managers: 1, workers: 3 };

@@ -4,8 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { holds, planOf, plans } from 'swarmlab/testing';
+import { planOf, plans } from 'swarmlab/testing';
 import { afterAll, expect, test } from 'vitest';
+import { holds } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-project-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,19 +20,23 @@ const messageOf = (run: Promise<unknown>) =>
   );
 const web = 'docker service create -q --name web --replicas 3 -p 8080:80 nginx';
 
-test('three managers do not keep the quorum when two are lost, unless the faults are short', async () => {
-  const swarms = (more = {}) =>
-    plans({ managers: [3], workers: [0], faults: { kinds: ['crash'], concurrent: 2, ...more } });
-  expect(await messageOf(holds('has quorum within 3m').assert(swarms(), few))).toMatch(
-    /^has quorum within 3m: violated.*faults: 'crash manager\d at .*; crash manager\d at /s,
-  );
-  const short = holds('has quorum within 3m');
-  await short.assert(swarms({ duration: '0s..20s' }), { numRuns: 5 });
-  expect(short.summary).toMatch(/^Tried every loss of 1 or 2 machines for 20s.* and 5 random plans/m);
-  expect(short.summary).toMatch(
-    /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: held in \d+ runs; exposed in \d+; \d+ outages? ended/,
-  );
-});
+test(
+  'three managers do not keep the quorum when two are lost, unless the faults are short',
+  inFullRun,
+  async () => {
+    const swarms = (more = {}) =>
+      plans({ managers: [3], workers: [0], faults: { kinds: ['crash'], concurrent: 2, ...more } });
+    expect(await messageOf(holds('has quorum within 3m').assert(swarms(), few))).toMatch(
+      /^has quorum within 3m: violated.*faults: 'crash manager\d at .*; crash manager\d at /s,
+    );
+    const short = holds('has quorum within 3m');
+    await short.assert(swarms({ duration: '0s..20s' }), { numRuns: 5 });
+    expect(short.summary).toMatch(/^Tried every loss of 1 or 2 machines for 20s.* and 5 random plans/m);
+    expect(short.summary).toMatch(
+      /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: held in \d+ runs; exposed in \d+; \d+ outages? ended/,
+    );
+  },
+);
 
 test('`lab load --max-failed` is an assertion, also after a fault', async () => {
   const plan = planOf({ managers: 3, workers: 2 }, '1', [
@@ -54,7 +60,7 @@ test('a stack file that a line deploys runs on labelled machines', async () => {
   expect(report).toContain("faults: 'crash worker2 at");
 });
 
-test('a script is executed, and only its schedule shrinks', async () => {
+test('a script is executed, and only its schedule shrinks', inBothTiers, async () => {
   const file = join(folder, 'deploy.sh');
   writeFileSync(file, `set -e\nlab faults begin\nsleep 5\n${web}\n`);
   const swarms = plans({

@@ -3,19 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
-import {
-  assertScenario,
-  holds,
-  type Lab,
-  type LabProperty,
-  type PlanOptions,
-  planOf,
-  plans,
-  tolerance,
-  toleranceText,
-} from 'swarmlab/testing';
+import { type Lab, type LabProperty, type PlanOptions, planOf, plans, toleranceText } from 'swarmlab/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
 import { runScript } from '../../support/run-script.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const writer = 'docker service create --name writer --constraint node.role==worker writer:1';
@@ -36,21 +28,30 @@ const reportOf =
   async (options: PlanOptions) =>
     String((await errorOf(holds(...given).assert(plans(options), { seed: 2, numRuns: 3 }))).cause);
 
-test.each<[string, PlanOptions]>([
-  ['lines', { setup: [writer], faults: { kinds: ['isolate'], rounds: 1 } }],
-  ['a function', { setup, faults }],
-  ['a script', { file: 'writer.sh', faults }],
-])('a setup of %s is shrunk to the smallest swarm, and has a page and a replay', async (_, options) => {
-  const run = reportOf('writer.running <= 1');
-  const sizes = { managers: [3], workers: [6, 5, 4, 2] };
-  const report = await run({ ...options, ...sizes });
-  expect(report).toMatch(
-    /replay: \{ seed: '\d+', managers: 3, workers: 2, faults: 'cut worker\d at \w+ for \w+' \}/,
-  );
-  expect(pageOf(report)).toMatch(/writer\.running &#60;= 1.*The timeline as text/s);
-  const pasted = new Function(`return { ${/replay: .*/.exec(report)} }`)();
-  expect((await run({ ...options, ...sizes, ...pasted })).split('\n')[0]).toBe(report.split('\n')[0]);
-});
+test.each<[string, PlanOptions]>(
+  tierItems<[string, PlanOptions]>(
+    [
+      ['lines', { setup: [writer], faults: { kinds: ['isolate'], rounds: 1 } }],
+      ['a function', { setup, faults }],
+      ['a script', { file: 'writer.sh', faults }],
+    ],
+    { inGate: (_, i) => i === 1 },
+  ),
+)(
+  'a setup of %s is shrunk to the smallest swarm, and has a page and a replay',
+  inBothTiers,
+  async (_, options) => {
+    const run = reportOf('writer.running <= 1');
+    const sizes = { managers: [3], workers: [6, 5, 4, 2] };
+    const report = await run({ ...options, ...sizes });
+    expect(report).toMatch(
+      /replay: \{ seed: '\d+', managers: 3, workers: 2, faults: 'cut worker\d at \w+ for \w+' \}/,
+    );
+    expect(pageOf(report)).toMatch(/writer\.running &#60;= 1.*The timeline as text/s);
+    const pasted = new Function(`return { ${/replay: .*/.exec(report)} }`)();
+    expect((await run({ ...options, ...sizes, ...pasted })).split('\n')[0]).toBe(report.split('\n')[0]);
+  },
+);
 
 test('a smaller swarm gets no faults beyond a minority of its managers', async () => {
   const run = reportOf({

@@ -3,22 +3,14 @@
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { startSwarm } from 'swarmlab/server';
-import {
-  assertScenario,
-  holds,
-  type Lab,
-  type PlanOptions,
-  plans,
-  type SystemOptions,
-  type TestPlan,
-  tolerance,
-} from 'swarmlab/testing';
+import { type Lab, type PlanOptions, plans, type SystemOptions, type TestPlan } from 'swarmlab/testing';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
-reportSteps.triesOtherSeeds = true;
+const { assertScenario, holds, tolerance } = libraryWith('odds');
 
 inFolderWith({
   'shop.yml': `services:
@@ -42,15 +34,14 @@ const web = 'docker service create --name web nginx';
 const pinned = 'docker service create --name db --constraint node.hostname==worker4 nginx';
 
 describe('a plan', () => {
-  test.each<PlanOptions>([{}, { setup: ['true'] }, { setup: (lab) => lab.wait('1s') }])(
-    'of a stack file has its needs, with %o',
-    async (more) => {
-      const faults = { kinds: ['crash'], targets: ['worker1'], rounds: 1 } as const;
-      const property = holds('shop_web responds within 1m');
-      await errorOf(property.assert(plans({ file: 'shop.yml', cluster, faults, ...more }), once));
-      expect(property.verdict).toBe('violated');
-    },
-  );
+  test.each<PlanOptions>(
+    tierItems<PlanOptions>([{}, { setup: ['true'] }, { setup: (lab) => lab.wait('1s') }]),
+  )('of a stack file has its needs, with %o', inBothTiers, async (more) => {
+    const faults = { kinds: ['crash'], targets: ['worker1'], rounds: 1 } as const;
+    const property = holds('shop_web responds within 1m');
+    await errorOf(property.assert(plans({ file: 'shop.yml', cluster, faults, ...more }), once));
+    expect(property.verdict).toBe('violated');
+  });
 
   test.each<[string, string[], (plan: TestPlan) => TestPlan]>([
     ['a copy', [pinned], (plan) => JSON.parse(JSON.stringify(plan))],
@@ -68,7 +59,7 @@ describe('a plan', () => {
     expect([...seeds]).toEqual(fc.sample(swarms, parameters).map(({ seed }) => seed));
   });
 
-  test('opens as a file', () => {
+  test('opens as a file', inBothTiers, () => {
     const [plan] = fc.sample(plans({ setup: [web] }), once);
     expect(readPlan(JSON.stringify({ ...plan, chainedValues: ['3'] })).lines).toEqual(plan?.lines);
   });
@@ -168,10 +159,12 @@ const served: FrontEnd = async (script, options) => {
 };
 
 describe.each(Object.entries({ ...searches, startSwarm: served }))('%s', (_, run) => {
-  test.each([
-    [{}, ''],
-    [{ project: 'site.yml', name: 'blog', envFile: ['site.env'] }, 'blog_web nginx:1.27'],
-  ])('uses the cluster, the engine and %j', async (options, services) => {
+  test.each(
+    tierItems([
+      [{}, ''],
+      [{ project: 'site.yml', name: 'blog', envFile: ['site.env'] }, 'blog_web nginx:1.27'],
+    ]),
+  )('uses the cluster, the engine and %j', inBothTiers, async (options, services) => {
     const seen = new Set<string>();
     const script = (lab: Lab): void => {
       const version = lab.docker('version -f {{.Server.Version}}').slice(0, 2);

@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import {
   clusters,
   faults,
-  holds,
   type Lab,
   type LabProperty,
   type Plan,
@@ -13,6 +12,8 @@ import {
   services,
 } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
+import { holds } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun } from '../../support/tiers.ts';
 
 const web = 'docker service create --name web --replicas 3 nginx';
 const crash = planOf({ managers: 3, workers: 2 }, '1', [web, 'lab crash worker1 worker2; sleep 60']);
@@ -25,7 +26,7 @@ async function failureOf(plan: Plan, ...properties: (string | LabProperty)[]): P
 }
 
 describe('a violated property', () => {
-  test('is reported with one fault, also under fc.asyncProperty', async () => {
+  test('is reported with one fault, also under fc.asyncProperty', inFullRun, async () => {
     const swarms = plans({ begin: [web], trouble: { kinds: ['crash'] } });
     const details = await fc.check(fc.asyncProperty(swarms, holds('web.running >= 3')), { numRuns: 20 });
     const message = details.errorInstance instanceof Error ? details.errorInstance.message : '';
@@ -150,7 +151,7 @@ test('the predicate counts its runs and the faults that were injected', async ()
 });
 
 describe('the generators', () => {
-  test('keep faults within a minority, of the managers and of all machines', () => {
+  test('keep faults within a minority, of the managers and of all machines', inBothTiers, () => {
     const drawn = clusters().chain((cluster) => fc.tuple(fc.constant(cluster), faults(cluster)));
     fc.assert(
       fc.property(drawn, ([{ managers, workers = 0 }, lines]) => {
@@ -168,7 +169,7 @@ describe('the generators', () => {
     );
   });
 
-  test('make services that docker accepts', async () => {
+  test('make services that docker accepts', inBothTiers, async () => {
     const swarms = services('shop').map((line) => planOf({ managers: 1, workers: 2 }, '1', [line]));
     await fc.assert(fc.asyncProperty(swarms, holds('in the end converged shop')), { numRuns: 10 });
   });

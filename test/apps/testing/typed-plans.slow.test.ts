@@ -1,10 +1,12 @@
 // Plans with functions, scenarios and conditions in TypeScript, and their replays.
 
 import fc from 'fast-check';
-import { holds, type Lab, type PlanOptions, plans, tolerance, toleranceText } from 'swarmlab/testing';
+import { type Lab, type PlanOptions, plans, toleranceText } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
+import { holds, tolerance } from '../../support/brief-library.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const create = 'docker service create --name web --replicas 3 nginx';
@@ -52,26 +54,35 @@ test('a comment does not replace the default property, and a property does', asy
   expect(property.summary).not.toContain('all converged');
 });
 
-test.each<[string, PlanOptions]>([
-  ['lines', { ...small, setup: [create] }],
-  ['lines beside faults', { ...small, setup: [create], faults: { targets: ['workers'], kinds: ['crash'] } }],
-  ['a function', { ...small, setup }],
-  ['a scenario', { scenario }],
-  ['a script', { ...small, file: 'web.sh' }],
-  ['a larger scenario file', { file: 'web.mjs', workers: [3] }],
-])('the replay of a condition in TypeScript fails in the same way, for %s', async (_, options) => {
-  const property = holds({
-    name: 'three run',
-    when: 'always',
-    holds: (lab) => lab.running('web').length === 3,
-  });
-  const report = await reportOf(property.assert(plans(options)));
-  expect(report).not.toMatch(/npx|reproduces it/);
-  const pasted = new Function(`return { ${report.split('\n').at(-1)} }`)();
-  const again = await reportOf(property.assert(plans({ ...options, ...pasted }), { numRuns: 1 }));
-  expect(report).toMatch(/^Error: three run: violated at/);
-  expect(again).toBe(report);
-});
+test.each<[string, PlanOptions]>(
+  tierItems<[string, PlanOptions]>([
+    ['lines', { ...small, setup: [create] }],
+    [
+      'lines beside faults',
+      { ...small, setup: [create], faults: { targets: ['workers'], kinds: ['crash'] } },
+    ],
+    ['a function', { ...small, setup }],
+    ['a scenario', { scenario }],
+    ['a script', { ...small, file: 'web.sh' }],
+    ['a larger scenario file', { file: 'web.mjs', workers: [3] }],
+  ]),
+)(
+  'the replay of a condition in TypeScript fails in the same way, for %s',
+  inBothTiers,
+  async (_, options) => {
+    const property = holds({
+      name: 'three run',
+      when: 'always',
+      holds: (lab) => lab.running('web').length === 3,
+    });
+    const report = await reportOf(property.assert(plans(options)));
+    expect(report).not.toMatch(/npx|reproduces it/);
+    const pasted = new Function(`return { ${report.split('\n').at(-1)} }`)();
+    const again = await reportOf(property.assert(plans({ ...options, ...pasted }), { numRuns: 1 }));
+    expect(report).toMatch(/^Error: three run: violated at/);
+    expect(again).toBe(report);
+  },
+);
 
 test('the replay of a script has its generated swarm, whatever its comments say', async () => {
   expect(await reportOf(holds('web.running >= 3').assert(plans({ ...small, file: 'web.sh' })))).toMatch(
@@ -108,7 +119,7 @@ test('a misspelled key of a property is refused', () => {
   );
 });
 
-test('the error of a setup is the cause of its report', async () => {
+test('the error of a setup is the cause of its report', inBothTiers, async () => {
   const thrown = new Error('no');
   const swarms = plans({
     setup: () => {

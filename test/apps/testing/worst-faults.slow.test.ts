@@ -1,10 +1,12 @@
 // What `holds` and `assertScenario` find, or say that they have left out, however few plans they run.
 
 import fc from 'fast-check';
-import { assertScenario, holds, type Lab, plans } from 'swarmlab/testing';
+import { type Lab, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import type { PlanOptions } from '../../../src/apps/testing/plan-options.ts';
 import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
+import { assertScenario, holds } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 
 const onWorkers = '--constraint node.role==worker';
 const small = { managers: 1, workers: 2 };
@@ -50,15 +52,20 @@ describe('the obligations', () => {
     expect((await obligationsOf(property, once)).verdict).toBe('held');
   });
 
-  test.each([
-    [['crash', 'registry'], 'violated'],
-    [['crash'], 'held'],
-  ] as const)('of the kinds %j end as %s for an image that has to be pulled', async (kinds, verdict) => {
+  test.each(
+    tierItems(
+      [
+        [['crash', 'registry'], 'violated'],
+        [['crash'], 'held'],
+      ] as const,
+      { inGate: (_, i) => i === 1 },
+    ),
+  )('of the kinds %j end as %s for an image that has to be pulled', inBothTiers, async (kinds, verdict) => {
     const system = { cluster: small, setup: deploy(`--name web ${onWorkers}`), faults: { kinds } };
     expect((await obligationsOf('web.running >= 1 within 1m', system)).verdict).toBe(verdict);
   });
 
-  test('take away the room that other services leave', async () => {
+  test('take away the room that other services leave', inFullRun, async () => {
     const large = `${onWorkers} --reserve-memory 5g`;
     const system = {
       cluster: { managers: 1, workers: 3 },
@@ -116,35 +123,37 @@ describe('the hard faults', () => {
     lab.wait('5s');
   };
 
-  test.each<[string, string, PlanOptions, PlanOptions]>([
-    [
-      'lose a task with the quorum',
-      runs,
-      {
-        setup: deploy(`--name web ${onWorkers} --constraint node.hostname!=worker4`),
-        faults: { concurrent: 2, spare: ['worker4'] },
-      },
-      { faults: { concurrent: 2 } },
-    ],
-    [
-      'lose a task with the service that it needs',
-      runs,
-      { setup: withNeed, faults: { concurrent: 2 } },
-      { faults: { concurrent: 1 } },
-    ],
-    [
-      'lose the backends of a balancer',
-      'web responds via lb within 30s',
-      { setup: behind('worker4:80'), faults: { concurrent: 1 } },
-      { setup: behind('worker3:80', 'worker4:80') },
-    ],
-    [
-      'close the overlay port of a task',
-      'web:80 responds from api within 1m',
-      { setup: withClient, faults: { kinds: ['crash', 'closed-port'] } },
-      { faults: { kinds: ['crash'] } },
-    ],
-  ])('%s, if the options allow it', async (_, property, flawed, remedy) => {
+  test.each<[string, string, PlanOptions, PlanOptions]>(
+    tierItems<[string, string, PlanOptions, PlanOptions]>([
+      [
+        'lose a task with the quorum',
+        runs,
+        {
+          setup: deploy(`--name web ${onWorkers} --constraint node.hostname!=worker4`),
+          faults: { concurrent: 2, spare: ['worker4'] },
+        },
+        { faults: { concurrent: 2 } },
+      ],
+      [
+        'lose a task with the service that it needs',
+        runs,
+        { setup: withNeed, faults: { concurrent: 2 } },
+        { faults: { concurrent: 1 } },
+      ],
+      [
+        'lose the backends of a balancer',
+        'web responds via lb within 30s',
+        { setup: behind('worker4:80'), faults: { concurrent: 1 } },
+        { setup: behind('worker3:80', 'worker4:80') },
+      ],
+      [
+        'close the overlay port of a task',
+        'web:80 responds from api within 1m',
+        { setup: withClient, faults: { kinds: ['crash', 'closed-port'] } },
+        { faults: { kinds: ['crash'] } },
+      ],
+    ]),
+  )('%s, if the options allow it', inBothTiers, async (_, property, flawed, remedy) => {
     const system = { cluster: { managers: 1, workers: 4 }, ...flawed };
     expect((await obligationsOf(property, system)).verdict).toBe('violated');
     expect((await obligationsOf(property, { ...system, ...remedy })).verdict).not.toBe('violated');

@@ -4,7 +4,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isFullRun, rotated } from '../../support/cases.ts';
 import { runScript } from '../../support/run-script.ts';
 import {
   type Comparison,
@@ -62,8 +61,9 @@ const ALL_SCRIPTS = [
 ].map((script) => ({ ...script, minSeeds: 5 }));
 
 export const realSwarmSuite = suiteOf(QUICK_SCRIPTS);
-/** `.ci/full` has time for every second script. */
-export const outcomesSuite = suiteOf(isFullRun ? rotated(ALL_SCRIPTS, ALL_SCRIPTS.length / 2) : ALL_SCRIPTS);
+/** For the gate. The full run has `outcomes`, with every script. */
+export const sampleSuite = suiteOf(QUICK_SCRIPTS.filter((_, i) => i % 5 === 0));
+export const outcomesSuite = suiteOf(ALL_SCRIPTS);
 export const returnsSuite = suiteOf(ownScripts(DISTRIBUTIONS, 'returns', 'proxy'));
 
 function suiteOf(scripts: readonly Script[]) {

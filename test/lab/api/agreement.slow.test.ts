@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createLab, type Lab } from '../../../src/index.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inFullRun } from '../../support/tiers.ts';
 
 const machines = ['manager1', 'manager2', 'manager3', 'worker1'];
 
@@ -91,7 +91,7 @@ function checkWaits(lab: Lab, replicas: number) {
   assert.equal(lab.seconds, seconds);
 }
 
-test('queries, events and waits agree in generated runs', () => {
+test('queries, events and waits agree in generated runs', inFullRun, () => {
   const step = fc.record({
     action: fc.constantFrom(...Object.values(actions)),
     machine: fc.constantFrom(...machines),
@@ -117,7 +117,7 @@ test('queries, events and waits agree in generated runs', () => {
     }
     lab.endProperty('Raft');
   });
-  fc.assert(property, { numRuns: caseCount(6, 60) });
+  fc.assert(property, { numRuns: caseCount(60) });
 });
 
 test('a swarm is not settled while a machine shuts down', () => {

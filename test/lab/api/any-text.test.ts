@@ -13,6 +13,7 @@ import { ParseFailure } from '../../../src/simulation/model/failure.ts';
 import { parseTemplate, TemplateError } from '../../../src/simulation/model/template/parse.ts';
 import { ArithmeticError, evaluate } from '../../../src/simulation/text/arithmetic.ts';
 import { runDocker } from '../../simulation/docker/compose/process.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 /** Generates strings from the tokens of a language, and arbitrary strings. */
 function textOf(pieces: string): fc.Arbitrary<string> {
@@ -66,11 +67,11 @@ test.each<readonly [name: string, pieces: string, reader: (text: string) => unkn
       ArithmeticError,
     ],
   ],
-)('%s', (_name, pieces, reader, errorClass) => {
+)('%s', inBothTiers, (_name, pieces, reader, errorClass) => {
   fc.assert(fc.property(textOf(pieces), endsWell(reader, [errorClass])), { numRuns: 400 });
 });
 
-test('stack files', () => {
+test('stack files', inBothTiers, () => {
   const text = textOf(
     `services: w: image: nginx ports: - 80:80 & * &a *a << : { } [ ] , " ' | > - ? ! # %YAML --- ... \${X} \${X:-y} deploy: replicas: 1 \t \udcff`,
   );
@@ -83,7 +84,7 @@ test('stack files', () => {
   );
 });
 
-test('command lines', () => {
+test('command lines', inBothTiers, () => {
   const word = fc.oneof(
     fc.constantFrom(
       ...'service create ls ps update --name -d --replicas=2 -p 80:80 --mount type=bind -- - -e A=1 --format {{.ID}} stack config node --help -h'.split(
@@ -100,7 +101,7 @@ test('command lines', () => {
   );
 });
 
-test('saved sessions', () => {
+test('saved sessions', inBothTiers, () => {
   const session = new Session({ seed: '1', cluster: { managers: 1, workers: 0 }, fresh: true });
   const saved = session.save();
   const damage = fc.record({

@@ -1,8 +1,9 @@
 // A check that a scenario makes by itself has a caveat if it passes for the wrong reason.
 
-import { assertScenario, type Lab } from 'swarmlab/testing';
+import type { Lab } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import type { TaskView } from '../../../src/lab/observe/views.ts';
+import { assertScenario } from '../../support/brief-library.ts';
 
 type Step = (lab: Lab) => unknown;
 

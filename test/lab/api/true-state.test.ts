@@ -1,8 +1,9 @@
 // Waits, queries and updates of the lab object follow what really happens.
 
-import { assertScenario, type Lab, type ScenarioOptions } from 'swarmlab/testing';
+import type { Lab, ScenarioOptions } from 'swarmlab/testing';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import type { ServiceOptions } from '../../../src/lab/api/options.ts';
+import { assertScenario } from '../../support/brief-library.ts';
 
 /** With a global service on a manager and a worker. */
 function withAgent(steps: (lab: Lab) => void, options: ScenarioOptions = {}): Promise<void> {

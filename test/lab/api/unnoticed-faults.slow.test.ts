@@ -1,7 +1,8 @@
 // A test that passes only because a fault does not show yet has a caveat.
 
-import { assertScenario, type Lab } from 'swarmlab/testing';
+import type { Lab } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
+import { assertScenario } from '../../support/brief-library.ts';
 
 type Step = (lab: Lab) => void;
 

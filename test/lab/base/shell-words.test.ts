@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quoted, splitCommandLine } from '../../../src/lab/base/shell-words.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 test.each([
   ['', []],
@@ -15,7 +16,7 @@ test('rejects an unterminated quote', () => {
   expect(() => splitCommandLine("say 'half")).toThrow('an unterminated quote');
 });
 
-test('quoted words are read back unchanged', () => {
+test('quoted words are read back unchanged', inBothTiers, () => {
   fc.assert(
     fc.property(fc.array(fc.string()), (words) => {
       expect(splitCommandLine(words.map(quoted).join(' '))).toEqual(words);

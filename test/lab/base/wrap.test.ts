@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wrapped } from '../../../src/lab/base/wrap.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 test.each([
   ['short', 10, 'short'],
@@ -14,7 +15,7 @@ test.each([
   expect(wrapped(text, columns)).toBe(rows);
 });
 
-test('no text is lost, and only unbreakable rows exceed the width', () => {
+test('no text is lost, and only unbreakable rows exceed the width', inBothTiers, () => {
   const word = fc.stringMatching(/^[a-z]{1,8}$/);
   fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), fc.integer({ min: 20, max: 100 }), (words, columns) => {

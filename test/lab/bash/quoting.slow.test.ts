@@ -3,8 +3,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { caseCount } from '../../support/cases.ts';
 import { has } from '../../support/installed.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { runInBoth } from './real-bash.ts';
 
 const runs = caseCount(60, 1_000);
@@ -94,19 +94,15 @@ const quoting = fc
 test.skipIf(!has('gnu')).each([
   ['here-documents', heredoc],
   ['quoted words', quoting],
-])(
-  '%s are the same as in the real bash',
-  async (_name, snippet) => {
-    const pieces = fc.sample(fc.noBias(snippet), runs);
-    const { expected, found } = await runInBoth(pieces.map((piece) => `${setup}\n${piece}\n`));
-    expect(expected).toHaveLength(runs);
-    const different = pieces
-      .flatMap((piece, i) => (found[i] === expected[i] ? [] : { piece, bash: expected[i], ours: found[i] }))
-      .sort((a, b) => a.piece.length - b.piece.length);
-    expect(
-      different.slice(0, 30).map((each) => JSON.stringify(each)),
-      `${different.length} differ`,
-    ).toEqual([]);
-  },
-  runs * 500,
-);
+])('%s are the same as in the real bash', inBothTiers, async (_name, snippet) => {
+  const pieces = fc.sample(fc.noBias(snippet), runs);
+  const { expected, found } = await runInBoth(pieces.map((piece) => `${setup}\n${piece}\n`));
+  expect(expected).toHaveLength(runs);
+  const different = pieces
+    .flatMap((piece, i) => (found[i] === expected[i] ? [] : { piece, bash: expected[i], ours: found[i] }))
+    .sort((a, b) => a.piece.length - b.piece.length);
+  expect(
+    different.slice(0, 30).map((each) => JSON.stringify(each)),
+    `${different.length} differ`,
+  ).toEqual([]);
+});

@@ -5,6 +5,7 @@ import type { Lab } from '../../../src/lab/api/lab.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { play as playScenario } from '../api/play.ts';
 import { explain, explained, explainIn, linkOf, onWorkers, play, sentences } from './harness.ts';
 
@@ -486,7 +487,7 @@ test('a failed bind mount suggests the command that creates its directory', () =
   );
 });
 
-test('a task that has failed a thousand times is traced to its root cause', () => {
+test('a task that has failed a thousand times is traced to its root cause', inFullRun, () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.image('p:1', { pull: 'missing' });
     lab.service.create('p', { image: 'p:1', restart: { delay: '1s' } });

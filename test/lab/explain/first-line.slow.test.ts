@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { explainIn } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { ContainerTracker, type RunningContainer } from '../../../src/lab/observe/running.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { sessionAfter } from '../shell/run.ts';
 
 const worker = fc.constantFrom('worker1', 'worker2');
@@ -70,7 +70,7 @@ const examples: [steps: [string, string][], hasCheck: boolean][] = [
   [scaledDuringUpdate('start-first', 2), true],
 ];
 
-test('the first line agrees with the containers that run', async () => {
+test('the first line agrees with the containers that run', inBothTiers, async () => {
   let checked = 0;
   await fc.assert(
     fc.asyncProperty(

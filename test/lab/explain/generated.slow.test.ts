@@ -9,14 +9,13 @@ import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn, play } from './harness.ts';
 import { checkPredictions } from './predictions.ts';
 
 const runs = caseCount(4, 20);
-const timeout = runs * 60_000;
 const machines = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 
 /** A command line for the machine `%`, and how an explanation names the fault. */
@@ -56,38 +55,35 @@ function explainAll(world: SwarmWorld) {
   return names.filter((_, i) => i % stride === 0).map((name) => explainIn(record, name));
 }
 
-test(
-  'under injected faults, predictions come true and each fault is named',
-  async () => {
-    const totals = { claims: 0, wrong: [] as string[], questions: 0, unnamed: [] as string[] };
-    for (const { seed, hits, change, wait } of fc.sample(fc.noBias(run), runs)) {
-      const script = `lab cluster --managers 3 --workers 2 --seed ${seed}
+test('under injected faults, predictions come true and each fault is named', inFullRun, async () => {
+  const totals = { claims: 0, wrong: [] as string[], questions: 0, unnamed: [] as string[] };
+  for (const { seed, hits, change, wait } of fc.sample(fc.noBias(run), runs)) {
+    const script = `lab cluster --managers 3 --workers 2 --seed ${seed}
       lab image bad --exit 1 --after 2s
       docker service create -q --name web --replicas 3 --update-delay 5s web:1
       docker service create -q --name db --constraint node.hostname==${hits[0]?.[1]} db:1
       ${change}; ${hits.map(([[line], host]) => line.replace('%', host)).join('; ')}; sleep ${wait}`;
-      const { world } = (await sessionAfter(script)).session.swarm;
-      const record = RunRecord.of(world);
-      for (const [i, [[, name], host]] of hits.entries()) {
-        for (const subject of i === 0 ? [host, 'db', 'db.1'] : [host]) {
-          totals.questions += 1;
-          if (!explanationText(explainIn(record, subject)).includes(name.replace('%', host)))
-            totals.unnamed.push(`${subject}: ${script}`);
-        }
+    const { world } = (await sessionAfter(script)).session.swarm;
+    const record = RunRecord.of(world);
+    for (const [i, [[, name], host]] of hits.entries()) {
+      for (const subject of i === 0 ? [host, 'db', 'db.1'] : [host]) {
+        totals.questions += 1;
+        if (!explanationText(explainIn(record, subject)).includes(name.replace('%', host)))
+          totals.unnamed.push(`${subject}: ${script}`);
       }
-      const { count, wrong } = checkPredictions(world, explainAll(world));
-      totals.claims += count;
-      totals.wrong.push(...wrong.map((text) => `${text}: ${script}`));
     }
-    report(totals);
-    expect(totals).toMatchObject({ wrong: [], unnamed: [] });
-    expect(totals.claims).toBeGreaterThan(10 * runs);
-  },
-  timeout,
-);
+    const { count, wrong } = checkPredictions(world, explainAll(world));
+    totals.claims += count;
+    totals.wrong.push(...wrong.map((text) => `${text}: ${script}`));
+  }
+  report(totals);
+  expect(totals).toMatchObject({ wrong: [], unnamed: [] });
+  expect(totals.claims).toBeGreaterThan(10 * runs);
+});
 
 test(
   'after the generated commands and faults of the self-test, predictions come true',
+  inBothTiers,
   async () => {
     const totals = { claims: 0, wrong: [] as string[] };
     for (const plan of fc.sample(plans(), Math.ceil(runs / 2))) {
@@ -100,7 +96,6 @@ test(
     expect(totals).toMatchObject({ wrong: [] });
     expect(totals.claims).toBeGreaterThan(0);
   },
-  timeout,
 );
 
 test('a false prediction is detected', () => {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { explained, linkOf, play } from './harness.ts';
 
 const cluster = { managers: 2 };
@@ -67,28 +68,32 @@ test('a restart of the managers ends the leaked orchestrators', () => {
   });
 });
 
-test('the invariants allow the duplicates and what follows from them, also under the next leader', () => {
-  function script(lab: Lab): void {
-    reelect(lab, 1);
-    lab.image('broken:1', { exits: { after: '2s', code: 1 } });
-    for (const image of ['migrate', 'broken']) {
-      lab.service.create(`${image}-all`, { image: `${image}:1`, mode: 'global-job' });
-      for (const [replicas, maxConcurrent] of [
-        [1, 1],
-        [7, 2],
-        [2, 3],
-      ] as const) {
-        const name = `${image}-${replicas}`;
-        lab.service.create(name, { image: `${image}:1`, mode: 'replicated-job', replicas, maxConcurrent });
+test(
+  'the invariants allow the duplicates and what follows from them, also under the next leader',
+  inFullRun,
+  () => {
+    function script(lab: Lab): void {
+      reelect(lab, 1);
+      lab.image('broken:1', { exits: { after: '2s', code: 1 } });
+      for (const image of ['migrate', 'broken']) {
+        lab.service.create(`${image}-all`, { image: `${image}:1`, mode: 'global-job' });
+        for (const [replicas, maxConcurrent] of [
+          [1, 1],
+          [7, 2],
+          [2, 3],
+        ] as const) {
+          const name = `${image}-${replicas}`;
+          lab.service.create(name, { image: `${image}:1`, mode: 'replicated-job', replicas, maxConcurrent });
+        }
       }
+      lab.wait('20s');
+      lab.service.update('migrate-7', { force: true });
+      lab.wait('10s');
+      lab.crash('manager1');
+      lab.restart('manager1');
+      lab.wait('1m');
     }
-    lab.wait('20s');
-    lab.service.update('migrate-7', { force: true });
-    lab.wait('10s');
-    lab.crash('manager1');
-    lab.restart('manager1');
-    lab.wait('1m');
-  }
-  const { failure } = runScenario({ title: 'test', cluster, script }, { seed: '1', invariants: true });
-  expect(failure).toBeUndefined();
-});
+    const { failure } = runScenario({ title: 'test', cluster, script }, { seed: '1', invariants: true });
+    expect(failure).toBeUndefined();
+  },
+);

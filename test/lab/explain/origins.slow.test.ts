@@ -3,15 +3,18 @@
 import { expect, test } from 'vitest';
 import { playSession } from '../../bench/causes.ts';
 import { basic, further } from '../../bench/mistakes.ts';
-import { cases } from '../../support/cases.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainerAfter } from './explainer.ts';
 
 test.each(
-  [basic, ...further].flatMap((sample) => sample.mistakes.map(([name], i) => [name, sample, i + 1] as const)),
-)('the mistake is a root: %s', (_, sample, number) => {
-  const noisy = sample === basic ? 1 : cases(0, 1);
-  expect(playSession(sample, number + noisy * sample.mistakes.length, true)).toMatchObject({
+  tierItems(
+    [basic, ...further].flatMap((sample) =>
+      sample.mistakes.map(([name], i) => [name, sample, i + 1] as const),
+    ),
+  ),
+)('the mistake is a root: %s', inBothTiers, (_, sample, number) => {
+  expect(playSession(sample, number + sample.mistakes.length, true)).toMatchObject({
     hasSymptom: true,
     isNamed: true,
   });

@@ -9,6 +9,7 @@ import type { Explanation, NodeRow } from '../../../src/lab/explain/explanation.
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import { filterNames } from '../../../src/simulation/manager/scheduler/filter.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { explain, explained, explainIn, linkOf, play, sentences } from './harness.ts';
 
 function rowOf(explanation: Explanation | undefined, node: string): NodeRow {
@@ -243,7 +244,7 @@ describe('a task that has been placed', () => {
   });
 });
 
-test('every other node gets a remedy, in any swarm', () => {
+test('every other node gets a remedy, in any swarm', inBothTiers, () => {
   fc.assert(
     fc.property(
       fc.record({

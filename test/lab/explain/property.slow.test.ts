@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { caseCount, cases, sampled } from '../../support/cases.ts';
+import { caseCount, cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { explainIn, playUntil, run, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
@@ -41,7 +41,7 @@ function recordOf({ scenario, seed, time }: { scenario: number; seed: string; ti
   return RunRecord.of(playUntil(found, seed, time).world);
 }
 
-test('every event of every run is ultimately caused by a command or a fault', () => {
+test('every event of every run is ultimately caused by a command or a fault', inBothTiers, () => {
   fc.assert(
     fc.property(moments, (moment) => {
       const record = recordOf(moment);
@@ -57,7 +57,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
   );
 });
 
-test('every explanation at any time follows the style rules and has a root', () => {
+test('every explanation at any time follows the style rules and has a root', inBothTiers, () => {
   fc.assert(
     fc.property(moments, fc.infiniteStream(fc.nat()), (moment, choices) => {
       const record = recordOf(moment);
@@ -71,8 +71,9 @@ test('every explanation at any time follows the style rules and has a root', () 
   );
 });
 
-test.each(sampled(scenarios, 16).map((scenario) => [scenario.title, scenario] as const))(
+test.each(tierItems(scenarios).map((scenario) => [scenario.title, scenario] as const))(
   'everything that can be explained at the end of: %s',
+  inBothTiers,
   (_title, scenario) => {
     const { outcome, world } = run(scenario, '1');
     expect(outcome.failure).toBeUndefined();

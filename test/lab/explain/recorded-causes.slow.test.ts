@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { explanationText, type Lab, runScenario } from '../../../src/index.ts';
-import { assertScenario } from '../../../src/testing.ts';
+import { assertScenario } from '../../support/brief-library.ts';
 import { unwrapped } from '../../tools/report/unwrapped.ts';
 import { commandsOnScripts } from '../../tools/sweep/commands.ts';
 

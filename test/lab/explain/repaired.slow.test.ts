@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { requestsOf } from '../../../src/lab/explain/network/recorded-requests.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn } from './harness.ts';
 
@@ -76,40 +76,33 @@ function harmedSubjects(record: RunRecord, host: string, tasks: number): readonl
   ];
 }
 
-test(
-  'after the repair, the harmful fault is named, and none of the harmless ones',
-  async () => {
-    const questions = new Map<string, { asked: number; right: number }>();
-    const wrong: string[] = [];
-    for (const { seed, cause, others, position, isUpdated, length, wait } of fc.sample(
-      fc.noBias(run),
-      runs,
-    )) {
-      const lines = others.toSpliced(position, 0, cause).map(({ line }) => `sleep 1; ${line}`);
-      const script = `lab cluster --managers 3 --workers 4 --seed ${seed}
+test('after the repair, the harmful fault is named, and none of the harmless ones', inBothTiers, async () => {
+  const questions = new Map<string, { asked: number; right: number }>();
+  const wrong: string[] = [];
+  for (const { seed, cause, others, position, isUpdated, length, wait } of fc.sample(fc.noBias(run), runs)) {
+    const lines = others.toSpliced(position, 0, cause).map(({ line }) => `sleep 1; ${line}`);
+    const script = `lab cluster --managers 3 --workers 4 --seed ${seed}
       docker service create -q --name web --replicas 3 -p 80:80 --constraint node.role==worker --constraint node.hostname!=worker4 web:1
       ${isUpdated ? 'docker service update -q --env-add LOG=debug web; sleep 5' : ''}
       lab load manager1:80 --for ${length + 10}s & ${lines.join('; ')}
       sleep ${length}; lab repair; docker node update --availability active ${cause.host}; wait; sleep ${wait}`;
-      const record = RunRecord.of((await sessionAfter(script)).session.swarm.world);
-      for (const subject of harmedSubjects(record, cause.host, isUpdated ? 6 : 3)) {
-        const text = explanationText(explainIn(record, subject));
-        const isRight =
-          cause.name.test(text) &&
-          !/LOG=debug|update-monitor/.test(text) &&
-          !others.some(({ name }) => name.test(text));
-        const kind = subject.replace(/\d/, 'N');
-        const { asked = 0, right = 0 } = questions.get(kind) ?? {};
-        questions.set(kind, { asked: asked + 1, right: right + Number(isRight) });
-        if (!isRight) wrong.push(`${script}\nlab explain ${subject}\n${text}`);
-      }
+    const record = RunRecord.of((await sessionAfter(script)).session.swarm.world);
+    for (const subject of harmedSubjects(record, cause.host, isUpdated ? 6 : 3)) {
+      const text = explanationText(explainIn(record, subject));
+      const isRight =
+        cause.name.test(text) &&
+        !/LOG=debug|update-monitor/.test(text) &&
+        !others.some(({ name }) => name.test(text));
+      const kind = subject.replace(/\d/, 'N');
+      const { asked = 0, right = 0 } = questions.get(kind) ?? {};
+      questions.set(kind, { asked: asked + 1, right: right + Number(isRight) });
+      if (!isRight) wrong.push(`${script}\nlab explain ${subject}\n${text}`);
     }
-    if (process.env.CASES !== undefined) process.stdout.write(`${JSON.stringify([...questions])}\n`);
-    expect(wrong).toEqual([]);
-    expect(questions.size).toBeGreaterThan(0);
-  },
-  runs * 60_000,
-);
+  }
+  if (process.env.CASES !== undefined) process.stdout.write(`${JSON.stringify([...questions])}\n`);
+  expect(wrong).toEqual([]);
+  expect(questions.size).toBeGreaterThan(0);
+});
 
 test('an earlier update is no cause merely because `docker kill` needs the ID of its container', async () => {
   const { session } = await sessionAfter(`lab cluster --managers 3 --workers 4 --seed 502

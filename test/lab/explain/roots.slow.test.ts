@@ -7,7 +7,7 @@ import { chainOf } from '../../../src/lab/explain/explanation.ts';
 import { causesOf } from '../../../src/lab/explain/origins/causes.ts';
 import { type Change, RunRecord } from '../../../src/lab/explain/record.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { play } from './harness.ts';
 
@@ -44,7 +44,7 @@ function expectOwnRoots(world: SwarmWorld): void {
 
 const numRuns = caseCount(6, 20);
 
-test('after random faults and commands, every change is traced to one of them', async () => {
+test('after random faults and commands, every change is traced to one of them', inBothTiers, async () => {
   await fc.assert(
     fc.asyncProperty(plans(), async (plan) => {
       const swarm = await swarmAfter(plan);
@@ -54,7 +54,7 @@ test('after random faults and commands, every change is traced to one of them', 
   );
 });
 
-test('when services come and go in quick succession, none is traced to another', () => {
+test('when services come and go in quick succession, none is traced to another', inBothTiers, () => {
   const step = fc.record({
     name: fc.constantFrom('web', 'db', 'log'),
     replicas: fc.nat(4),

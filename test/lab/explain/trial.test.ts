@@ -9,7 +9,7 @@ import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { followAdvice } from '../../bench/follow-advice.ts';
 import { brokenSystem } from '../../bench/neighbours.ts';
-import { cases } from '../../support/cases.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { explainerAfter } from './explainer.ts';
 import { play } from './harness.ts';
 
@@ -148,8 +148,9 @@ test('a fix that meets a race says what its harmful side leaves', () => {
 });
 
 // In system 141, the fix moves a crash loop away from its volume, and the trial ends between two restarts.
-test.each([141, ...Array.from({ length: cases(2, 20) }, (_, i) => i + 1)])(
+test.each(tierItems([141, ...Array.from({ length: 20 }, (_, i) => i + 1)], { inGate: (_, i) => i < 3 }))(
   'the advice for generated system %i keeps its word',
+  inBothTiers,
   (number) => {
     const lab = brokenSystem(number);
     expect(lab && followAdvice(lab, 'web', lab.explain('web'))).not.toBeOneOf(['fails', 'harms']);

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { falseClaims } from './claims.ts';
 import { explainIn, play } from './harness.ts';
@@ -14,7 +14,7 @@ import { styleViolations } from './style-rules.ts';
 /** Limited because each subject may try advice in its own copy of the world. */
 const maxSubjects = 12;
 
-test('no explanation contradicts the world after random faults and commands', async () => {
+test('no explanation contradicts the world after random faults and commands', inBothTiers, async () => {
   await fc.assert(
     fc.asyncProperty(plans(), async (plan) => {
       const swarm = await swarmAfter(plan);

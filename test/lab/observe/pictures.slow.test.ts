@@ -11,7 +11,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import { reader } from '../../../src/simulation/store/store.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inFullRun } from '../../support/tiers.ts';
 
 /** `.ci/full` has no time limit. */
 
@@ -106,7 +106,7 @@ const raftLine = fc.constantFrom(
   'lab drop SELF manager3 --type append & docker node update --label-add a=$RANDOM SELF &',
 );
 
-test("the drawn logs are the managers' logs", async () => {
+test("the drawn logs are the managers' logs", inFullRun, async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(
@@ -122,7 +122,7 @@ test("the drawn logs are the managers' logs", async () => {
       },
     ),
     {
-      numRuns: caseCount(6, 15),
+      numRuns: caseCount(15),
       examples: [[1, 3, [lose, many, 'lab heal', 'true']]],
       endOnFailure: true,
     },
@@ -199,7 +199,7 @@ const updateLine = fc.oneof(
   },
 );
 
-test('the lanes are the tasks, and the past is shown as it was', async () => {
+test('the lanes are the tasks, and the past is shown as it was', inFullRun, async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(
@@ -229,7 +229,7 @@ test('the lanes are the tasks, and the past is shown as it was', async () => {
       },
     ),
     {
-      numRuns: caseCount(12, 30),
+      numRuns: caseCount(30),
       examples: [
         [1, [updateTo('soon'), updateTo('late'), updateTo('soon', '--update-failure-action continue')]],
       ],

@@ -11,7 +11,7 @@ import { RequestTraces } from '../../../src/lab/observe/view-model/network/reque
 import type { SwarmTypes } from '../../../src/simulation/cluster/types.ts';
 import { hour } from '../../../src/simulation/model/duration.ts';
 import type { SimEvent } from '../../../src/simulation/sim/event.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 
 const create = 'docker service create -d --name';
 const onManager = '--constraint node.role==manager';
@@ -129,7 +129,7 @@ const target = fc.constantFrom(
 );
 const losses = ['closed port', 'off', 'frozen', 'cut', 'dropped'];
 
-test("the drawn path of a request is the request's real path", async () => {
+test("the drawn path of a request is the request's real path", inBothTiers, async () => {
   const seen = new Set<string>();
   const rounds = fc.array(fc.tuple(change, fc.constantFrom('1ms', '300ms', '20s'), target), {
     minLength: 4,

@@ -6,7 +6,7 @@ import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
 import { readingsOf } from '../../../src/tools/run/measuring.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inFullRun } from '../../support/tiers.ts';
 import { CommandHarness } from '../commands/harness.ts';
 
 const withoutMethod = new Map([
@@ -132,7 +132,7 @@ const stateOf = ({ digest, session }: CommandHarness) => ({
   measurements: readingsOf(session),
 });
 
-test('methods and commands have the same effects and the same refusals', () => {
+test('methods and commands have the same effects and the same refusals', inFullRun, () => {
   const counts = { done: 0, refused: 0 };
   const property = fc.property(fc.array(anyStep, { maxLength: 40, size: 'max' }), (steps) => {
     const [byCommands, byMethods] = [started(), started()];
@@ -150,7 +150,7 @@ test('methods and commands have the same effects and the same refusals', () => {
       counts[err === '' ? 'done' : 'refused'] += 1;
     }
   });
-  fc.assert(property, { numRuns: caseCount(20, 150) });
+  fc.assert(property, { numRuns: caseCount(150) });
   expect(Math.min(counts.done, counts.refused)).toBeGreaterThan(50);
 });
 

@@ -6,7 +6,7 @@ import type { Condition, Operator } from '../../../src/lab/properties/conditions
 import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 
@@ -112,8 +112,9 @@ const needingContainers: Partial<Record<Operator, RegExp>> = {
 
 const seen = new Set<string>();
 
-test.each(Object.entries(conditions))(
+test.each(tierItems(Object.entries(conditions), { inGate: (_, i) => i === 7 }))(
   'the verdicts of `%s` equal those of a naive evaluator',
+  inBothTiers,
   async (kind, forms) => {
     const check = fc.asyncProperty(
       plans,
@@ -216,47 +217,51 @@ const crashLoop = {
   operator: 'always',
 } as const;
 
-test('so do those of a property that is stated during an outage, or that a crash loop meets', async () => {
-  const verdicts = new Set<string>();
-  const check = fc.asyncProperty(
-    fc.noBias(outages),
-    async ({ seed, exitsAfter, fault, statedAt, within, operator }) => {
-      const image = exitsAfter && `lab image app:1 --exit 1 --after ${exitsAfter}; `;
-      const lines: Line[] = [
-        ['5s', 'docker service create -d --name web --constraint node.role==worker app:1'],
-        ['20s', `${image}lab ${fault} worker1`],
-        ['30s', 'lab repair'],
-      ];
-      const setup = { managers: 3, workers: 1, seed, until: '150s' };
-      const recorded = await record(lines, setup, { sendsRequests: false, repairs: false, tail: 0 });
-      const start = statedAt * second;
-      // An outage that is open at the end of the trace is left out.
-      const states = recorded.states
-        .slice(
-          recorded.states.findLastIndex(({ at }) => at <= start),
-          recorded.states.findLastIndex(({ healthy }) => healthy > 0) + 1,
-        )
-        .map((state) => ({ ...state, at: Math.max(state.at, start) }));
-      const values = states.map(({ healthy }) => healthy >= 1 === (operator === 'always'));
-      const expected = naiveVerdict(
-        operator,
-        within,
-        values,
-        { states, end: 0 },
-        { needsContainers: true, hasRunBefore: true },
-      );
-      const text = `${operator} web.running ${operator === 'always' ? '>=' : '<'} 1 within ${within}s`;
-      const stated: Line = [`${statedAt}s`, `lab property '${text}'`];
-      const inOrder = [...lines, stated].sort(
-        ([one], [other]) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
-      );
-      const [failure] = (await runLines(inOrder, setup)).properties.failures;
-      expect(failure === undefined ? 'held' : `violated at ${failure.at}`).toBe(expected);
-      verdicts.add(
-        failure?.found.match(/crashes soon|when it was stated/)?.[0] ?? failure?.verdict ?? 'held',
-      );
-    },
-  );
-  await fc.assert(check, { numRuns: 1 + caseCount(10, 100), examples: [[crashLoop]], endOnFailure: true });
-  expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
-});
+test(
+  'so do those of a property that is stated during an outage, or that a crash loop meets',
+  inBothTiers,
+  async () => {
+    const verdicts = new Set<string>();
+    const check = fc.asyncProperty(
+      fc.noBias(outages),
+      async ({ seed, exitsAfter, fault, statedAt, within, operator }) => {
+        const image = exitsAfter && `lab image app:1 --exit 1 --after ${exitsAfter}; `;
+        const lines: Line[] = [
+          ['5s', 'docker service create -d --name web --constraint node.role==worker app:1'],
+          ['20s', `${image}lab ${fault} worker1`],
+          ['30s', 'lab repair'],
+        ];
+        const setup = { managers: 3, workers: 1, seed, until: '150s' };
+        const recorded = await record(lines, setup, { sendsRequests: false, repairs: false, tail: 0 });
+        const start = statedAt * second;
+        // An outage that is open at the end of the trace is left out.
+        const states = recorded.states
+          .slice(
+            recorded.states.findLastIndex(({ at }) => at <= start),
+            recorded.states.findLastIndex(({ healthy }) => healthy > 0) + 1,
+          )
+          .map((state) => ({ ...state, at: Math.max(state.at, start) }));
+        const values = states.map(({ healthy }) => healthy >= 1 === (operator === 'always'));
+        const expected = naiveVerdict(
+          operator,
+          within,
+          values,
+          { states, end: 0 },
+          { needsContainers: true, hasRunBefore: true },
+        );
+        const text = `${operator} web.running ${operator === 'always' ? '>=' : '<'} 1 within ${within}s`;
+        const stated: Line = [`${statedAt}s`, `lab property '${text}'`];
+        const inOrder = [...lines, stated].sort(
+          ([one], [other]) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
+        );
+        const [failure] = (await runLines(inOrder, setup)).properties.failures;
+        expect(failure === undefined ? 'held' : `violated at ${failure.at}`).toBe(expected);
+        verdicts.add(
+          failure?.found.match(/crashes soon|when it was stated/)?.[0] ?? failure?.verdict ?? 'held',
+        );
+      },
+    );
+    await fc.assert(check, { numRuns: 1 + caseCount(10, 100), examples: [[crashLoop]], endOnFailure: true });
+    expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
+  },
+);

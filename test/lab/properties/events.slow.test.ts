@@ -6,6 +6,7 @@ import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/sch
 import { assert } from '../../../src/simulation/sim/assert.ts';
 import { counterexampleOf } from '../../../src/tools/campaign/counterexample.ts';
 import { checkDefinition, type TestDefinition } from '../../../src/tools/run/check-test.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { script } from '../../tools/campaign/harness.ts';
 
 /** Four services with one property each. */
@@ -55,7 +56,7 @@ test('shrinking pays only for the violated property, and stops at its budget', a
   expect(found.checked.run.session.properties.results).toHaveLength(5);
 });
 
-test('shrinking keeps a schedule under which no other property fails first', async () => {
+test('shrinking keeps a schedule under which no other property fails first', inFullRun, async () => {
   // Alone, the first property shrinks to the last fault, which violates the second one sooner.
   const workload = script(`lab cluster --managers 1 --workers 2
     docker service create -q --name web --mode global nginx

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { type Line, runLines } from './run.ts';
 
 const silent: readonly string[] = [
@@ -40,29 +40,33 @@ function run({ seed, behaviour, steps }: Plan, ...first: string[]) {
   return runLines(lines, { workers: 1, seed, until: `${time + 1}s` });
 }
 
-test('a condition with a limit fails exactly when its measurement has a longer outage', async () => {
-  const seen = new Set<boolean>();
-  const check = fc.asyncProperty(
-    plans,
-    fc.constantFrom(...silent, 'web responds'),
-    async (plan, condition) => {
-      const { properties } = await run(plan, `lab measure '${condition}'`);
-      const [{ outages, longest } = expect.unreachable()] = properties.meters.map((meter) => meter.read());
-      const isOver = outages.every((outage) => outage.isOver);
-      // The limits are the nearest milliseconds on both sides of the longest outage.
-      const limits = isOver ? [Math.ceil(1000 * longest) - 1, Math.floor(1000 * longest) + 1] : [60_000];
-      for (const limit of limits.filter((each) => each > 0)) {
-        const limited = await run(plan, `lab property 'always ${condition} within ${limit}ms'`);
-        expect(limited.properties.hasFailed, `${limit} ms`).toBe(!isOver || 1000 * longest > limit);
-        seen.add(limited.properties.hasFailed);
-      }
-    },
-  );
-  await fc.assert(check, { numRuns: caseCount(6, 80) });
-  expect(seen.size).toBe(2);
-});
+test(
+  'a condition with a limit fails exactly when its measurement has a longer outage',
+  inFullRun,
+  async () => {
+    const seen = new Set<boolean>();
+    const check = fc.asyncProperty(
+      plans,
+      fc.constantFrom(...silent, 'web responds'),
+      async (plan, condition) => {
+        const { properties } = await run(plan, `lab measure '${condition}'`);
+        const [{ outages, longest } = expect.unreachable()] = properties.meters.map((meter) => meter.read());
+        const isOver = outages.every((outage) => outage.isOver);
+        // The limits are the nearest milliseconds on both sides of the longest outage.
+        const limits = isOver ? [Math.ceil(1000 * longest) - 1, Math.floor(1000 * longest) + 1] : [60_000];
+        for (const limit of limits.filter((each) => each > 0)) {
+          const limited = await run(plan, `lab property 'always ${condition} within ${limit}ms'`);
+          expect(limited.properties.hasFailed, `${limit} ms`).toBe(!isOver || 1000 * longest > limit);
+          seen.add(limited.properties.hasFailed);
+        }
+      },
+    );
+    await fc.assert(check, { numRuns: caseCount(80) });
+    expect(seen.size).toBe(2);
+  },
+);
 
-test('a measurement that sends no requests changes no outcome', async () => {
+test('a measurement that sends no requests changes no outcome', inBothTiers, async () => {
   const stated = fc.subarray(["lab property 'web.running >= 1 within 20s'", "lab property 'all converged'"]);
   const check = fc.asyncProperty(
     plans,

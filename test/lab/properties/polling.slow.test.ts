@@ -12,7 +12,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
+import { caseCount, firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
 const seed = firstSeed;
@@ -93,12 +93,16 @@ function expectSame(actual: Observation, reference: Observation): void {
   }
 }
 
-test.each([...cases.entries()])('case %i has the same results with fewer events', async (_, given) => {
-  const [quiet, reference] = [await observe(given, () => {}), await observe(given, sendEveryRequest)];
-  expectSame(quiet, reference);
-  expect(quiet.story).not.toEqual([]);
-  expect(quiet.events).toBeLessThan(reference.events);
-});
+test.each(tierItems([...cases.entries()], { inGate: (_, i) => i === 2 }))(
+  'case %i has the same results with fewer events',
+  inBothTiers,
+  async (_, given) => {
+    const [quiet, reference] = [await observe(given, () => {}), await observe(given, sendEveryRequest)];
+    expectSame(quiet, reference);
+    expect(quiet.story).not.toEqual([]);
+    expect(quiet.events).toBeLessThan(reference.events);
+  },
+);
 
 test('the comparison fails if one successful request is trusted until the next fault', async () => {
   const app = 'services: { web: { image: nginx, ports: ["80:80"], deploy: { mode: global } } }';

@@ -8,6 +8,7 @@ import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
 import { root } from '../../support/builds.ts';
 import { cli } from '../../support/built.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-optional-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -20,7 +21,7 @@ function run(script: string, { TZ = 'UTC', command = cli } = {}): string {
   return spawnSync(process.execPath, [command, 'run', file], options).stdout;
 }
 
-test('the tools read files and input, write files, and leave other input to the loop', () => {
+test('the tools read files and input, write files, and leave other input to the loop', inFullRun, () => {
   const output = run(`echo left | { sqlite3 a.db 'create table t(x); insert into t values (1)'; cat; }
     echo "insert into t values ('ö'); select * from t;" | sqlite3 -header a.db
     sqlite3 a.db 'select * from u'; echo $?
@@ -29,7 +30,7 @@ test('the tools read files and input, write files, and leave other input to the 
   expect(output).toBe('left\nx\n1\nö\nError: no such table: u\n1\n1\n# Hé\n');
 });
 
-test('time and randomness come from the world', () => {
+test('time and randomness come from the world', inFullRun, () => {
   const script = `sleep 1000; date '+%F %T|%F %T'
     sqlite3 :memory: "select datetime('now'), datetime('now', 'localtime'); select random(), hex(randomblob(8))"`;
   const first = run(script);

@@ -7,6 +7,7 @@ import { Session } from '../../../src/lab/session/session.ts';
 import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { type Stream, Streams } from '../../../src/simulation/sim/random.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 type Typed = readonly [at: number, machine: string, line: string];
 
@@ -134,7 +135,7 @@ describe('Ctrl-C', () => {
   });
 });
 
-test('a loop in which no time passes is stopped', async () => {
+test('a loop in which no time passes is stopped', inFullRun, async () => {
   const { seen } = await play(
     [
       [10, 'worker1', "trap '' INT; while :; do :; done"],

@@ -5,6 +5,7 @@ import { nextOutput, type ScriptedLine } from '../../../src/simulation/model/ima
 import type { LogRequest, TaskLog } from '../../../src/simulation/model/messages.ts';
 import type { ContainerSpec, Labels } from '../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
+import { inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { createReadyWorker, nodeId, task, type Worker } from './worker.ts';
 
 const hello: ScriptedLine = { kind: 'once', after: 0, stream: 'stdout', text: 'hello' };
@@ -145,7 +146,7 @@ describe('container logs', () => {
     expect([...worker.disk.keys()]).not.toContain('log/t1');
   });
 
-  it('are limited to 1,000 lines', () => {
+  it('are limited to 1,000 lines', inFullRun, () => {
     const worker = createWriting([
       hello,
       { kind: 'every', every: second / 1000, stream: 'stdout', text: 'more' },
@@ -248,7 +249,7 @@ describe('a subscription that follows', () => {
     expect(published(worker, 7)).toHaveLength(before);
   });
 
-  it('misses no line of a burst that is longer than a container keeps', () => {
+  it('misses no line of a burst that is longer than a container keeps', inFullRun, () => {
     const worker = createWriting([{ kind: 'every', every: second / 1000, stream: 'stdout', text: 'more' }]);
     subscribe(worker, 7, { follow: true });
     worker.assign(task('t1', ours));
@@ -260,7 +261,7 @@ describe('a subscription that follows', () => {
   });
 });
 
-it('scripted lines are written in order, on time and once each (property)', () => {
+it('scripted lines are written in order, on time and once each (property)', inBothTiers, () => {
   const text = fc.string();
   const stream = fc.constantFrom('stdout' as const, 'stderr' as const);
   const line = fc.oneof(

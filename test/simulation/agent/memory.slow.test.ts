@@ -2,9 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { initialHeap } from '../../../src/simulation/model/images/heap.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { runWith } from '../../lab/shell/run.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 import { check, graded } from '../../tools/stack-check/checks.ts';
 
@@ -61,7 +62,7 @@ test.each([
   expect(graded(await check(text, [], readSettings(settings, 'swarmlab.yml')))).toEqual(findings);
 });
 
-test('a search and the stack check find the cascade, and reservations cure it', async () => {
+test('a search and the stack check find the cascade, and reservations cure it', inFullRun, async () => {
   const settings =
     'managers: 1\nworkers: 2\nmemory: 4g\nimages: { shop/app: { memory: 3g, responds_after: 20s } }';
   const stack = (resources: string) =>

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { hour, millisecond, second } from '../../../src/simulation/model/duration.ts';
 import type { DispatcherCall } from '../../../src/simulation/model/messages.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { createReadyWorker, createWorker, latency, reported, task, type Worker } from './worker.ts';
 
 type Method = DispatcherCall['method'];
@@ -437,80 +438,86 @@ describe('under random faults', () => {
     fc.record({ act: fc.constant('wait' as const), time: fc.integer({ min: 1, max: 8_000 }) }),
   );
 
-  it('no reported state goes back, and a restored session runs exactly what is assigned (property)', () => {
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-        const worker = createWorker();
-        worker.script('image1', { run: { kind: 'exit', after: 3 * second, code: 0 } });
-        worker.script('image2', { start: { kind: 'error', text: 'no such file' } });
-        worker.script('image3', { pull: { kind: 'denied' } });
-        worker.script('image4', { stop: { kind: 'ignore' } });
-        const wanted = new Map<string, TaskState>();
-        for (const s of steps) {
-          const id = 'id' in s ? `t${s.id}` : '';
-          switch (s.act) {
-            case 'assign':
-              if (wanted.has(id) || worker.reports.some(({ taskId }) => taskId === id)) break;
-              wanted.set(id, TaskState.Ready);
-              worker.assign(
-                task(id, { desiredState: TaskState.Ready, container: { image: `image${s.image}` } }),
-              );
-              break;
-            case 'park':
-            case 'run':
-            case 'shutdown': {
-              const desired = { park: TaskState.Ready, run: TaskState.Running, shutdown: TaskState.Shutdown }[
-                s.act
-              ];
-              const old = wanted.get(id);
-              if (old === undefined || desired < old) break;
-              wanted.set(id, desired);
-              worker.desire(desired, id);
-              break;
+  it(
+    'no reported state goes back, and a restored session runs exactly what is assigned (property)',
+    inBothTiers,
+    () => {
+      fc.assert(
+        fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
+          const worker = createWorker();
+          worker.script('image1', { run: { kind: 'exit', after: 3 * second, code: 0 } });
+          worker.script('image2', { start: { kind: 'error', text: 'no such file' } });
+          worker.script('image3', { pull: { kind: 'denied' } });
+          worker.script('image4', { stop: { kind: 'ignore' } });
+          const wanted = new Map<string, TaskState>();
+          for (const s of steps) {
+            const id = 'id' in s ? `t${s.id}` : '';
+            switch (s.act) {
+              case 'assign':
+                if (wanted.has(id) || worker.reports.some(({ taskId }) => taskId === id)) break;
+                wanted.set(id, TaskState.Ready);
+                worker.assign(
+                  task(id, { desiredState: TaskState.Ready, container: { image: `image${s.image}` } }),
+                );
+                break;
+              case 'park':
+              case 'run':
+              case 'shutdown': {
+                const desired = {
+                  park: TaskState.Ready,
+                  run: TaskState.Running,
+                  shutdown: TaskState.Shutdown,
+                }[s.act];
+                const old = wanted.get(id);
+                if (old === undefined || desired < old) break;
+                wanted.set(id, desired);
+                worker.desire(desired, id);
+                break;
+              }
+              case 'remove':
+                wanted.delete(id);
+                worker.unassign(id);
+                break;
+              case 'crash':
+                worker.crash();
+                break;
+              case 'leader':
+                worker.changeLeader();
+                break;
+              case 'lose':
+                worker.lost = (what) => what === s.what;
+                break;
+              case 'mend':
+                mend(worker);
+                break;
+              case 'wait':
+                worker.advance(s.time * millisecond);
             }
-            case 'remove':
-              wanted.delete(id);
-              worker.unassign(id);
-              break;
-            case 'crash':
-              worker.crash();
-              break;
-            case 'leader':
-              worker.changeLeader();
-              break;
-            case 'lose':
-              worker.lost = (what) => what === s.what;
-              break;
-            case 'mend':
-              mend(worker);
-              break;
-            case 'wait':
-              worker.advance(s.time * millisecond);
           }
-        }
-        mend(worker);
-        // Time for a session, a pull that was lost and a stop.
-        worker.advance(120 * second);
+          mend(worker);
+          // Time for a session, a pull that was lost and a stop.
+          worker.advance(120 * second);
 
-        const last = new Map<string, number>();
-        for (const { taskId, status } of worker.reports) {
-          expect(status.state).toBeGreaterThanOrEqual(last.get(taskId) ?? 0);
-          last.set(taskId, status.state);
-        }
-        expect([...worker.agent.tasks.keys()].sort()).toEqual([...wanted.keys()].sort());
-        expect(worker.agent.reports.size).toBe(0);
-        const running = [...worker.agent.tasks.values()]
-          .filter(({ task: { status } }) => status.state === TaskState.Running)
-          .map(({ task: { id } }) => id);
-        expect(worker.running().sort()).toEqual(running.sort());
-        for (const [id, desired] of wanted) {
-          const status = worker.agent.tasks.get(id)?.task.status;
-          expect(last.get(id)).toBe(status?.state);
-          // A task is in its desired state, unless it has exited by itself.
-          if ((status?.state ?? 0) <= TaskState.Running) expect(status?.state).toBe(desired);
-        }
-      }),
-      { numRuns: 300 },
-    );
-  });
+          const last = new Map<string, number>();
+          for (const { taskId, status } of worker.reports) {
+            expect(status.state).toBeGreaterThanOrEqual(last.get(taskId) ?? 0);
+            last.set(taskId, status.state);
+          }
+          expect([...worker.agent.tasks.keys()].sort()).toEqual([...wanted.keys()].sort());
+          expect(worker.agent.reports.size).toBe(0);
+          const running = [...worker.agent.tasks.values()]
+            .filter(({ task: { status } }) => status.state === TaskState.Running)
+            .map(({ task: { id } }) => id);
+          expect(worker.running().sort()).toEqual(running.sort());
+          for (const [id, desired] of wanted) {
+            const status = worker.agent.tasks.get(id)?.task.status;
+            expect(last.get(id)).toBe(status?.state);
+            // A task is in its desired state, unless it has exited by itself.
+            if ((status?.state ?? 0) <= TaskState.Running) expect(status?.state).toBe(desired);
+          }
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 });

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { Client, leaveSwarm, readLogs } from './client.ts';
 import { assembledSwarm, createRunning, machines, record, refusal, runningTasks } from './helpers.ts';
 import { expectRecovery } from './recovery.ts';
@@ -44,7 +45,7 @@ function managerOfAgent(swarm: Swarm, host: string): string | undefined {
 
 const names = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 
-test('only replies reach a closed port, and the swarm recovers once all ports are open', () => {
+test('only replies reach a closed port, and the swarm recovers once all ports are open', inFullRun, () => {
   const steps = fc.array(
     fc.record({ host: fc.constantFrom(...names), after: fc.integer({ min: 0, max: 40 }) }),
     { minLength: 1, maxLength: 8 },

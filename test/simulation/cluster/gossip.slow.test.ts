@@ -7,6 +7,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
 import type { Fault } from '../../../src/simulation/sim/fault.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import { assembledSwarm, record, runningTasks } from './helpers.ts';
@@ -63,7 +64,7 @@ const sizes = fc.record({
   replicas: fc.integer({ min: 1, max: 12 }),
 });
 
-test('three seconds after the last change, all members have the same, correct view', () => {
+test('three seconds after the last change, all members have the same, correct view', inBothTiers, () => {
   fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 12 }), ({ seed, managers, workers, replicas }, other) => {
       const swarm = assembledSwarm(managers, workers, seed);
@@ -157,7 +158,7 @@ const troubles = fc.array(
   { minLength: 1, maxLength: 5 },
 );
 
-test('after any faults, requests at every node make all views converge', () => {
+test('after any faults, requests at every node make all views converge', inBothTiers, () => {
   fc.assert(
     fc.property(sizes, troubles, ({ seed, workers, replicas }, list) => {
       const swarm = assembledSwarm(1, workers, seed);

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
-import { caseSeeds } from '../../support/cases.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
+import { caseSeeds, inBothTiers } from '../../support/tiers.ts';
 
 const seeds = caseSeeds(100, 1000).map((seed) => seed + 1);
 
@@ -42,7 +42,7 @@ const reactions: Record<string, (lab: CreatedLab) => number> = {
 
 describe.each(Object.entries(reactions))('%s', (_, reaction) => {
   // A random pause meets every timer in any phase by itself. Only the ticks of the managers need their own phases.
-  test.each([0, 2])('after %i s as soon as after a long random pause', (pause) => {
+  test.each([0, 2])('after %i s as soon as after a long random pause', inBothTiers, (pause) => {
     const sample = (first: number, wait: (lab: CreatedLab) => number) =>
       seeds.map((seed) => {
         const lab = createLab({ managers: 3, workers: 1, seed: first + seed });
@@ -59,7 +59,7 @@ describe.each(Object.entries(reactions))('%s', (_, reaction) => {
   });
 });
 
-test('the managers do not tick together', () => {
+test('the managers do not tick together', inBothTiers, () => {
   const fractions = seeds.slice(0, 40).map((seed) => {
     const lab = createLab({ managers: 3, workers: 0, seed });
     lab.crash('manager1');
@@ -91,7 +91,7 @@ test.each(['crash', 'isolate', 'pause'] as const)(
   },
 );
 
-test('the invariants hold for a fault just after the phases were drawn', () => {
+test('the invariants hold for a fault just after the phases were drawn', inBothTiers, () => {
   for (const seed of seeds.slice(0, 20)) {
     const lab = createLab({ managers: 3, workers: 1, seed, invariants: true, heartbeatTick: 1 + (seed % 3) });
     for (const each of [lab.clone({ seed: seed + 1 }), lab]) {

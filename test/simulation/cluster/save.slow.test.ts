@@ -10,6 +10,7 @@ import { volumeSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import type { Mount } from '../../../src/simulation/model/spec.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
@@ -30,7 +31,7 @@ function pass(swarm: Swarm, events: number): void {
   for (let i = 0; i < events; i++) swarm.world.step();
 }
 
-test('a swarm that is saved and loaded at any event continues unchanged', async () => {
+test('a swarm that is saved and loaded at any event continues unchanged', inBothTiers, async () => {
   const pauses = fc.array(fc.tuple(fc.nat(), fc.nat(400)), { minLength: 8, maxLength: 12 });
   await fc.assert(
     fc.asyncProperty(plans(), pauses, async (plan, drawn) => {
@@ -52,7 +53,7 @@ test('a swarm that is saved and loaded at any event continues unchanged', async 
   );
 });
 
-test('jobs, volumes in transition and log streams are saved too', () => {
+test('jobs, volumes in transition and log streams are saved too', inBothTiers, () => {
   fc.assert(
     fc.property(fc.array(fc.nat(300), { minLength: 1, maxLength: 4 }), (counts) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
@@ -90,7 +91,7 @@ test('jobs, volumes in transition and log streams are saved too', () => {
   );
 });
 
-test('a fork and its original are independent', async () => {
+test('a fork and its original are independent', inBothTiers, async () => {
   await fc.assert(
     fc.asyncProperty(plans(), fc.nat(300), async (plan, events) => {
       const original = await swarmAfter(plan);
@@ -110,7 +111,7 @@ test('a fork and its original are independent', async () => {
   );
 });
 
-test('the seed and the journal determine a run', async () => {
+test('the seed and the journal determine a run', inBothTiers, async () => {
   await fc.assert(
     fc.asyncProperty(plans(), async (plan) => {
       const swarm = await swarmAfter(plan);
@@ -127,25 +128,29 @@ test('the seed and the journal determine a run', async () => {
   );
 });
 
-test('programs that restart at any event keep all invariants and all running containers', async () => {
-  await fc.assert(
-    fc.asyncProperty(plans(), fc.nat(400), async (plan, events) => {
-      const swarm = await swarmAfter(plan);
-      pass(swarm, events);
-      const loaded = Swarm.load({ ...swarm.save(), memoryForm: 'another' });
-      watchInvariants(loaded);
-      for (const { name } of swarm.machines) {
-        const running = [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])].filter(
-          ({ phase, leaving, quitCode, killAt }) =>
-            phase === 'running' && !leaving && quitCode === undefined && killAt === undefined,
-        );
-        const now = loaded.memoryOf(name)?.agent?.containers;
-        for (const { taskId, id } of running) {
-          expect(now?.get(taskId)).toMatchObject({ id, phase: 'running' });
+test(
+  'programs that restart at any event keep all invariants and all running containers',
+  inBothTiers,
+  async () => {
+    await fc.assert(
+      fc.asyncProperty(plans(), fc.nat(400), async (plan, events) => {
+        const swarm = await swarmAfter(plan);
+        pass(swarm, events);
+        const loaded = Swarm.load({ ...swarm.save(), memoryForm: 'another' });
+        watchInvariants(loaded);
+        for (const { name } of swarm.machines) {
+          const running = [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])].filter(
+            ({ phase, leaving, quitCode, killAt }) =>
+              phase === 'running' && !leaving && quitCode === undefined && killAt === undefined,
+          );
+          const now = loaded.memoryOf(name)?.agent?.containers;
+          for (const { taskId, id } of running) {
+            expect(now?.get(taskId)).toMatchObject({ id, phase: 'running' });
+          }
         }
-      }
-      expectRecovery(loaded);
-    }),
-    { numRuns: 4 },
-  );
-});
+        expectRecovery(loaded);
+      }),
+      { numRuns: 4 },
+    );
+  },
+);

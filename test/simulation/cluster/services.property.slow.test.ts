@@ -17,7 +17,7 @@ import type { Service, Task } from '../../../src/simulation/model/objects.ts';
 import type { Mount, ServiceMode, ServiceSpec } from '../../../src/simulation/model/spec.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import type { Reader } from '../../../src/simulation/store/reader.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 
@@ -323,7 +323,7 @@ function hurried(state: Reader): string[] {
   });
 }
 
-it('under random actions and faults, services stay within their bounds and converge', () => {
+it('under random actions and faults, services stay within their bounds and converge', inBothTiers, () => {
   fc.assert(
     fc.property(trial, (drawn) => {
       const swarm = stage(drawn);

@@ -8,6 +8,7 @@ import type { RequestsNote } from '../../../src/simulation/cluster/traffic/reque
 import { watchInvariants } from '../../../src/simulation/invariants/harness/watch.ts';
 import { millisecond, minute, second } from '../../../src/simulation/model/duration.ts';
 import type { Fault } from '../../../src/simulation/sim/fault.ts';
+import { inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import { assembledSwarm, record, refusal, runningTasks } from './helpers.ts';
@@ -55,7 +56,7 @@ function nodeOf(swarm: Swarm, number: number): string {
   return swarm.machines[number % swarm.machines.length]?.name ?? '';
 }
 
-test('in a healthy, stable swarm every request is answered, round robin over all tasks', () => {
+test('in a healthy, stable swarm every request is answered, round robin over all tasks', inBothTiers, () => {
   fc.assert(
     fc.property(sizes, ({ seed, workers, replicas, node, every }) => {
       const swarm = serving(seed, workers, replicas);
@@ -122,7 +123,7 @@ function perform(swarm: Swarm, deed: Deed): void {
   }
 }
 
-test('under random faults each request ends once, and only running containers respond', () => {
+test('under random faults each request ends once, and only running containers respond', inFullRun, () => {
   fc.assert(
     fc.property(sizes, deeds, ({ seed, workers, replicas, node, every }, list) => {
       const swarm = serving(seed, workers, replicas);
@@ -152,7 +153,7 @@ test('under random faults each request ends once, and only running containers re
   );
 });
 
-test('a swarm that is saved and loaded during traffic continues byte for byte the same', () => {
+test('a swarm that is saved and loaded during traffic continues byte for byte the same', inBothTiers, () => {
   fc.assert(
     fc.property(sizes, deeds, fc.nat(3_000), ({ seed, workers, replicas, node, every }, list, events) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {

@@ -8,6 +8,7 @@ import { readFlags } from '../../../src/simulation/docker/command-line/flags.ts'
 import { helpText } from '../../../src/simulation/docker/command-line/help.ts';
 import { type ParsedArgs, parseCommandLine } from '../../../src/simulation/docker/command-line/parse.ts';
 import { root } from '../../../src/simulation/docker/root.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { runDocker } from './process.ts';
 
 interface CommandWithPath {
@@ -78,7 +79,7 @@ function hostOf(): { readonly host: Parameters<typeof parseCommandLine>[3] } {
 const value = fc.string({ unit: fc.constantFrom('a', '=', ',', ' ', 'é'), maxLength: 5 });
 
 describe('command-line parsing', () => {
-  test('every flag syntax gives the same value', () => {
+  test('every flag syntax gives the same value', inBothTiers, () => {
     fc.assert(
       fc.property(value, (given) => {
         const ways = [
@@ -97,7 +98,7 @@ describe('command-line parsing', () => {
     );
   });
 
-  test('flags and arguments may be mixed, and nothing after -- is a flag', () => {
+  test('flags and arguments may be mixed, and nothing after -- is a flag', inBothTiers, () => {
     fc.assert(
       fc.property(
         fc.array(value),
@@ -120,7 +121,7 @@ describe('command-line parsing', () => {
     });
   });
 
-  test('any command line ends with an exit code', () => {
+  test('any command line ends with an exit code', inBothTiers, () => {
     const word = fc.constantFrom(
       ...[
         'node',

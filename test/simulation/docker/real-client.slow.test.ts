@@ -8,8 +8,8 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isFullRun } from '../../support/cases.ts';
 import { isInstalled } from '../../support/installed.ts';
+import { cases, inBothTiers } from '../../support/tiers.ts';
 import { defaultEngine } from './default-engine.ts';
 import { engines } from './engines.ts';
 import { formatRequest } from './fake-engine.ts';
@@ -86,7 +86,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
     };
   }
 
-  test.each(parts)('%s', async (part) => {
+  test.each(parts)('%s', inBothTiers, async (part) => {
     const wrong: unknown[] = [];
     for (const recording of sample(readRecordings(part))) {
       if (recording.continues !== true) rmSync(join(folder, '.docker'), { recursive: true, force: true });
@@ -105,7 +105,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
 /** Some of the command lines, or all of them if any depends on the configuration left by another. */
 function sample(recordings: readonly Recording[]): readonly Recording[] {
   const isChain = recordings.some(({ continues }) => continues === true);
-  return isChain ? recordings : recordings.filter((_, index) => index % (isFullRun ? 4 : 16) === 0);
+  return isChain ? recordings : recordings.filter((_, index) => cases(index % 16 === 0, index % 4 === 1));
 }
 
 /** Whether the text contains the client's configuration directory, possibly truncated to a column. */

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runWith } from '../../lab/shell/run.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const steps = [
   'lab cluster --managers 1 --workers 1',
@@ -26,7 +27,7 @@ async function logs(asked: number, script = steps): Promise<string> {
   return out;
 }
 
-test('the logs do not depend on when a client first asks for events', async () => {
+test('the logs do not depend on when a client first asks for events', inFullRun, async () => {
   const recorded = await logs(1);
   for (const action of [
     'container attach',

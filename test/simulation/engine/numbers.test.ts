@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { inBothTiers } from '../../support/tiers.ts';
 import { EngineHarness, statusAndMessage } from './drive.ts';
 
 const large = '9007199254740993';
@@ -65,7 +66,7 @@ test('incrementing ForceUpdate changes the spec, even beyond 2^53', () => {
   expect(bench.get<readonly unknown[]>('manager1', '/tasks')).toHaveLength(2);
 });
 
-test('arbitrary durations and integers round-trip', () => {
+test('arbitrary durations and integers round-trip', inBothTiers, () => {
   const bench = EngineHarness.assembled(1, 0);
   create(bench, spec('"ContainerSpec":{"Image":"nginx"}'));
   fc.assert(

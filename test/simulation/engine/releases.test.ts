@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { readBodyText } from '../../../src/simulation/docker/client.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { runWith, sessionAfter } from '../../lab/shell/run.ts';
+import { tolerance } from '../../support/brief-library.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 0';

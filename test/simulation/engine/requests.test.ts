@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { routes } from '../../../src/simulation/engine/routes.ts';
 import type { Kind } from '../../../src/simulation/model/objects.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { drive, EngineHarness } from './drive.ts';
 
 const service = {
@@ -185,7 +186,7 @@ function prepare(): EngineHarness {
   return bench;
 }
 
-test('every request gets a response, and a rejected one changes nothing', () => {
+test('every request gets a response, and a rejected one changes nothing', inBothTiers, () => {
   let bench = prepare();
   fc.assert(
     fc.property(request, ({ route, params, prefix, query: pairs, body: value, type, host }) => {

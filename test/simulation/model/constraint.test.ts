@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ConstraintError, matches, parseConstraints } from '../../../src/simulation/model/constraint.ts';
 import type { Node } from '../../../src/simulation/model/objects.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { makeNode, type NodeFields } from '../manager/fixtures.ts';
 
 const meta = { version: 1, createdAt: 0, updatedAt: 0 };
@@ -150,7 +151,7 @@ describe('matching', () => {
     expect(parseConstraints(stored)).toBe(parseConstraints(stored));
   });
 
-  test('for a known key != is the negation of ==', () => {
+  test('for a known key != is the negation of ==', inBothTiers, () => {
     const text = fc.stringMatching(/^[a-zA-Z0-9._-]{1,4}$/);
     const key = fc.constantFrom('node.id', 'node.hostname', 'node.role', 'node.labels.a', 'engine.labels.a');
     fc.assert(

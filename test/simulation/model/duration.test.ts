@@ -12,6 +12,7 @@ import {
 } from '../../../src/simulation/model/duration.ts';
 import { integerOf } from '../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../src/simulation/model/failure.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 describe('parseDuration', () => {
   test.each([
@@ -87,7 +88,7 @@ describe('formatDuration', () => {
     expect(parseNanoseconds(expected)).toBe(duration);
   });
 
-  test('formatting and parsing round-trip to the nanosecond', () => {
+  test('formatting and parsing round-trip to the nanosecond', inBothTiers, () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (duration) => {
         expect(parseNanoseconds(formatNanoseconds(duration))).toBe(integerOf(duration));

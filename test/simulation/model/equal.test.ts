@@ -2,11 +2,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { equalAssignments, equalData } from '../../../src/simulation/model/equal.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { makeTask } from '../manager/fixtures.ts';
 
 const json = fc.jsonValue({ noUnicodeString: true });
 
-it('data equals its copy, and equality agrees with its serialized text (property)', () => {
+it('data equals its copy, and equality agrees with its serialized text (property)', inBothTiers, () => {
   fc.assert(
     fc.property(json, json, (a, b) => {
       expect(equalData(a, structuredClone(a))).toBe(true);

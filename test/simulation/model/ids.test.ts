@@ -8,6 +8,7 @@ import {
   formatUnlockKey,
   parseJoinToken,
 } from '../../../src/simulation/model/ids.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 /** A random source that cycles through the given fractions of its bound. */
 function drawFrom(fractions: readonly number[]): (bound: number) => number {
@@ -20,7 +21,7 @@ const fractions = fc.array(
   { minLength: 1 },
 );
 
-test('an ID has 25 characters of base 36, whatever is drawn (R-R195)', () => {
+test('an ID has 25 characters of base 36, whatever is drawn (R-R195)', inBothTiers, () => {
   fc.assert(
     fc.property(fractions, (given) => {
       expect(formatId(drawFrom(given))).toMatch(/^[0-9a-z]{25}$/);
@@ -34,7 +35,7 @@ test('different draws give different IDs', () => {
   expect(ids.size).toBe(1_000);
 });
 
-test('a join token is made of the digest and the secret, and reads back (R-R114)', () => {
+test('a join token is made of the digest and the secret, and reads back (R-R114)', inBothTiers, () => {
   fc.assert(
     fc.property(fractions, (given) => {
       const draw = drawFrom(given);
@@ -67,7 +68,7 @@ test.each(['0', '1'])('a version 2 token has an extra part, here %s (R-R114)', (
   expect(parseJoinToken(`SWMTKN-2-${mode}-${digest}-${secret}`)).toEqual({ caDigest: digest, secret });
 });
 
-test('an unlock key encodes 32 bytes', () => {
+test('an unlock key encodes 32 bytes', inBothTiers, () => {
   fc.assert(
     fc.property(fractions, (given) => {
       const key = formatUnlockKey(drawFrom(given));

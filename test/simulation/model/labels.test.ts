@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lookupLabel, makeLabels, removeLabel, setLabel } from '../../../src/simulation/model/labels.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 const pairs = fc.array(fc.tuple(fc.string({ maxLength: 2 }), fc.string({ maxLength: 2 })));
 
@@ -17,7 +18,7 @@ test('labels come sorted by key, each key once, the last value given', () => {
   ]);
 });
 
-test('labels behave like a Map, and stay sorted through every change', () => {
+test('labels behave like a Map, and stay sorted through every change', inBothTiers, () => {
   fc.assert(
     fc.property(pairs, fc.string({ maxLength: 2 }), (given, key) => {
       const labels = makeLabels(given);

@@ -25,6 +25,7 @@ import {
   transferLeadership,
   votersOnly,
 } from '../../../src/simulation/raft/index.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { Cluster, LONGEST, type Raft } from './cluster.ts';
 import { accepted, ask, drain } from './single.ts';
 
@@ -321,35 +322,44 @@ describe('the algebra of configurations (R-R98, R-R227)', () => {
     expect(findProgress(cluster.raft(1).progress, 4)).toMatchObject({ match: 0 });
   });
 
-  test('every change keeps the lists disjoint where they must be, and leaving ends the joint state', () => {
-    const operation = fc.record({
-      type: fc.constantFrom<Operation['type'][]>('add-voter', 'add-learner', 'remove', 'update'),
-      id: fc.integer({ min: 0, max: 6 }),
-    });
-    const changes = fc.array(fc.array(operation, { minLength: 1, maxLength: 4 }), { maxLength: 8 });
-    fc.assert(
-      fc.property(changes, fc.constantFrom('implicit', 'explicit'), (lists, transition) => {
-        let configuration: Configuration = { ...NO_MEMBERS, voters: [1, 2, 3] };
-        for (const operations of lists) {
-          const voters = new Set(configuration.voters);
-          for (const { type, id } of operations) {
-            if (type === 'add-voter' && id > 0) voters.add(id);
-            else if (type !== 'update') voters.delete(id);
+  test(
+    'every change keeps the lists disjoint where they must be, and leaving ends the joint state',
+    inBothTiers,
+    () => {
+      const operation = fc.record({
+        type: fc.constantFrom<Operation['type'][]>('add-voter', 'add-learner', 'remove', 'update'),
+        id: fc.integer({ min: 0, max: 6 }),
+      });
+      const changes = fc.array(fc.array(operation, { minLength: 1, maxLength: 4 }), { maxLength: 8 });
+      fc.assert(
+        fc.property(changes, fc.constantFrom('implicit', 'explicit'), (lists, transition) => {
+          let configuration: Configuration = { ...NO_MEMBERS, voters: [1, 2, 3] };
+          for (const operations of lists) {
+            const voters = new Set(configuration.voters);
+            for (const { type, id } of operations) {
+              if (type === 'add-voter' && id > 0) voters.add(id);
+              else if (type !== 'update') voters.delete(id);
+            }
+            if (voters.size === 0) continue;
+            const joint: ConfigurationChange<string> = {
+              form: 'list',
+              transition,
+              operations,
+              context: null,
+            };
+            const entered = changeConfiguration(configuration, joint).configuration;
+            expect(entered.outgoing).toEqual(configuration.voters);
+            expect(entered.voters).toEqual([...voters].sort((a, b) => a - b));
+            expect(entered.learnersNext.every((id) => entered.outgoing.includes(id))).toBe(true);
+            expect(entered.learners.some((id) => allVoters(entered).includes(id))).toBe(false);
+            configuration = changeConfiguration(entered, leaveJoint()).configuration;
+            expect(configuration).toMatchObject({ voters: entered.voters, outgoing: [], learnersNext: [] });
+            expect(allMembers(configuration).length).toBe(
+              configuration.voters.length + configuration.learners.length,
+            );
           }
-          if (voters.size === 0) continue;
-          const joint: ConfigurationChange<string> = { form: 'list', transition, operations, context: null };
-          const entered = changeConfiguration(configuration, joint).configuration;
-          expect(entered.outgoing).toEqual(configuration.voters);
-          expect(entered.voters).toEqual([...voters].sort((a, b) => a - b));
-          expect(entered.learnersNext.every((id) => entered.outgoing.includes(id))).toBe(true);
-          expect(entered.learners.some((id) => allVoters(entered).includes(id))).toBe(false);
-          configuration = changeConfiguration(entered, leaveJoint()).configuration;
-          expect(configuration).toMatchObject({ voters: entered.voters, outgoing: [], learnersNext: [] });
-          expect(allMembers(configuration).length).toBe(
-            configuration.voters.length + configuration.learners.length,
-          );
-        }
-      }),
-    );
-  });
+        }),
+      );
+    },
+  );
 });

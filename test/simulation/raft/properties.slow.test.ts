@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propose, reportSnapshot } from '../../../src/simulation/raft/index.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import type { Cluster, Raft } from './cluster.ts';
 import {
   act,
@@ -19,7 +19,7 @@ import {
 } from './runs.ts';
 
 describe('figure 3', () => {
-  test('holds in every run with fixed members', () => {
+  test('holds in every run with fixed members', inBothTiers, () => {
     fc.assert(
       fc.property(runOf(FIXED_MEMBERS), (run) => {
         checkedRun(run);
@@ -28,7 +28,7 @@ describe('figure 3', () => {
     );
   });
 
-  test('holds in every run with constant leader changes', () => {
+  test('holds in every run with constant leader changes', inBothTiers, () => {
     fc.assert(
       fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
@@ -37,7 +37,7 @@ describe('figure 3', () => {
     );
   });
 
-  test('holds in every run with changing members', () => {
+  test('holds in every run with changing members', inBothTiers, () => {
     fc.assert(
       fc.property(runOf(CHANGING_MEMBERS), (run) => {
         checkedRun(run);
@@ -60,7 +60,7 @@ describe('figure 3', () => {
   });
 });
 
-test('after the faults end, one leader is elected and all logs become equal', () => {
+test('after the faults end, one leader is elected and all logs become equal', inFullRun, () => {
   fc.assert(
     fc.property(runOf(FIXED_MEMBERS), (faulty) => {
       const { cluster, checker } = checkedRun(faulty);
@@ -86,7 +86,7 @@ test('after the faults end, one leader is elected and all logs become equal', ()
   );
 });
 
-test('a state behaves the same after a JSON round trip', () => {
+test('a state behaves the same after a JSON round trip', inBothTiers, () => {
   fc.assert(
     fc.property(runOf(CHANGING_MEMBERS), fc.nat(119), (run, point) => {
       const [plain, copied] = [start(run), start(run)];

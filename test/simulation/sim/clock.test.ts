@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { inBothTiers } from '../../support/tiers.ts';
 import { PuppetWorld } from './puppet.ts';
 
 function clock(ratePpm: number, offset = 0) {
@@ -55,7 +56,7 @@ test('a clock survives a crash; its timers do not', () => {
   expect(stage.notes.map((said) => [said.text, said.clock])).toEqual([['boot', 300]]);
 });
 
-test('a timer never fires early by its own clock, and late by no more than rounding', () => {
+test('a timer never fires early by its own clock, and late by no more than rounding', inBothTiers, () => {
   const change = fc.record({
     wait: fc.nat(3_000),
     ratePpm: fc.integer({ min: 1, max: 5_000_000 }),

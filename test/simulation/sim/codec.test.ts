@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeGraph, type EncodedGraph, encodeGraph } from '../../../src/simulation/sim/codec.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 /** Through JSON text and back. */
 function through<Data>(data: Data): Data {
@@ -10,7 +11,7 @@ function through<Data>(data: Data): Data {
   return decodeGraph(graph);
 }
 
-test('all plain data comes back equal, and is encoded the same again', () => {
+test('all plain data comes back equal, and is encoded the same again', inBothTiers, () => {
   const data = fc.anything({ withMap: true, withSet: true, maxDepth: 4 }).filter((drawn) => plain(drawn));
   fc.assert(
     fc.property(data, (drawn) => {

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Digest } from '../../../src/simulation/sim/digest.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { type PuppetAction, PuppetWorld } from './puppet.ts';
 
 function digestOf(...datas: readonly unknown[]): string {
@@ -57,7 +58,7 @@ test('it distinguishes different data', () => {
   expect(new Set(datas.map((data) => digestOf(data))).size).toBe(datas.length);
 });
 
-test('it depends on the order', () => {
+test('it depends on the order', inBothTiers, () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), fc.maxSafeInteger(), (one, other) => {
       fc.pre(one !== other);

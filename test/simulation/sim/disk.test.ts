@@ -4,6 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { World } from '../../../src/simulation/sim/world.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { planEnd, plans, seeds } from './plans.ts';
 import { PuppetWorld } from './puppet.ts';
 import { type Toy, toy, toyHosts } from './toy.ts';
@@ -185,7 +186,7 @@ const crashes = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test('under random faults, nothing unsynced survives a crash and nothing synced is lost', () => {
+test('under random faults, nothing unsynced survives a crash and nothing synced is lost', inBothTiers, () => {
   let reboots = 0;
   fc.assert(
     fc.property(plans, seeds, crashes, (plan, seed, falls) => {

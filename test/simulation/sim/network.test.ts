@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LinkSettings } from '../../../src/simulation/sim/fault.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { planEnd, plans, seeds } from './plans.ts';
 import { PuppetWorld } from './puppet.ts';
 import { type Toy, toy } from './toy.ts';
@@ -49,7 +50,7 @@ test('a message to the same host bypasses the network and arrives right after th
   expect(stage.world.now).toBe(0);
 });
 
-test('messages of a link keep their order, whatever happens to its latency', () => {
+test('messages of a link keep their order, whatever happens to its latency', inBothTiers, () => {
   const change = fc.record({ latency: fc.nat(20_000), jitter: fc.nat(20_000) });
   fc.assert(
     fc.property(seeds, fc.array(change, { maxLength: 8 }), fc.nat(3_000), (seed, changes, gap) => {
@@ -188,7 +189,7 @@ test.each([{ latency: -1 }, { latency: 0.5 }, { jitter: Number.NaN }])('a link r
   );
 });
 
-test('no message crosses a cut', () => {
+test('no message crosses a cut', inBothTiers, () => {
   let crossings = 0;
   fc.assert(
     fc.property(plans, seeds, (drawn, seed) => {

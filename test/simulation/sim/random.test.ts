@@ -4,13 +4,14 @@ import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { expect, test } from 'vitest';
 import { Streams } from '../../../src/simulation/sim/random.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { type PuppetAction, PuppetWorld } from './puppet.ts';
 
 function draw(stream: string, bound: number): PuppetAction {
   return { kind: 'draw', stream, bound };
 }
 
-test('a draw added to one stream changes no other', () => {
+test('a draw added to one stream changes no other', inBothTiers, () => {
   const draws = fc.array(
     fc.record({ stream: fc.constantFrom('a', 'b', 'c'), bound: fc.integer({ min: 1, max: 1_000_000_000 }) }),
   );

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createTrace } from '../../../src/simulation/sim/trace.ts';
 import { type SavedWorld, World } from '../../../src/simulation/sim/world.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { inputs, planEnd, plans, seeds } from './plans.ts';
 import { type Toy, toy, toyMachines } from './toy.ts';
 
@@ -35,7 +36,7 @@ function step(world: World<Toy>, events: number): void {
   for (let i = 0; i < events && world.step(end); i++);
 }
 
-test('the same plan and seed give the same run to the last byte', () => {
+test('the same plan and seed give the same run to the last byte', inBothTiers, () => {
   fc.assert(
     fc.property(plans, seeds, (plan, seed) => {
       const one = start(seed, plan);
@@ -49,7 +50,7 @@ test('the same plan and seed give the same run to the last byte', () => {
   );
 });
 
-test('another seed gives another run', () => {
+test('another seed gives another run', inBothTiers, () => {
   fc.assert(
     fc.property(plans, fc.uniqueArray(seeds, { minLength: 2, maxLength: 2 }), (plan, [one, other]) => {
       const digests = [one, other].map((seed = '') => {
@@ -63,29 +64,33 @@ test('another seed gives another run', () => {
   );
 });
 
-test('a world saved at any event and loaded again continues as if it had never been interrupted', () => {
-  fc.assert(
-    fc.property(plans, seeds, fc.array(fc.nat(60), { minLength: 1, maxLength: 4 }), (plan, seed, stops) => {
-      const uninterrupted = start(seed, plan);
-      uninterrupted.runUntil(end);
-      let world = start(seed, plan);
-      for (const events of stops) {
-        step(world, events);
-        const text = saved(world);
-        const again = loaded(text);
-        expectSame(saved(again), text);
-        world = again;
-      }
-      world.runUntil(end);
-      expect(world.digest).toBe(uninterrupted.digest);
-      expect(world.handled).toBe(uninterrupted.handled);
-      expectSame(saved(world), saved(uninterrupted));
-    }),
-    runs,
-  );
-});
+test(
+  'a world saved at any event and loaded again continues as if it had never been interrupted',
+  inBothTiers,
+  () => {
+    fc.assert(
+      fc.property(plans, seeds, fc.array(fc.nat(60), { minLength: 1, maxLength: 4 }), (plan, seed, stops) => {
+        const uninterrupted = start(seed, plan);
+        uninterrupted.runUntil(end);
+        let world = start(seed, plan);
+        for (const events of stops) {
+          step(world, events);
+          const text = saved(world);
+          const again = loaded(text);
+          expectSame(saved(again), text);
+          world = again;
+        }
+        world.runUntil(end);
+        expect(world.digest).toBe(uninterrupted.digest);
+        expect(world.handled).toBe(uninterrupted.handled);
+        expectSame(saved(world), saved(uninterrupted));
+      }),
+      runs,
+    );
+  },
+);
 
-test('what happens in a fork changes nothing in the world it came from', () => {
+test('what happens in a fork changes nothing in the world it came from', inBothTiers, () => {
   fc.assert(
     fc.property(plans, seeds, fc.nat(200), fc.array(inputs), (plan, seed, events, others) => {
       const world = start(seed, plan);
@@ -109,7 +114,7 @@ const interventions = fc.array(fc.record({ wait: fc.nat(8_000), events: fc.nat(3
   maxLength: 12,
 });
 
-test('a seed and its journal determine the run, whenever its inputs were given', () => {
+test('a seed and its journal determine the run, whenever its inputs were given', inBothTiers, () => {
   fc.assert(
     fc.property(plans, seeds, interventions, (plan, seed, given) => {
       const world = start(seed, plan);
@@ -130,7 +135,7 @@ test('a seed and its journal determine the run, whenever its inputs were given',
   );
 });
 
-test('watching a run changes nothing, and reports every event in order, after its cause', () => {
+test('watching a run changes nothing, and reports every event in order, after its cause', inBothTiers, () => {
   fc.assert(
     fc.property(plans, seeds, (plan, seed) => {
       const unwatched = start(seed, plan);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addHash, hashRecord, subtractHash } from '../../../src/simulation/store/hash.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 /** Plain data as records have it: no floats but ratios, no nulls. */
 const data = fc.object({
@@ -24,7 +25,7 @@ function hashOf(value: unknown): number {
   return hashRecord({ value });
 }
 
-test('equal content hashes equally, whatever the order of its keys', () => {
+test('equal content hashes equally, whatever the order of its keys', inBothTiers, () => {
   fc.assert(
     fc.property(data, (value) => {
       const hash = hashOf(value);
@@ -35,7 +36,7 @@ test('equal content hashes equally, whatever the order of its keys', () => {
   );
 });
 
-test('different content hashes differently', () => {
+test('different content hashes differently', inBothTiers, () => {
   fc.assert(
     fc.property(data, data, (one, other) => {
       const same = JSON.stringify(sorted(one)) === JSON.stringify(sorted(other));
@@ -76,7 +77,7 @@ test('a key whose value is undefined is ignored', () => {
   expect(hashOf({ a: 1, b: undefined })).toBe(hashOf({ a: 1 }));
 });
 
-test('hashes added to a table can be subtracted again, in any order', () => {
+test('hashes added to a table can be subtracted again, in any order', inBothTiers, () => {
   const hash = fc.integer({ min: 0, max: 2 ** 52 - 1 });
   fc.assert(
     fc.property(fc.array(hash), (hashes) => {

@@ -19,6 +19,7 @@ import {
   snapshot,
 } from '../../../src/simulation/store/store.ts';
 import type { Transaction } from '../../../src/simulation/store/transaction.ts';
+import { inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { makeFile, makeNode, makeService, makeTask } from '../manager/fixtures.ts';
 
 const ids = ['a', 'b', 'c', 'd'] as const;
@@ -195,7 +196,7 @@ function expectSame(one: Store, other: Store): void {
   expect(reader(one).list('task').length).toBe(one.tables.task.size);
 }
 
-test('a follower that applies the actions of a leader is in the same state after each', () => {
+test('a follower that applies the actions of a leader is in the same state after each', inBothTiers, () => {
   fc.assert(
     fc.property(history, (transactions) => {
       const leader = createStore();
@@ -214,7 +215,7 @@ test('a follower that applies the actions of a leader is in the same state after
   );
 });
 
-test('queries of the committed state equal a filter over all records', () => {
+test('queries of the committed state equal a filter over all records', inBothTiers, () => {
   fc.assert(
     fc.property(history, (transactions) => {
       const store = createStore();
@@ -226,7 +227,7 @@ test('queries of the committed state equal a filter over all records', () => {
   );
 });
 
-test('a transaction always sees its own writes, and the store never does', () => {
+test('a transaction always sees its own writes, and the store never does', inBothTiers, () => {
   fc.assert(
     fc.property(
       history,
@@ -252,7 +253,7 @@ test('a transaction always sees its own writes, and the store never does', () =>
   );
 });
 
-test('names stay unique, and different states have different hashes', () => {
+test('names stay unique, and different states have different hashes', inBothTiers, () => {
   fc.assert(
     fc.property(history, history, (one, other) => {
       const [left, right] = [storeAfter(one), storeAfter(other)];
@@ -266,7 +267,7 @@ test('names stay unique, and different states have different hashes', () => {
   );
 });
 
-test('the hash of a store depends only on its content', () => {
+test('the hash of a store depends only on its content', inBothTiers, () => {
   fc.assert(
     fc.property(history, (transactions) => {
       const store = storeAfter(transactions);
@@ -281,7 +282,7 @@ test('the hash of a store depends only on its content', () => {
   );
 });
 
-test('restoring a snapshot into any store reproduces the original store', () => {
+test('restoring a snapshot into any store reproduces the original store', inBothTiers, () => {
   fc.assert(
     fc.property(history, history, fc.array(write), (one, other, next) => {
       const source = storeAfter(one);
@@ -313,7 +314,7 @@ test('snapshots share records, and no lists with each other or the store', () =>
   expect(one.tables.node).not.toBe(reader(store).list('node'));
 });
 
-test('a restore goes kind by kind, in each updating, creating, then removing (R-R205)', () => {
+test('a restore goes kind by kind, in each updating, creating, then removing (R-R205)', inBothTiers, () => {
   const order = ['update', 'create', 'remove'];
   fc.assert(
     fc.property(history, history, (one, other) => {
@@ -324,7 +325,7 @@ test('a restore goes kind by kind, in each updating, creating, then removing (R-
   );
 });
 
-test('a store behaves the same after save and load', () => {
+test('a store behaves the same after save and load', inBothTiers, () => {
   fc.assert(
     fc.property(history, history, (before, after) => {
       const store = storeAfter(before);
@@ -339,7 +340,7 @@ test('a store behaves the same after save and load', () => {
   );
 });
 
-test('queries of a large store are correct, however much has changed since the last one', () => {
+test('queries of a large store are correct, however much has changed since the last one', inFullRun, () => {
   const count = 2_000;
   const id = (i: number) => `t${String(i).padStart(5, '0')}`;
   // A few changes, then enough to trigger a rebuild of the index, then a few more.

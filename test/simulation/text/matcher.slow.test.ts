@@ -6,6 +6,7 @@ import { compileExpression } from '../../../src/simulation/text/matcher/compile.
 import { Matcher } from '../../../src/simulation/text/matcher/matcher.ts';
 import { parseExpression } from '../../../src/simulation/text/matcher/parse.ts';
 import { Run } from '../../../src/simulation/text/matcher/run.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 /** The span of each group, from our engine and from JavaScript's. */
 function both(source: string, flags: string, text: string) {
@@ -44,7 +45,7 @@ const flags = fc.constantFrom('', 'u', 'i', 'msu');
 const texts = fc.string({ unit: fc.constantFrom('a', 'a', 'b', 'A', ' ', '\n', '('), maxLength: 8 });
 
 describe("agrees with JavaScript's engine", () => {
-  test('on every group, but those that JavaScript clears in a loop', () => {
+  test('on every group, but those that JavaScript clears in a loop', inBothTiers, () => {
     const agrees = fc.property(expressions(false), flags, texts, (source, given, text) => {
       const { ours, native } = both(source, given, text);
       const { hasGroupInLoop } = parseExpression(source, given);
@@ -54,7 +55,7 @@ describe("agrees with JavaScript's engine", () => {
     fc.assert(agrees, { numRuns: 3_000 });
   });
 
-  test('on where a match begins, if a loop can be empty', () => {
+  test('on where a match begins, if a loop can be empty', inBothTiers, () => {
     const agrees = fc.property(expressions(true), flags, texts, (source, given, text) => {
       const { ours, native } = both(source, given, text);
       expect(ours?.[0]).toBe(native?.[0]);

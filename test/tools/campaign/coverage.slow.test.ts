@@ -6,19 +6,19 @@ import { describe, expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';
-import { isFullRun, sampled } from '../../support/cases.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 import { casesOf, script } from './harness.ts';
-
-reportSteps.triesOtherSeeds = true;
 
 const { folder, write } = temporaryFolder();
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => String(i + 1));
 const campaign = (file: string, seeds: number, flags: Partial<CampaignFlags> = {}) =>
-  captured(() => campaignCommand(file, { seeds: upTo(seeds), workers: 1, verbose: true, ...flags }));
+  captured(() =>
+    campaignCommand(file, { seeds: upTo(seeds), workers: 1, verbose: true, ...withSteps('odds'), ...flags }),
+  );
 const summaryOf = async (
   file: string,
   seeds: number,
@@ -31,8 +31,7 @@ const small = write('small.sh', 'lab cluster --managers 3 --workers 2', `${web} 
 const property = ['web.running >= 1 within 2m'];
 
 describe('the search', () => {
-  const quick = flaws.filter(({ needs }) => isFullRun || needs === 'one machine');
-  test.each(sampled(quick, 3))('a default campaign finds $name', async (flaw) => {
+  test.each(flaws)('a default campaign finds $name', inFullRun, async (flaw) => {
     expect(await firstFailingRun(flaw, 100)).toBeLessThanOrEqual(runBudget(flaw));
   });
 

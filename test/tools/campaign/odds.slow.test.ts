@@ -7,14 +7,11 @@ import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import { withOdds } from '../../../src/tools/campaign/odds.ts';
 import { withOutage } from '../../../src/tools/diagnosis/diagnose.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { outageRows } from '../../../src/tools/report/outage-rows.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scenarioWorkload } from '../../../src/tools/run/scenario-workload.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import type { Workload } from '../../../src/tools/run/workload.ts';
-
-reportSteps.triesOtherSeeds = true;
 
 const create = (name: string, flags: string): string =>
   `docker service create -q --name ${name} --constraint node.role==worker ${flags}`;

@@ -7,6 +7,7 @@ import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { withSteps } from '../../support/report-steps.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { folder, write } = temporaryFolder();
@@ -20,6 +21,7 @@ const workload = (name: string, constraint: string) =>
 const campaign = (file: string, regressions: string, flags: Partial<CampaignFlags> = {}) =>
   captured(() =>
     campaignCommand(file, {
+      ...withSteps(),
       seeds: ['1'],
       workers: 1,
       verbose: true,

@@ -21,8 +21,8 @@ import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { caseCount } from '../../support/cases.ts';
 import { runScript } from '../../support/run-script.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -83,22 +83,26 @@ function saved(text: string) {
   return { file, workload: workloadOf(readWorkload(file), filesBeside(file)) };
 }
 
-test('with an empty schedule, a campaign has the verdict and the digest of swarmlab run', async () => {
-  const verdicts = new Set<boolean>();
-  await fc.assert(
-    fc.asyncProperty(scripts, seeds, async (text, seed) => {
-      const { file, workload } = saved(text);
-      const { passed, digest } = await runScript(file, { seed, ...quiet });
-      const checked = await checkDefinition({ workload }, { seed, faults: fromSchedule(emptySchedule) });
-      expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
-      verdicts.add(passed);
-    }),
-    { numRuns: caseCount(25, 40) },
-  );
-  expect(verdicts.size).toBe(2);
-});
+test(
+  'with an empty schedule, a campaign has the verdict and the digest of swarmlab run',
+  inBothTiers,
+  async () => {
+    const verdicts = new Set<boolean>();
+    await fc.assert(
+      fc.asyncProperty(scripts, seeds, async (text, seed) => {
+        const { file, workload } = saved(text);
+        const { passed, digest } = await runScript(file, { seed, ...quiet });
+        const checked = await checkDefinition({ workload }, { seed, faults: fromSchedule(emptySchedule) });
+        expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
+        verdicts.add(passed);
+      }),
+      { numRuns: caseCount(25, 40) },
+    );
+    expect(verdicts.size).toBe(2);
+  },
+);
 
-test('the recorded schedule of a random run repeats it exactly', async () => {
+test('the recorded schedule of a random run repeats it exactly', inBothTiers, async () => {
   await fc.assert(
     fc.asyncProperty(scripts, seeds, async (text, seed) => {
       const { workload } = saved(text);
@@ -119,51 +123,55 @@ const fragile = `lab cluster --managers 1 --workers 2
 docker service create -q --name web --replicas 2 --constraint node.role==worker nginx
 lab property 'web.running >= 1'`;
 
-test('every shrunk counterexample replays as the same violation, and needs each of its faults', async () => {
-  let shrunk = 0;
-  await fc.assert(
-    fc.asyncProperty(scripts, seeds, async (text, seed) => {
-      const { workload } = saved(text);
-      const { run, broken } = await runUnderFaults({ workload }, seed, { concurrent: 3 });
-      if (broken === undefined) return;
-      const { schedule } = run.session.faults;
-      const found = await counterexampleOf({ workload }, { seed, schedule, failure: broken }, () => true);
-      if (found === undefined) return expect.unreachable('the failure did not happen again');
-      shrunk += Number(found.schedule.faults.length > 0);
-      let err = '';
-      const faults = fromSchedule(parseSchedule('', scheduleText(found.schedule)));
-      const { passed } = await runAndPrint(
-        { workload, seed, faults },
-        { seed, ...quiet, err: (text) => (err += text) },
-      );
-      const { failure } = found;
-      expect([passed, failure.property]).toEqual([false, broken.property]);
-      if (failure.location === undefined) expect(err).toContain(propertyFailureText(failure));
-      for (const fault of found.schedule.faults) {
-        const rest = { faults: found.schedule.faults.filter((other) => other !== fault) };
-        expect(
-          isSameFailure(
-            (await checkDefinition({ workload }, { seed, faults: fromSchedule(rest) })).broken,
-            broken,
-          ),
-        ).toBe(false);
-      }
-    }),
-    {
-      numRuns: 20,
-      examples: [
-        [fragile, '1'],
-        [fragile, '2'],
-        // Any fault of a worker violates this one.
-        ...['3', '4', '5', '6', '7'].map((seed): [string, string] => [
-          fragile.replace('>= 1', '>= 2 within 1s'),
-          seed,
-        ]),
-      ],
-    },
-  );
-  expect(shrunk).toBeGreaterThan(2);
-});
+test(
+  'every shrunk counterexample replays as the same violation, and needs each of its faults',
+  inFullRun,
+  async () => {
+    let shrunk = 0;
+    await fc.assert(
+      fc.asyncProperty(scripts, seeds, async (text, seed) => {
+        const { workload } = saved(text);
+        const { run, broken } = await runUnderFaults({ workload }, seed, { concurrent: 3 });
+        if (broken === undefined) return;
+        const { schedule } = run.session.faults;
+        const found = await counterexampleOf({ workload }, { seed, schedule, failure: broken }, () => true);
+        if (found === undefined) return expect.unreachable('the failure did not happen again');
+        shrunk += Number(found.schedule.faults.length > 0);
+        let err = '';
+        const faults = fromSchedule(parseSchedule('', scheduleText(found.schedule)));
+        const { passed } = await runAndPrint(
+          { workload, seed, faults },
+          { seed, ...quiet, err: (text) => (err += text) },
+        );
+        const { failure } = found;
+        expect([passed, failure.property]).toEqual([false, broken.property]);
+        if (failure.location === undefined) expect(err).toContain(propertyFailureText(failure));
+        for (const fault of found.schedule.faults) {
+          const rest = { faults: found.schedule.faults.filter((other) => other !== fault) };
+          expect(
+            isSameFailure(
+              (await checkDefinition({ workload }, { seed, faults: fromSchedule(rest) })).broken,
+              broken,
+            ),
+          ).toBe(false);
+        }
+      }),
+      {
+        numRuns: 20,
+        examples: [
+          [fragile, '1'],
+          [fragile, '2'],
+          // Any fault of a worker violates this one.
+          ...['3', '4', '5', '6', '7'].map((seed): [string, string] => [
+            fragile.replace('>= 1', '>= 2 within 1s'),
+            seed,
+          ]),
+        ],
+      },
+    );
+    expect(shrunk).toBeGreaterThan(2);
+  },
+);
 
 async function shrink(text: string, schedule: string) {
   const subject = { workload: saved(`lab cluster --managers 1 --workers 2\n${text}`).workload };

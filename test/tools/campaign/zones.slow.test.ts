@@ -1,9 +1,10 @@
 // A report names the zone that was lost, and a saved loss of a zone follows the labels.
 
 import { readFileSync } from 'node:fs';
-import { holds, plans, tolerance } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
+import { holds, tolerance } from '../../support/brief-library.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
 const { campaign, run, search, write } = commandsOnScripts();

@@ -20,6 +20,7 @@ import { pictureOf } from '../../../src/tools/chapters/picture.ts';
 import type { RecordedChapter } from '../../../src/tools/chapters/record.ts';
 import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
 import { catalogue, included } from '../../apps/web/included.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { falsehoodIn } from './step-facts.ts';
 import { printed } from './story.ts';
 import { Witness } from './witness.ts';
@@ -47,9 +48,6 @@ const highlights: Readonly<Record<string, RegExp>> = {
   'restore 0': /The trap(?:(?!No quorum).)*The new manager/s,
 };
 
-/** Finding the steps replays a run once more, so only `FULL_RUN=1` does it for every scenario. */
-const presented = ['tour', 'replication', 'healing-hurts', 'rollback'];
-
 function checkSteps(branch: PageBranch): void {
   const steps = stepsOfBranch(branch);
   const chapters = groupsOf(steps.slice(0, -1), ({ chapter }) => chapter);
@@ -65,8 +63,12 @@ function checkSteps(branch: PageBranch): void {
 const tableOf = (chapter: RecordedChapter) =>
   figuresOf({ ...chapter, subjects: [] }, undefined, en)[0]?.table;
 
-test.each(included)(
+const pathOf = ({ name }: { readonly name: string }) =>
+  `sim-scenarios/${name}.${existsSync(`sim-scenarios/${name}.ts`) ? 'ts' : 'sh'}`;
+
+test.each(tierItems(included, { inGate: ({ name }) => name === 'tour', pathOf }))(
   '$name $index passes, has its narration and its entries in order, and each chapter ends as it did in the run',
+  inBothTiers,
   async (listed) => {
     const say = vi.spyOn(Lab.prototype, 'say');
     onTestFinished(() => say.mockRestore());
@@ -92,7 +94,7 @@ test.each(included)(
       for (const entry of chapter.entries)
         expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
     }
-    if (presented.includes(listed.name) || process.env.FULL_RUN) checkSteps(branch);
+    checkSteps(branch);
     const story = printed(chapters).join('\n');
     expect(story).not.toContain('undefined');
     expect(story).toMatch(highlights[`${listed.name} ${listed.index}`] ?? /^1 /);

@@ -14,13 +14,10 @@ import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { endOf, type FaultSchedule, parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { cases } from '../../support/cases.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
-
-reportSteps.triesOtherSeeds = true;
 
 const folder = fileURLToPath(new URL('failing-systems/', import.meta.url));
 const lateRepair = 10 * minute;
@@ -98,7 +95,12 @@ async function expectOutage(file: string, property: string, report: string) {
 }
 
 // The seventh has two empty slots, one of them because of an update.
-describe.each(cases(['07-stop-first-update.sh'], readdirSync(folder)))('%s', (file) => {
+describe.each(
+  tierItems(readdirSync(folder), {
+    inGate: (file) => file.startsWith('07-'),
+    pathOf: (file) => `test/tools/diagnosis/failing-systems/${file}`,
+  }),
+)('%s', inBothTiers, (file) => {
   const script = readFileSync(folder + file, 'utf8');
   const header = (name: string) => groupOf(new RegExp(`^# ${name}:(.*)$`, 'm'), script).trim();
   const property = header('property');

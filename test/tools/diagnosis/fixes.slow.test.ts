@@ -4,17 +4,15 @@ import { expect, test } from 'vitest';
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import { diagnose } from '../../../src/tools/diagnosis/diagnose.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-reportSteps.findsFix = true;
-
-const { campaign, run } = commandsOnScripts();
+const { campaign, run } = commandsOnScripts('fix');
 const script = (image: string, flags: string, property: string) => [
   'lab cluster --managers 1 --workers 3',
   `lab image web:1 ${image}`,
@@ -27,13 +25,19 @@ const flagsIn = (report: string) =>
     ([, flags]) => flags,
   );
 
-test.each([
-  ['--listens-after 8s', '--replicas 3 -p 80:80', 'web.success = 100%', 'drain', 1, '--health-cmd'],
-  ['', '--restart-condition none', 'web.running >= 1 within 1m', 'crash', 1, '--restart-condition any'],
-  // A second replica survives the counterexample, but not the loss of two machines.
-  ['', '', 'web.running >= 1 within 5s', 'crash', 2, '--replicas 3'],
-])(
+test.each(
+  tierItems(
+    [
+      ['--listens-after 8s', '--replicas 3 -p 80:80', 'web.success = 100%', 'drain', 1, '--health-cmd'],
+      ['', '--restart-condition none', 'web.running >= 1 within 1m', 'crash', 1, '--restart-condition any'],
+      // A second replica survives the counterexample, but not the loss of two machines.
+      ['', '', 'web.running >= 1 within 5s', 'crash', 2, '--replicas 3'],
+    ],
+    { inGate: (_, i) => i === 1 },
+  ),
+)(
   'the fix for "%s" with "%s" makes the campaign pass',
+  inBothTiers,
   async (image, flags, property, kind, concurrent, expected) => {
     const options = {
       seeds: ['1'],
@@ -86,7 +90,7 @@ test.each([
   expect((await run(lines(`${flags} ${fix}`), {})).code).toBe(0);
 });
 
-test('a change that passes only because it blocks the update is no fix', async () => {
+test('a change that passes only because it blocks the update is no fix', inFullRun, async () => {
   const flags = `--replicas 3 -p 80:80 --update-order start-first --health-cmd true --health-interval 1s`;
   const lines = script('', flags, 'always web responds within 15s');
   const update =

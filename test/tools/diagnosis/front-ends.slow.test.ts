@@ -2,13 +2,14 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/index.ts';
-import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { plans } from '../../../src/testing.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
-reportSteps.findsFix = true;
+const { assertScenario, holds } = libraryWith('fix');
 
 const reportOf = (script: (lab: Lab) => void, options = {}) =>
   assertScenario(script, { seeds: [1], ...options }).then(
@@ -16,22 +17,26 @@ const reportOf = (script: (lab: Lab) => void, options = {}) =>
     (error) => unwrapped(error.message),
   );
 
-test('a stack with a volume for its logs gets a second replica, tested in the search', async () => {
-  const folder = folderWith({
-    'stack.yml':
-      'services: {web: {image: nginx, volumes: ["logs:/var/log/nginx"], deploy: {placement: {constraints: [node.role==worker]}}}}\nvolumes: {logs: {}}',
-  });
-  const flags =
-    '--name site --seeds 1 --processes 1 --fault-kinds crash --targets workers --concurrent 1'.split(' ');
-  const { out } = await inProcess([
-    'campaign',
-    `${folder}/stack.yml`,
-    ...flags,
-    '--property',
-    'site_web.running >= 1 within 10s',
-  ]);
-  expect(unwrapped(out)).toContain('(deploy: { replicas: 2 }). Tested in the same campaign.');
-});
+test(
+  'a stack with a volume for its logs gets a second replica, tested in the search',
+  inFullRun,
+  async () => {
+    const folder = folderWith({
+      'stack.yml':
+        'services: {web: {image: nginx, volumes: ["logs:/var/log/nginx"], deploy: {placement: {constraints: [node.role==worker]}}}}\nvolumes: {logs: {}}',
+    });
+    const flags =
+      '--name site --seeds 1 --processes 1 --fault-kinds crash --targets workers --concurrent 1'.split(' ');
+    const { out } = await inProcess([
+      'campaign',
+      `${folder}/stack.yml`,
+      ...flags,
+      '--property',
+      'site_web.running >= 1 within 10s',
+    ]);
+    expect(unwrapped(out)).toContain('(deploy: { replicas: 2 }). Tested in the same campaign.');
+  },
+);
 
 test('a saved swarm gets a command', async () => {
   const services = [
@@ -97,7 +102,7 @@ test('a rollback that never comes names the monitor period', async () => {
   expect(report).toMatch(/monitor period of 5s.*monitor: '2m'/);
 });
 
-test('a replay uses a worker that was added as its fix', async () => {
+test('a replay uses a worker that was added as its fix', inFullRun, async () => {
   const withWorkers = (workers: number) =>
     holds('web.running >= 3 within 2m').assert(
       plans({
@@ -115,7 +120,7 @@ test('a replay uses a worker that was added as its fix', async () => {
   await withWorkers(4);
 });
 
-test('further replicas do not crowd out a fix of two changes', async () => {
+test('further replicas do not crowd out a fix of two changes', inFullRun, async () => {
   const solo = plans({
     managers: [1],
     workers: [2],

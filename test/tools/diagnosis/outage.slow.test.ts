@@ -2,13 +2,14 @@
 
 import { inspect } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { plans } from '../../../src/testing.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
-reportSteps.triesOtherSeeds = true;
+const { assertScenario, holds, tolerance } = libraryWith('odds');
 
 const small = 'lab cluster --managers 1 --workers 2';
 const onWorkers = 'docker service create -q --name web --constraint node.role==worker';
@@ -213,7 +214,7 @@ describe('the odds', () => {
     expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
   });
 
-  test('do not count a run that is stopped at its limit of events', async () => {
+  test('do not count a run that is stopped at its limit of events', inFullRun, async () => {
     const folder = folderWith({
       'a.ts': `export default { title: 'a', cluster: { managers: 1, workers: 2 }, script(lab) {
         if (lab.seed === '2') lab.wait('24h');
@@ -246,7 +247,7 @@ describe('the odds', () => {
     );
   });
 
-  test('call a failure rare that needs a forced race', async () => {
+  test('call a failure rare that needs a forced race', inFullRun, async () => {
     const update = [
       small,
       'lab image --missing app:2',

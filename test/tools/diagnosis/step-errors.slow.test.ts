@@ -5,14 +5,15 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
-import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { plans } from '../../../src/testing.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 
-reportSteps.findsFix = true;
+const { assertScenario, holds } = libraryWith('fix');
 
 const create = 'docker service create -q --name web --constraint node.hostname==worker1 nginx';
 const property = 'web.running >= 1 within 30s';
@@ -61,12 +62,16 @@ describe.each(Object.entries(frontEnds))('%s reports the violation', (_, report)
   });
 });
 
-test.each(['campaign', 'holds'] as const)('%s reports the violation if shrinking throws', async (name) => {
-  const failWhileShrinking = (text: string) => (text.startsWith('shrinking') ? fail() : undefined);
-  vi.spyOn(Progress.prototype, 'draw').mockImplementation((_, text) => failWhileShrinking(text));
-  vi.spyOn(TestProgress.prototype, 'step').mockImplementation(async (text) => failWhileShrinking(text));
-  expectReport(await frontEnds[name](), 'shrink the faults');
-});
+test.each(tierItems(['campaign', 'holds'] as const))(
+  '%s reports the violation if shrinking throws',
+  inBothTiers,
+  async (name) => {
+    const failWhileShrinking = (text: string) => (text.startsWith('shrinking') ? fail() : undefined);
+    vi.spyOn(Progress.prototype, 'draw').mockImplementation((_, text) => failWhileShrinking(text));
+    vi.spyOn(TestProgress.prototype, 'step').mockImplementation(async (text) => failWhileShrinking(text));
+    expectReport(await frontEnds[name](), 'shrink the faults');
+  },
+);
 
 test('check reports its findings if the search for fixes throws', async () => {
   vi.spyOn(TrialProgress.prototype, 'startSearch').mockReturnValue(fail);

@@ -1,17 +1,16 @@
 // Fixes for the loss of a zone. Each is made in the script from its words, and the same command must then pass.
 
 import { expect, test } from 'vitest';
-import { assertScenario } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
+import { libraryWith } from '../../support/brief-library.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-reportSteps.findsFix = true;
+const { assertScenario } = libraryWith('fix');
 
-const { search } = commandsOnScripts();
+const { search } = commandsOnScripts('fix');
 const quorum = 'has quorum within 1m';
 const byZone = (lines: readonly string[], ...property: string[]) =>
   search(lines, { by: 'zone', require: 1, property, verbose: false });

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
 import { isInstalled } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { Folder } from './harness.ts';
 
 const web =
@@ -135,6 +136,7 @@ const hasShellcheck = isInstalled('shellcheck', spawnSync('shellcheck', ['--vers
 
 test.runIf(hasShellcheck)(
   'the script and the swarm files pass shellcheck, whatever the workload is like',
+  inFullRun,
   async () => {
     const folder = new Folder();
     const sloppy = `${web}cd $HOME; echo \`date\` $unset\nlab expect --message "it's \\$HOME" has quorum\n`;

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { auditScript } from '../../../src/tools/export/guards.ts';
-import { caseCount } from '../../support/cases.ts';
 import { needs } from '../../support/installed.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { Folder } from './harness.ts';
 import { MockSwarm, solo } from './mock-swarm.ts';
 
@@ -173,39 +173,43 @@ function generatedLines(root: string, pid: number): fc.Arbitrary<string> {
     .map(([outer, inner]) => `(${outer.replace('@', () => inner)}) 2>/dev/null`);
 }
 
-test('a generated line is refused, or leaves the marker files and the marker process intact', async () => {
-  needs('posix');
-  const [folder, swarm] = [new Folder(), new MockSwarm()];
-  const sleeper = spawn('sleep', ['600']);
-  const exited = once(sleeper, 'exit');
-  onTestFinished(() => void sleeper.kill());
-  if (sleeper.pid === undefined) throw new Error('sleep has not started');
-  const markers = ['.', 'a', 'a/b', 'a/b/c', 'home', 'tmp', 'other'].map((path) => `${path}/marker`);
-  const env = { GIVEN: `${swarm.root}/other`, GIVEN_PID: String(sleeper.pid), IS_REAL: '1' };
-  const counts = { refused: 0, run: 0 };
-  // A run takes a second, so it has all the lines of a batch that are not refused.
-  const batches = fc.array(generatedLines(swarm.root, sleeper.pid), {
-    minLength: 1,
-    maxLength: 150,
-    size: 'max',
-  });
-  await fc.assert(
-    fc.asyncProperty(batches, async (lines) => {
-      for (const marker of markers) swarm.write(marker, 'intact');
-      const safe = lines.filter(
-        (text) => auditScript('a.sh', { text }, ['manager1']).unsafeLines.length === 0,
-      );
-      counts.refused += lines.length - safe.length;
-      counts.run += safe.length;
-      const { script, code } = await folder.export('a.sh', `${solo}${safe.join('\n')}\ntrue`);
-      expect(code).toBe(0);
-      expect(swarm.run(script, join(swarm.root, 'a/b/c'), ['--yes'], env).output).toContain('Confirmed');
-      expect(markers.filter((marker) => swarm.read(marker) !== 'intact')).toEqual([]);
-      expect(swarm.read('calls').replaceAll('ssh root@solo true\n', '')).toBe('');
-    }),
-    { numRuns: caseCount(2, 10), unbiased: true, endOnFailure: true },
-  );
-  sleeper.kill('SIGUSR1');
-  expect(await exited).toEqual([null, 'SIGUSR1']);
-  expect(Math.min(counts.refused, counts.run)).toBeGreaterThan(0);
-});
+test(
+  'a generated line is refused, or leaves the marker files and the marker process intact',
+  inBothTiers,
+  async () => {
+    needs('posix');
+    const [folder, swarm] = [new Folder(), new MockSwarm()];
+    const sleeper = spawn('sleep', ['600']);
+    const exited = once(sleeper, 'exit');
+    onTestFinished(() => void sleeper.kill());
+    if (sleeper.pid === undefined) throw new Error('sleep has not started');
+    const markers = ['.', 'a', 'a/b', 'a/b/c', 'home', 'tmp', 'other'].map((path) => `${path}/marker`);
+    const env = { GIVEN: `${swarm.root}/other`, GIVEN_PID: String(sleeper.pid), IS_REAL: '1' };
+    const counts = { refused: 0, run: 0 };
+    // A run takes a second, so it has all the lines of a batch that are not refused.
+    const batches = fc.array(generatedLines(swarm.root, sleeper.pid), {
+      minLength: 1,
+      maxLength: 150,
+      size: 'max',
+    });
+    await fc.assert(
+      fc.asyncProperty(batches, async (lines) => {
+        for (const marker of markers) swarm.write(marker, 'intact');
+        const safe = lines.filter(
+          (text) => auditScript('a.sh', { text }, ['manager1']).unsafeLines.length === 0,
+        );
+        counts.refused += lines.length - safe.length;
+        counts.run += safe.length;
+        const { script, code } = await folder.export('a.sh', `${solo}${safe.join('\n')}\ntrue`);
+        expect(code).toBe(0);
+        expect(swarm.run(script, join(swarm.root, 'a/b/c'), ['--yes'], env).output).toContain('Confirmed');
+        expect(markers.filter((marker) => swarm.read(marker) !== 'intact')).toEqual([]);
+        expect(swarm.read('calls').replaceAll('ssh root@solo true\n', '')).toBe('');
+      }),
+      { numRuns: caseCount(2, 10), unbiased: true, endOnFailure: true },
+    );
+    sleeper.kill('SIGUSR1');
+    expect(await exited).toEqual([null, 'SIGUSR1']);
+    expect(Math.min(counts.refused, counts.run)).toBeGreaterThan(0);
+  },
+);

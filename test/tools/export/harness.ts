@@ -7,6 +7,7 @@ import { onTestFinished } from 'vitest';
 import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { withSteps } from '../../support/report-steps.ts';
 import { runScript } from '../../support/run-script.ts';
 
 export const swarmFile = readFileSync(
@@ -32,7 +33,9 @@ export class Folder {
   async export(name: string, text: string, flags: RunFlags = {}) {
     const out = join(this.path, 'out.sh');
     const file = this.write(name, text);
-    const result = await captured(() => runCommand(file, { export: out, quiet: true, ...flags }));
+    const result = await captured(() =>
+      runCommand(file, { export: out, quiet: true, ...withSteps(), ...flags }),
+    );
     return { ...result, script: existsSync(out) ? readFileSync(out, 'utf8') : undefined };
   }
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
-import { caseSeeds, cases } from '../../support/cases.ts';
+import { caseSeeds, cases, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';
@@ -10,7 +10,7 @@ const db = `${cluster}docker service create -d --name db --constraint node.role=
 const limit = 'db.running >= 1 within 5s';
 const workload = 'the workload succeeds';
 
-describe('for generated tests, the verdicts equal those of the original run', () => {
+describe('for generated tests, the verdicts equal those of the original run', inBothTiers, () => {
   const numbers = cases([12], [1, 3, 4, 10, ...caseSeeds(0, 8)]);
   test.each(numbers.map(generateTest))('$name: $faults', async ({ script, faults }) => {
     const folder = new Folder();
@@ -39,31 +39,35 @@ test.each([
   expect(exitCode).toBe(0);
 });
 
-test('measures requests, the quorum and convergence of a stack, on machines with other names', async () => {
-  const folder = new Folder();
-  folder.write('swarmlab.yml', 'managers: 1\nworkers: 1\n');
-  const stack =
-    'services:\n  web:\n    image: nginx\n    ports: ["80:80"]\n    deploy: { placement: { constraints: [node.hostname == worker1] } }\n';
-  const property = [
-    'web responds within 5s',
-    'has quorum',
-    'eventually all converged',
-    'never web.running > 1',
-    'sometimes web.running = 0',
-  ];
-  const { code, err } = await folder.export('shop.yml', stack, {
-    faults: 'crash worker1 for 10s',
-    property,
-    name: 'shop',
-  });
-  expect(err).toContain('"web responds within 5s" is violated');
-  const { exitCode, output } = await folder.simulate(`lab cluster --managers 1 --workers 0
+test(
+  'measures requests, the quorum and convergence of a stack, on machines with other names',
+  inFullRun,
+  async () => {
+    const folder = new Folder();
+    folder.write('swarmlab.yml', 'managers: 1\nworkers: 1\n');
+    const stack =
+      'services:\n  web:\n    image: nginx\n    ports: ["80:80"]\n    deploy: { placement: { constraints: [node.hostname == worker1] } }\n';
+    const property = [
+      'web responds within 5s',
+      'has quorum',
+      'eventually all converged',
+      'never web.running > 1',
+      'sometimes web.running = 0',
+    ];
+    const { code, err } = await folder.export('shop.yml', stack, {
+      faults: 'crash worker1 for 10s',
+      property,
+      name: 'shop',
+    });
+    expect(err).toContain('"web responds within 5s" is violated');
+    const { exitCode, output } = await folder.simulate(`lab cluster --managers 1 --workers 0
 lab node add edge
 lab wait node edge ready; ${confirm}`);
-  expect(output).toContain('node.hostname == edge');
-  expect(Object.values(verdictsIn(output))).toEqual(['violated', 'held', 'held', 'held', 'held', 'held']);
-  expect([code, exitCode]).toEqual([1, 1]);
-});
+    expect(output).toContain('node.hostname == edge');
+    expect(Object.values(verdictsIn(output))).toEqual(['violated', 'held', 'held', 'held', 'held', 'held']);
+    expect([code, exitCode]).toEqual([1, 1]);
+  },
+);
 
 test('hits the machine that runs the service, and says when that is not like the simulated one', async () => {
   const folder = new Folder();
@@ -86,7 +90,7 @@ test('hits the machine that runs the service, and says when that is not like the
   expect(verdictsIn(output)['db.running >= 1 within 2s']).toBe('violated');
 });
 
-test('does not refute a finding with a fault that has missed the service', async () => {
+test('does not refute a finding with a fault that has missed the service', inFullRun, async () => {
   const folder = new Folder();
   const zoned = (a: string, b: string) =>
     `lab cluster --managers 1 --workers 2 --label ${a}:zone=a --label ${b}:zone=b\n`;
@@ -100,7 +104,7 @@ test('does not refute a finding with a fault that has missed the service', async
   expect([verdictsIn(output)[limit], exitCode]).toEqual(['not tested', 1]);
 });
 
-test("plays the workload's own faults and assertions, and keeps its text as text", async () => {
+test("plays the workload's own faults and assertions, and keeps its text as text", inFullRun, async () => {
   const folder = new Folder();
   const text = `${db}lab expect --message 'it'\\''s $(touch /lab/evaluated) ] "END_OF_WORKLOAD"' has quorum
 lab property 'db.running >= 1 within 1m'

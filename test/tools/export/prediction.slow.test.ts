@@ -6,7 +6,7 @@ import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/sch
 import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
 import { withRealCrashes } from '../../../src/tools/export/crashes.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { confirm, Folder } from './harness.ts';
 
 const pair = 'lab cluster --managers 1 --workers 1\n';
@@ -31,7 +31,7 @@ test('tries more seeds until one has the same targets, and says if there is no r
   expect((await new Folder().export('a.sh', fixed)).err).toContain('0.0 s (only 1 seed)');
 });
 
-test.runIf(isFullRun)('the script follows an outage beyond its limit too', async () => {
+test('the script follows an outage beyond its limit too', inFullRun, async () => {
   const folder = new Folder();
   await folder.export('a.sh', pinned.replace('nginx', '--restart-delay 70s nginx'), { faults: 'kill db' });
   expect((await folder.simulate(pair + confirm)).output).toMatch(/this swarm: +violated, outage 7\d\.\d s/);
@@ -62,8 +62,9 @@ test('warns if the workload succeeds with only some seeds', async () => {
   expect(err).toMatch(/warning: "the workload succeeds" is \w+ with \d of 9 other seeds/);
 });
 
-test.each(isFullRun ? ['8s', '25s'] : ['8s'])(
+test.each(tierItems(['8s', '25s']))(
   'a fault hits the second task of an update whose tasks need %s instead of 15s',
+  inBothTiers,
   async (time) => {
     const folder = new Folder();
     const setup = (start: string): string =>
@@ -78,7 +79,7 @@ lab faults begin; docker service update -d --image web:2 web`;
   },
 );
 
-test.runIf(isFullRun)('a fault during the second update lets the first one pass', async () => {
+test('a fault during the second update lets the first one pass', inFullRun, async () => {
   const folder = new Folder();
   const setup = 'lab cluster --managers 1 --workers 0\nlab image web:3 --start 40s\n';
   const text = `${setup}docker service create -q --name web web:1; lab faults begin
@@ -103,6 +104,7 @@ test('no crash is shrunk or exported to less than a boot', async () => {
 
 test.each(['lab restart worker1', 'sleep 20; lab repair'])(
   "the workload's own crash lasts for a boot before `%s`",
+  inFullRun,
   async (end) => {
     const folder = new Folder();
     const { err } = await folder.export('a.sh', `${pinned}lab crash worker1; ${end}`);

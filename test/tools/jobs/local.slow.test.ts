@@ -9,6 +9,7 @@ import { runJob } from '../../../src/tools/campaign/spec.ts';
 import type { Work } from '../../../src/tools/jobs/job.ts';
 import { type LocalOptions, runLocally } from '../../../src/tools/jobs/local.ts';
 import { needs } from '../../support/installed.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { defaults, noFiles } from '../campaign/harness.ts';
 
 const children = () =>
@@ -31,18 +32,22 @@ const runAndEnd = <O>(all: Work<O>, options: Omit<LocalOptions<O>, 'processes'>)
 };
 const notHere = () => Promise.reject(new Error('a seed ran in this process'));
 
-test('the seeds whose processes are killed are named, and the others have their outcomes', async () => {
-  needs('linux');
-  const heard: string[] = [];
-  const onOutcome = ({ seed }: SeedOutcome) => {
-    heard.push(seed);
-    if (heard.length === 1) for (const pid of children()) process.kill(pid, 'SIGKILL');
-  };
-  const running = runAndEnd({ ...work, onOutcome }, { run: notHere, workers: 2, timeLeft: () => 0 });
-  await expect(running).rejects.toThrow(/^the process of run \d exited with SIGKILL \(and 1 more\)$/);
-  expect(heard).toHaveLength(3);
-  await vi.waitUntil(() => children().length === 0, { timeout: 300_000 });
-});
+test(
+  'the seeds whose processes are killed are named, and the others have their outcomes',
+  inFullRun,
+  async () => {
+    needs('linux');
+    const heard: string[] = [];
+    const onOutcome = ({ seed }: SeedOutcome) => {
+      heard.push(seed);
+      if (heard.length === 1) for (const pid of children()) process.kill(pid, 'SIGKILL');
+    };
+    const running = runAndEnd({ ...work, onOutcome }, { run: notHere, workers: 2, timeLeft: () => 0 });
+    await expect(running).rejects.toThrow(/^the process of run \d exited with SIGKILL \(and 1 more\)$/);
+    expect(heard).toHaveLength(3);
+    await vi.waitUntil(() => children().length === 0, { timeout: 300_000 });
+  },
+);
 
 test('a process that cannot be started is reported', async () => {
   const { execPath } = process;
@@ -57,12 +62,15 @@ test('a process that cannot be started is reported', async () => {
   await expect(running).rejects.toThrow(/^the process of run 1 cannot be started .*ENOENT.* \(and 4 more\)$/);
 });
 
-test.each([
-  [2, 0, 5],
-  [2, 60_000, 3],
-  [1, 60_000, 5],
-])(
+test.each(
+  tierItems([
+    [2, 0, 5],
+    [2, 60_000, 3],
+    [1, 60_000, 5],
+  ]),
+)(
   'with %i cores and %i ms of work left, this process runs at most %i of five seeds',
+  inBothTiers,
   async (cores, left, most) => {
     const spy = vi.spyOn(os, 'availableParallelism').mockReturnValue(cores);
     syncBuiltinESMExports();

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { playProblems } from '../../../src/tools/lessons/check.ts';
 import { needsOwnRun, shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { fence, lessonText } from './lessons.ts';
 
 async function check(text: string, seeds = ['1']): Promise<string[]> {
@@ -15,7 +16,7 @@ const scale = fence('sh', 'docker service scale -d web=2');
 const until = (...lines: string[]) => fence('sh until', ...lines);
 const choices = (...commands: string[]) => `${commands.map((each) => `- [ ] A. \`${each}\``).join('\n')}\n`;
 
-test('the examples of the manual pass', async () => {
+test('the examples of the manual pass', inFullRun, async () => {
   const pages = ['docs/guides/writing-lessons.md', 'docs/reference/lessons.md'];
   const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
   const examples = [...manual.matchAll(/`````markdown \S+\n(.*?)`````/gs)];

@@ -9,7 +9,7 @@ import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/t
 import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun, sampled } from '../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -31,24 +31,28 @@ test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or
   expect(texts.filter((text) => / (?:succeeds|fails)\.$|执行(?:成功|失败)。$/.test(text))).toEqual([]);
 });
 
-// `.ci/full` plays every cause.
-describe.each(exercises)('$name', ({ name, number, folder }) => {
-  const [en, zh] = [readLesson(join(folder, 'en.md')), readLesson(join(folder, 'zh.md'))];
+const read = (folder: string, language: string) => readLesson(join(folder, `${language}.md`));
+const errorsOf = <Problem extends { readonly isWarning?: boolean }>(problems: readonly Problem[]) =>
+  problems.filter(({ isWarning }) => !isWarning);
+const pathOf = ({ name }: { readonly name: string }) => `docs/lessons/${name}`;
 
+describe.each(tierItems(exercises, { pathOf }))('$name', inBothTiers, ({ number, folder }) => {
   test('is broken at the start, and its solution repairs it', async () => {
-    const problems = [
-      ...shapeProblems(en),
-      ...shapeProblems(zh),
-      ...(await playProblems(en, [String(number)])),
-    ];
-    expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+    expect(errorsOf(await playProblems(read(folder, 'en'), [String(number)]))).toEqual([]);
+  });
+});
+
+describe.each(exercises)('$name', ({ name, folder }) => {
+  const [en, zh] = [read(folder, 'en'), read(folder, 'zh')];
+
+  test('has the form of an exercise, with two wrong repairs', () => {
+    expect(errorsOf([...shapeProblems(en), ...shapeProblems(zh)])).toEqual([]);
+    expect(causesOf(en).flatMap(({ wrongRepairs }) => wrongRepairs).length).toBeGreaterThanOrEqual(2);
   });
 
-  test('names two wrong repairs, which do not count', async () => {
-    const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
-    expect(causes.flat().length).toBeGreaterThanOrEqual(2);
-    // In the gate, `playProblems` has tried the wrong repairs of one cause.
-    for (const i of isFullRun ? causes.keys() : []) {
+  // `playProblems` tries the wrong repairs of only one cause.
+  test('names two wrong repairs, which do not count', inFullRun, async () => {
+    for (const i of causesOf(en).keys()) {
       for (const repair of variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? []) {
         const { player, type } = await open(en, undefined, String(i + 1));
         for (const { text } of repair.commands) await type(text);
@@ -74,16 +78,19 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
   });
 });
 
-describe.each(lessons)('$name', ({ folder, number }) => {
+describe.each(tierItems(lessons, { pathOf }))('$name', inBothTiers, ({ folder }) => {
   test.each(['en', 'zh'])('plays in %s', async (language) => {
+    expect(errorsOf(await playProblems(read(folder, language), ['1']))).toEqual([]);
+  });
+});
+
+describe.each(lessons)('$name', ({ folder }) => {
+  test.each(['en', 'zh'])('has the form of a lesson in %s', (language) => {
     const lesson = readLesson(join(folder, `${language}.md`));
     expect(lesson.language).toBe(language);
     expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
     expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
-    // A translation has the same commands, and so repeats the same events.
-    const isPlayed = language === 'en' || number === 1 || isFullRun;
-    const problems = [...shapeProblems(lesson), ...(isPlayed ? await playProblems(lesson, ['1']) : [])];
-    expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+    expect(errorsOf(shapeProblems(lesson))).toEqual([]);
   });
 
   test.each(['en', 'zh'])('names the moment that proves its answer in %s', (language) => {
@@ -135,8 +142,9 @@ const otherCommands: readonly (readonly [lesson: number, step: number, commands:
   ],
 ];
 
-test.each(sampled(otherCommands, 3))(
+test.each(tierItems(otherCommands))(
   'lesson %i, step %i ends after other commands than the suggested ones',
+  inBothTiers,
   async (number, step, commands) => {
     const folder = lessons.find((each) => each.number === number)?.folder ?? '';
     const lesson = readLesson(join(folder, 'en.md'));
@@ -187,8 +195,9 @@ const otherSolutions: readonly (readonly [lesson: number, commands: string])[] =
   [23, 'lab crash manager2; lab wait 1m; lab restart manager1; lab timeout manager3'],
 ];
 
-test.each(otherSolutions.slice(0, isFullRun ? undefined : 3))(
+test.each(tierItems(otherSolutions))(
   'the task of lesson %i accepts `%s`',
+  inBothTiers,
   async (number, commands) => {
     const folder = lessons.find((each) => each.number === number)?.folder ?? '';
     const lesson = readLesson(join(folder, 'en.md'));

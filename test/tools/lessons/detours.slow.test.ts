@@ -9,18 +9,16 @@ import { differenceText } from '../../../src/tools/lessons/difference-text.ts';
 import { plainText, solutionOf } from '../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { fence, lessonText, open } from './lessons.ts';
 
 const lessonOf = (id: string) => readLesson(`${findInCourse(id)?.folder}/en.md`);
 const openStep = (id: string, step: number) => open(lessonOf(id), { step: step - 1 });
-/** The gate runs only the first case. */
-const sample = <Case>(cases: readonly Case[]) => (isFullRun ? cases : cases.slice(0, 1));
 const spread =
   'docker service create -d --name web --replicas 12 --constraint node.role==worker --placement-pref';
 
 test.each(
-  sample([
+  tierItems([
     ['5', 3, 2, `${spread} spread=rack nginx`, 'with spread=rack instead of spread=node.labels.rack'],
     [
       '15',
@@ -37,17 +35,21 @@ test.each(
       'You also ran docker service rm agent.',
     ],
   ] as const),
-)('lesson %s.%i does not grade another experiment', async (id, step, choice, commands, difference) => {
-  const { player, type } = await openStep(id, step);
-  player.answer(choice);
-  for (const command of commands.split('\n')) await type(command);
-  await player.wait();
-  const { phase, grade, position } = player.state;
-  expect([phase, grade?.isCorrect, player.nextBlock]).toEqual(['differs', undefined, undefined]);
-  expect(differenceText(player.lesson, position, player.ownCommands, 'en').map(plainText)).toEqual([
-    expect.stringContaining(difference),
-  ]);
-});
+)(
+  'lesson %s.%i does not grade another experiment',
+  inBothTiers,
+  async (id, step, choice, commands, difference) => {
+    const { player, type } = await openStep(id, step);
+    player.answer(choice);
+    for (const command of commands.split('\n')) await type(command);
+    await player.wait();
+    const { phase, grade, position } = player.state;
+    expect([phase, grade?.isCorrect, player.nextBlock]).toEqual(['differs', undefined, undefined]);
+    expect(differenceText(player.lesson, position, player.ownCommands, 'en').map(plainText)).toEqual([
+      expect.stringContaining(difference),
+    ]);
+  },
+);
 
 test('the same experiment in other words is graded', async () => {
   const { player, type } = await openStep('15', 2);
@@ -58,12 +60,12 @@ test('the same experiment in other words is graded', async () => {
 });
 
 test.each(
-  sample([
+  tierItems([
     ['15', 2, 'lab expect update app paused'],
     ['2', 3, "docker node ls | grep -q 'worker1 .*Ready'"],
     ['17', 2, 'lab expect has quorum'],
   ] as const),
-)('lesson %s.%i pauses where its effect is visible', async (id, step, effect) => {
+)('lesson %s.%i pauses where its effect is visible', inBothTiers, async (id, step, effect) => {
   const { player } = await openStep(id, step);
   await player.solve();
   player.sandbox.refresh(player.state.grade?.at);
@@ -151,7 +153,7 @@ test('entities are decoded in text, and not in code', () => {
   expect(title).toBe('A — 2 × 3 &lt; &nosuch; &amp;');
 });
 
-test('Chinese texts say "more than half", and name the roles as the diagram does', () => {
+test('Chinese texts say "more than half", and name the roles as the diagram does', inFullRun, () => {
   const filesIn = (folder: string, name: RegExp) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => name.test(file))

@@ -7,11 +7,9 @@ import { shapeProblems, translationProblem } from '../../../src/tools/lessons/li
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { exerciseText, fence, lessonText, open } from './lessons.ts';
 
-/** The gate runs every second case. */
-const sample = <Case>(cases: readonly Case[]) => cases.filter((_, i) => isFullRun || i % 2 === 0);
 const parse = (text: string) => parseLesson('a.md', text);
 const exercise = parse(exerciseText);
 const repair = 'docker node update --availability active worker1';
@@ -68,7 +66,7 @@ describe('a repair', () => {
   });
 
   test.each(
-    sample([
+    tierItems([
       [`${repair}; docker service rm db`, 'The service db no longer runs.', false],
       [`${repair}; docker service scale -d db=0`, 'The service db no longer runs.', false],
       [
@@ -92,7 +90,7 @@ describe('a repair', () => {
         true,
       ],
     ] as const),
-  )('does not count with `%s`', async (commands, reason, isStuck) => {
+  )('does not count with `%s`', inBothTiers, async (commands, reason, isStuck) => {
     const { player, type } = await open(exercise);
     await type(`${commands}; lab wait 15s`);
     player.sandbox.refresh();
@@ -137,7 +135,7 @@ describe('a repair', () => {
 });
 
 test.each(
-  sample([
+  tierItems([
     ['drain {{node}}', 'active {{node}}', /the exercise is not broken/],
     [
       'docker node update --availability drain {{node}}',
@@ -153,7 +151,7 @@ test.each(
     ],
     ['General hint', '`lab explain shop`', /the last hint, `lab explain shop`, fails/],
   ] as const),
-)('the checker reports an exercise with `%s` replaced by `%s`', async (from, to, problem) => {
+)('the checker reports an exercise with `%s` replaced by `%s`', inBothTiers, async (from, to, problem) => {
   expect(await check(exerciseText.replace(from, to))).toEqual([
     expect.stringMatching(problem),
     'this cause was not checked; the seeds 1..2 cover every cause',
@@ -241,7 +239,7 @@ describe('shortcuts', () => {
     ]);
   });
 
-  test('the checker reports a wrong repair that counts, or whose commands fail', async () => {
+  test('the checker reports a wrong repair that counts, or whose commands fail', inFullRun, async () => {
     const checkWrong = (command: string) =>
       check(exerciseText.replace('### Off', `${fence('sh wrong', command)}\n$&`), ['1', '2']);
     expect(await checkWrong('docker service scale -d web=2')).toEqual([]);

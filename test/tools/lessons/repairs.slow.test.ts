@@ -7,7 +7,7 @@ import { lessonTexts } from '../../../src/tools/lessons/catalogue/texts.ts';
 import { plainText } from '../../../src/tools/lessons/lesson.ts';
 import type { TradeOff } from '../../../src/tools/lessons/trade-offs.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { open } from './lessons.ts';
 
 async function repaired(id: string, seed: string, commands: string, language: 'en' | 'zh') {
@@ -26,67 +26,69 @@ async function refusal(id: string, seed: string, commands: string, language: 'en
 
 const update = 'docker service update -d';
 
-test.each([
-  [
-    'e8',
-    '2',
-    `${update} --force --publish-rm mode=host,published=80,target=80 web`,
-    /answers on worker1:80/,
-    /上有响应/,
-  ],
-  [
-    'e10',
-    '3',
-    `${update} --mount-add type=tmpfs,target=/spool mailer`,
-    /arrives in \/srv\/spool/,
-    /会出现在/,
-  ],
-  [
-    'e5',
-    '1',
-    `${update} --mount-add source=shop_data,target=/var/lib/postgresql/data,readonly --constraint-add node.hostname==worker1 db`,
-    /can write new orders.*Read-only/,
-    /能写入/,
-  ],
-  [
-    'e7',
-    '3',
-    `echo wrong | docker secret create junk -; ${update} --secret-add source=junk,target=db_password api`,
-    /real password.* not true/,
-    /真正的密码/,
-  ],
-  [
-    'e11',
-    '1',
-    `printf 'timeout=5\\n#timeout=60\\n' | docker config create c2 -; ${update} --config-rm settings_v1 --config-add source=c2,target=/etc/proxy.conf edge_proxy`,
-    /reads timeout=60.* not true/,
-    /读到的都是/,
-  ],
-  [
-    'e11',
-    '2',
-    "in_tasks edge_proxy 'echo timeout=60 > /etc/proxy.conf'",
-    /if the containers were killed/,
-    /如果容器被杀掉/,
-  ],
-  [
-    'e7',
-    '1',
-    `${update} --health-cmd 'curl --version localhost || true' api`,
-    /check fails in a/,
-    /检查会失败/,
-  ],
-  ['e7', '2', `${update} --health-retries 100000 api; lab wait 1m`, /within ten minutes/, /十分钟/],
-  [
-    'e6',
-    '3',
-    `lab image registry.example.com/web:2 --error-percent 0; ${update} --force --update-delay 0s web`,
-    /web:2 was changed with lab image/,
-    /被 lab image 改动过/,
-  ],
-])('%s with seed %s refuses `%s`', async (id, seed, commands, english, chinese) => {
+test.each(
+  tierItems([
+    [
+      'e8',
+      '2',
+      `${update} --force --publish-rm mode=host,published=80,target=80 web`,
+      /answers on worker1:80/,
+      /上有响应/,
+    ],
+    [
+      'e10',
+      '3',
+      `${update} --mount-add type=tmpfs,target=/spool mailer`,
+      /arrives in \/srv\/spool/,
+      /会出现在/,
+    ],
+    [
+      'e5',
+      '1',
+      `${update} --mount-add source=shop_data,target=/var/lib/postgresql/data,readonly --constraint-add node.hostname==worker1 db`,
+      /can write new orders.*Read-only/,
+      /能写入/,
+    ],
+    [
+      'e7',
+      '3',
+      `echo wrong | docker secret create junk -; ${update} --secret-add source=junk,target=db_password api`,
+      /real password.* not true/,
+      /真正的密码/,
+    ],
+    [
+      'e11',
+      '1',
+      `printf 'timeout=5\\n#timeout=60\\n' | docker config create c2 -; ${update} --config-rm settings_v1 --config-add source=c2,target=/etc/proxy.conf edge_proxy`,
+      /reads timeout=60.* not true/,
+      /读到的都是/,
+    ],
+    [
+      'e11',
+      '2',
+      "in_tasks edge_proxy 'echo timeout=60 > /etc/proxy.conf'",
+      /if the containers were killed/,
+      /如果容器被杀掉/,
+    ],
+    [
+      'e7',
+      '1',
+      `${update} --health-cmd 'curl --version localhost || true' api`,
+      /check fails in a/,
+      /检查会失败/,
+    ],
+    ['e7', '2', `${update} --health-retries 100000 api; lab wait 1m`, /within ten minutes/, /十分钟/],
+    [
+      'e6',
+      '3',
+      `lab image registry.example.com/web:2 --error-percent 0; ${update} --force --update-delay 0s web`,
+      /web:2 was changed with lab image/,
+      /被 lab image 改动过/,
+    ],
+  ]),
+)('%s with seed %s refuses `%s`', inBothTiers, async (id, seed, commands, english, chinese) => {
   expect(await refusal(id, seed, commands, 'en')).toMatch(english);
-  if (isFullRun) expect(await refusal(id, seed, commands, 'zh')).toMatch(chinese);
+  expect(await refusal(id, seed, commands, 'zh')).toMatch(chinese);
 });
 
 const digestOf = (image: string) => `$(docker inspect -f '{{index .RepoDigests 0}}' ${image})`;
@@ -187,8 +189,9 @@ const moreRepairs: readonly Repair[] = [
   ],
 ];
 
-test.each([...someRepairs, ...(isFullRun ? moreRepairs : [])])(
+test.each(cases(someRepairs, moreRepairs))(
   '%s with seed %s accepts `%s` with the trade-offs %j',
+  inBothTiers,
   async (id, seed, commands, kinds) => {
     const player = await repaired(id, seed, commands, 'en');
     expect(await player.wait(), player.unmet()?.expected.text).toBe(true);

@@ -12,13 +12,16 @@ import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
 import { startedContainers } from '../../../src/lab/observe/programs.ts';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { Session } from '../../../src/lab/session/session.ts';
-import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
+import { plans } from '../../../src/testing.ts';
 import { readProject } from '../../../src/tools/project/load/read-project.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { Deployments } from '../../../src/tools/project/workload.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { check, checkAndFix, fileOf, found, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -35,7 +38,7 @@ const site = {
 const small = 'managers: 1\nworkers: 1\n';
 const search = { upTo: 1, seeds: [1], spare: ['managers'] };
 
-test('the check of several stacks puts a finding and its fix in the right file', async () => {
+test('the check of several stacks puts a finding and its fix in the right file', inFullRun, async () => {
   const root = folderWith(site);
   const { code, out } = await captured(() => checkCommand(root, { seeds: [], diff: true }));
   expect(code).toBe(1);
@@ -65,7 +68,7 @@ test('a script and a scenario can deploy the real files again, which changes not
   });
   for (const file of ['ops/deploy.sh', 'ops/deploy.cjs']) {
     const { code, err, out } = await captured(() =>
-      runCommand(join(root, file), { project: root, property: ['web.running >= 1'] }),
+      runCommand(join(root, file), { ...withSteps(), project: root, property: ['web.running >= 1'] }),
     );
     expect(code, out + err).toBe(0);
   }
@@ -79,7 +82,7 @@ test('a new tag of a slow image is slow in a script and a scenario, and the gues
   });
   const [project, properties] = [join(root, 'auth.yml'), ['login responds within 10s']];
   const { code, err } = await captured(() =>
-    runCommand(join(root, 'update.sh'), { project, property: properties }),
+    runCommand(join(root, 'update.sh'), { ...withSteps(), project, property: properties }),
   );
   expect(code).toBe(1);
   expect(err).toMatch(/is violated.*the startup takes \d+s for keycloak/s);
@@ -102,17 +105,25 @@ test('plans takes a folder, whose default properties include the data', async ()
   ).rejects.toMatchObject({ cause: { message: expect.stringContaining('data_db keeps its data') } });
 });
 
-test.each([
-  ['image: postgres:17', false],
-  ['image: nginx, healthcheck: { test: exit 1, interval: 2s }', false],
-  [
-    'image: nginx:alpine, ports: ["8080:80"], healthcheck: { test: "wget -qO- http://127.0.0.1:8080/", interval: 2s }',
-    false,
-  ],
-  ['image: alpine, command: echo done', false],
-  ['image: nginx:alpine, healthcheck: { test: "wget -qO- http://127.0.0.1/", interval: 2s }', true],
-  ['image: alpine, command: sh /app/run.sh, healthcheck: { test: test -f /tmp/ready, interval: 2s }', true],
-])('the check and a search agree whether this comes up: %s', async (keys, comesUp) => {
+test.each(
+  tierItems(
+    [
+      ['image: postgres:17', false],
+      ['image: nginx, healthcheck: { test: exit 1, interval: 2s }', false],
+      [
+        'image: nginx:alpine, ports: ["8080:80"], healthcheck: { test: "wget -qO- http://127.0.0.1:8080/", interval: 2s }',
+        false,
+      ],
+      ['image: alpine, command: echo done', false],
+      ['image: nginx:alpine, healthcheck: { test: "wget -qO- http://127.0.0.1/", interval: 2s }', true],
+      [
+        'image: alpine, command: sh /app/run.sh, healthcheck: { test: test -f /tmp/ready, interval: 2s }',
+        true,
+      ],
+    ],
+    { inGate: (_, i) => i === 5 },
+  ),
+)('the check and a search agree whether this comes up: %s', inBothTiers, async (keys, comesUp) => {
   const text = `services: { app: { ${keys} } }`;
   const { tolerates } = await tolerance(
     join(folderWith({ 'shop.yml': text, 'swarmlab.yml': small }), 'shop.yml'),
@@ -134,7 +145,7 @@ test('jobs end, and a search and a campaign print their guesses', async () => {
   );
   expect((await captured(() => runCommand(file, { strict: true }))).code).toBe(0);
   const campaign = await captured(() =>
-    campaignCommand(file, { seeds: ['1'], workers: 1, verbose: true, faultKinds: ['kill'] }),
+    campaignCommand(file, { ...withSteps(), seeds: ['1'], workers: 1, verbose: true, faultKinds: ['kill'] }),
   );
   for (const text of [campaign.out, toleranceText(await tolerance(file, search), { verbose: true })])
     expect(text).toMatch(/Assumed.*label web=true.*site\.conf exists only.*migrate and seed/s);
@@ -183,7 +194,7 @@ test.each([
     'fault.sh': script,
   });
   const { code, err } = await captured(() =>
-    runCommand(join(root, 'fault.sh'), { project: root, property: ['db keeps its data'] }),
+    runCommand(join(root, 'fault.sh'), { ...withSteps(), project: root, property: ['db keeps its data'] }),
   );
   expect([code, err.includes('no longer exists')]).toEqual([exitCode, exitCode === 1]);
 });

@@ -21,7 +21,7 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { runName } from '../../../src/tools/sweep/run-name.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
-import { caseCount, isFullRun } from '../../support/cases.ts';
+import { caseCount, inFullRun, isFullRun } from '../../support/tiers.ts';
 import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -191,31 +191,35 @@ const faults = fc.record<Fault>({
   seed: fc.nat(99).map(String),
 });
 
-test('all front ends agree, before and after the proposed fixes, which make no harm worse', async () => {
-  const mildness = (harm: Harm | undefined): number =>
-    harm === undefined ? harms.length : harms.indexOf(harm);
-  const seen = new Set<Harm | undefined>();
-  await fc.assert(
-    fc.asyncProperty(projects, faults, async (texts, fault) => {
-      const before = await agreedHarm(texts, fault);
-      const stacks = ['data', 'shop'].map((stack, i) => ({
-        stack,
-        path: stack,
-        text: texts[i] ?? '',
-        env: new Map(),
-      }));
-      const { fixedText, fixedOverrides = [] } = await checkAndFix(stacks, {
-        ...readSettings(settings, ''),
-        seed: fault.seed,
-      });
-      const after = await agreedHarm([fixedText, ...fixedOverrides], fault);
-      expect(mildness(after)).toBeGreaterThanOrEqual(mildness(before));
-      seen.add(before).add(after);
-    }),
-    { numRuns: caseCount(2, 40), endOnFailure: true },
-  );
-  if (isFullRun) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
-});
+test(
+  'all front ends agree, before and after the proposed fixes, which make no harm worse',
+  inFullRun,
+  async () => {
+    const mildness = (harm: Harm | undefined): number =>
+      harm === undefined ? harms.length : harms.indexOf(harm);
+    const seen = new Set<Harm | undefined>();
+    await fc.assert(
+      fc.asyncProperty(projects, faults, async (texts, fault) => {
+        const before = await agreedHarm(texts, fault);
+        const stacks = ['data', 'shop'].map((stack, i) => ({
+          stack,
+          path: stack,
+          text: texts[i] ?? '',
+          env: new Map(),
+        }));
+        const { fixedText, fixedOverrides = [] } = await checkAndFix(stacks, {
+          ...readSettings(settings, ''),
+          seed: fault.seed,
+        });
+        const after = await agreedHarm([fixedText, ...fixedOverrides], fault);
+        expect(mildness(after)).toBeGreaterThanOrEqual(mildness(before));
+        seen.add(before).add(after);
+      }),
+      { numRuns: caseCount(40), endOnFailure: true },
+    );
+    if (isFullRun) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
+  },
+);
 
 test('the host paths that the check supplies do not change the winner of a race', async () => {
   const stacks = stacksOf({

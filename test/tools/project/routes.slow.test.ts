@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { inEnglish } from '../../../src/tools/project/catalogue/message.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
@@ -15,7 +14,9 @@ import { reportHtml } from '../../../src/tools/report/html/report.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import type { TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -174,18 +175,20 @@ const continuous = [
   'update_config: { order: start-first }',
 ] as const;
 
-test.each([
-  ['proxy-cannot-reach', web(labels, 'networks: [back]'), 'traefik.swarm.network=shop_default'],
-  [
-    'proxy-wrong-network',
-    web(`${labels}, traefik.docker.network=default`, 'networks: [default, back]'),
-    'traefik.docker.network=shop_default',
-  ],
-  ['proxy-wrong-network', web(labels, "ports: ['81:80']"), 'traefik.swarm.network=shop_default'],
-  ['proxy-ignores-labels', web('', `labels: [${labels}]`), port],
-  ['proxy-ignores-labels', web(rule()), 'traefik.http.services.shop-web.loadbalancer.server.port=80'],
-  ['stale-addresses', web(labels, ...continuous), 'traefik.swarm.lbswarm=true'],
-])('%s has a verified fix: %s', async (name, service, label) => {
+test.each(
+  tierItems([
+    ['proxy-cannot-reach', web(labels, 'networks: [back]'), 'traefik.swarm.network=shop_default'],
+    [
+      'proxy-wrong-network',
+      web(`${labels}, traefik.docker.network=default`, 'networks: [default, back]'),
+      'traefik.docker.network=shop_default',
+    ],
+    ['proxy-wrong-network', web(labels, "ports: ['81:80']"), 'traefik.swarm.network=shop_default'],
+    ['proxy-ignores-labels', web('', `labels: [${labels}]`), port],
+    ['proxy-ignores-labels', web(rule()), 'traefik.http.services.shop-web.loadbalancer.server.port=80'],
+    ['stale-addresses', web(labels, ...continuous), 'traefik.swarm.lbswarm=true'],
+  ]),
+)('%s has a verified fix: %s', inBothTiers, async (name, service, label) => {
   const result = await checkAndFix(fileOf(stack(traefik, service)), {
     managers: 1,
     workers: 0,
@@ -271,31 +274,40 @@ test.each([
     'node.role == worker',
     'down with the machine of db, if /srv/db is not on a shared file system',
   ],
-])('the three commands name the database that %s ties to a machine', async (_, volumes, constraint, cell) => {
-  const text = stack(
-    traefik,
-    web(labels, 'environment: [DB_HOST=db]'),
-    `db: { ${postgres}, ${volumes}, deploy: { placement: { constraints: [${constraint}] } } }`,
-  );
-  const result = await check(text, ['machine lost'], { managers: 3, workers: 2 });
-  const [, [address, answer = ''] = []] = addressRows(result.addresses, '');
-  expect([address, answer]).toEqual(['http://a.test', cell]);
-  // The other commands name the machine, which their commands for a replay need.
-  const row = /http:\/\/a.test +down with worker\d \(db\)/;
-  expect(await reportHtml('', stackReport({ ...result, findings: [] }, { file: '' }))).toMatch(
-    /edge<.*web<.*hop broken"><code>db</s,
-  );
-  const file = folderWith({
-    'shop.yml': text,
-    'swarmlab.yml': 'stacks: { shop: shop.yml }\nmanagers: 3\nworkers: 2',
-  });
-  expect(toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['managers'] }))).toMatch(row);
-  if (!isFullRun) return;
-  const { out } = await captured(() =>
-    campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['crash'], spare: ['managers'] }),
-  );
-  expect(out).toMatch(/^ +http:\/\/a\.test +down with .* \(db\)/m);
-});
+])(
+  'the three commands name the database that %s ties to a machine',
+  inFullRun,
+  async (_, volumes, constraint, cell) => {
+    const text = stack(
+      traefik,
+      web(labels, 'environment: [DB_HOST=db]'),
+      `db: { ${postgres}, ${volumes}, deploy: { placement: { constraints: [${constraint}] } } }`,
+    );
+    const result = await check(text, ['machine lost'], { managers: 3, workers: 2 });
+    const [, [address, answer = ''] = []] = addressRows(result.addresses, '');
+    expect([address, answer]).toEqual(['http://a.test', cell]);
+    // The other commands name the machine, which their commands for a replay need.
+    const row = /http:\/\/a.test +down with worker\d \(db\)/;
+    expect(await reportHtml('', stackReport({ ...result, findings: [] }, { file: '' }))).toMatch(
+      /edge<.*web<.*hop broken"><code>db</s,
+    );
+    const file = folderWith({
+      'shop.yml': text,
+      'swarmlab.yml': 'stacks: { shop: shop.yml }\nmanagers: 3\nworkers: 2',
+    });
+    expect(toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['managers'] }))).toMatch(row);
+    const { out } = await captured(() =>
+      campaignCommand(file, {
+        ...withSteps(),
+        seeds: ['1'],
+        workers: 1,
+        faultKinds: ['crash'],
+        spare: ['managers'],
+      }),
+    );
+    expect(out).toMatch(/^ +http:\/\/a\.test +down with .* \(db\)/m);
+  },
+);
 
 test('an address that fails for any other reason is a finding', async () => {
   const twin = web(`${rule('Host(`b.test`)')}, ${port.replace('.w.', '.t.')}`).replace('web', 'twin');
@@ -314,10 +326,10 @@ test.each(['node.labels.certificates == true', 'node.hostname == gate'])(
   },
 );
 
-test('the table does not pass a count of tasks off as requests', async () => {
+test('the table does not pass a count of tasks off as requests', inFullRun, async () => {
   const file = `${folderWith({ 'a.yml': "services: { web: { image: nginx, ports: ['80:80'] } }" })}/a.yml`;
   const rowWith = async (property: readonly string[]) => {
-    const flags = { seeds: ['1'], workers: 1, faultKinds: ['crash'], property };
+    const flags = { ...withSteps(), seeds: ['1'], workers: 1, faultKinds: ['crash'], property };
     return /^ *web:80 .*/m.exec((await captured(() => campaignCommand(file, flags))).out)?.[0];
   };
   expect(await rowWith(['web.running >= 1 within 2m'])).toMatch(/a task runs within \d+ s; no requests sent/);

@@ -4,14 +4,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { tableNotes } from '../../../src/tools/project/routes/answers.ts';
 import { reportText } from '../../../src/tools/report/text.ts';
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { fixesFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
-import { caseCount } from '../../support/cases.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 import { check, load, oneMachine, onManagers, rowOf, socket } from './sites.ts';
@@ -182,7 +182,7 @@ test.each<[string, (word: string) => ReturnType<typeof load>]>([
   ['a line of TOML', (word) => withFile('toml', `{{ ${word} }}\n[providers.swarm]`)],
   ['an inclusion', (word) => withNginxLine(`include ${word};`)],
   ['a block', (word) => withNginxLine(`if ($${word}) { proxy_pass $${word}; }`)],
-])('%s never turns a failure into a pass', async (_, projectWith) => {
+])('%s never turns a failure into a pass', inBothTiers, async (_, projectWith) => {
   const property = fc.asyncProperty(fc.stringMatching(/^[a-z]{1,8}$/), async (word) => {
     const result = await check(projectWith(word), 'new image');
     expect(graded(result).join()).toMatch(/stale-addresses|proxy-ignores-labels/);

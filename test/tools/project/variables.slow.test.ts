@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { enterProject } from '../../../src/apps/cli/enter-project.ts';
 import { readLink } from '../../../src/lab/session/plan/link.ts';
 import { Session } from '../../../src/lab/session/session.ts';
-import { holds, plans } from '../../../src/testing.ts';
+import { plans } from '../../../src/testing.ts';
 import { loadSession, sessionOutput } from '../../../src/tools/io/session-file.ts';
 import { withoutHiddenValues } from '../../../src/tools/jobs/queue/hide-values.ts';
 import { readProject } from '../../../src/tools/project/load/read-project.ts';
@@ -17,7 +17,8 @@ import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { caseCount } from '../../support/cases.ts';
+import { holds } from '../../support/brief-library.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { folderWith } from './folders.ts';
 
 const reference = (name: string) => `\${${name}}`;
@@ -40,7 +41,7 @@ async function queuedJob({ project }: ReturnType<typeof projectOf>) {
   return withoutHiddenValues((runs) => ({ spec: { project }, files, runs }))(['1']);
 }
 
-test('moving values into variables changes no verdict', async () => {
+test('moving values into variables changes no verdict', inBothTiers, async () => {
   const choices = fc.record({
     PGDATA: oneOf('/pgdata', '/var/lib/postgresql/data/Rows'),
     HOSTNAME: oneOf('db', 'shop_db', 'tasks.db', 'db.example.com'),
@@ -84,7 +85,7 @@ test('moving values into variables changes no verdict', async () => {
   );
 });
 
-test('a marked secret appears in nothing that leaves the process', async () => {
+test('a marked secret appears in nothing that leaves the process', inFullRun, async () => {
   const mark = 'Qz7mark';
   const secret = fc
     .tuple(fc.stringMatching(/^[a-zA-Z0-9]{4}$/), oneOf('', '-', '/', '+', '&', '<', ' ', '$', '@', 'é'))
@@ -169,7 +170,7 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     expect(texts['1.xml'], 'the check has a finding').toContain('<failure');
   };
   await fc.assert(fc.asyncProperty(fc.array(variable, { minLength: 7, maxLength: 7 }), leaksNothing), {
-    numRuns: caseCount(1, 4),
+    numRuns: caseCount(4),
     endOnFailure: true,
   });
 });

@@ -1,8 +1,9 @@
 // Reports group by cause, and name their slowest run.
 
 import { expect, test } from 'vitest';
-import { tolerance, toleranceText } from '../../../src/testing.ts';
+import { toleranceText } from '../../../src/testing.ts';
 import { namedTogether } from '../../../src/tools/report/property-names.ts';
+import { tolerance } from '../../support/brief-library.ts';
 import { reportWriter } from './reports.ts';
 
 const { file, check, tolerance: search } = reportWriter();

@@ -6,13 +6,11 @@ import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { withSteps } from '../../support/report-steps.ts';
 import { gridsOf, pinned, reportWriter } from './reports.ts';
 
-reportSteps.triesOtherSeeds = true;
-
-const { file, report, check, tolerance } = reportWriter();
+const { file, report, check, tolerance } = reportWriter('odds');
 const script = file('pinned.sh', pinned);
 const lostWorker = { targets: ['worker1'], faultKinds: ['crash'], faultDuration: '1m', rounds: 1 };
 
@@ -42,7 +40,7 @@ describe('a campaign', () => {
     expect(text).not.toContain('Findings');
     expect(markup).toMatch(/aria-label="Recovery times\. \d+s to \d+s: [1-9]/);
     const without = await captured(() =>
-      checkCommand(script, { seeds: ['1', '2'], workers: 1, verbose: true, ...flags }),
+      checkCommand(script, { seeds: ['1', '2'], workers: 1, verbose: true, ...withSteps('odds'), ...flags }),
     );
     expect(out.split('\n').slice(0, 2)).toEqual(without.out.split('\n').slice(0, 2));
   });
@@ -52,7 +50,8 @@ describe('a campaign', () => {
     const shard = await check(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
     expect(shard.text).toContain('--shard 1/2');
     expect(shard.text).toContain('The faults were not shrunk.');
-    const merge = () => report((flags) => mergeCommand([file('1.json', shard.out)], flags));
+    const merge = () =>
+      report((flags) => mergeCommand([file('1.json', shard.out)], { ...withSteps('odds'), ...flags }));
     const { text } = await merge();
     expect(text).toMatch(/INCOMPLETE.*Why this campaign cannot pass.*2\/2.*replicas of db/);
     file('copy.sh', `${pinned}sleep 1\n`);

@@ -2,15 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type Lab, tolerance, toleranceText } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { type Lab, toleranceText } from '../../../src/testing.ts';
 import { shortReplay } from '../../../src/tools/report/repeat.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';
 
-reportSteps.findsFix = true;
+const { tolerance } = libraryWith('fix');
 
-const { run, campaign, search, write } = commandsOnScripts();
+const { run, campaign, search, write } = commandsOnScripts('fix');
 const small = 'lab cluster --managers 1 --workers 2';
 const create = (flags: string) => `docker service create -q --name web ${flags} nginx`;
 const pinned = '--constraint node.hostname==worker1';
@@ -120,12 +121,20 @@ test.each([
   expect(text).toMatch(/\na\.sh: FAILED, .*\n$/);
 });
 
-test.each([
-  ['--image bad', /(?:is paused, because bad:latest|web\.\d) keeps failing with "task: non-zero exit \(1\)/],
-  ['--image bad --update-failure-action rollback', /was rolled back, because bad/],
-  ['--force --update-delay 5m', /then waits 5m/],
-  ['--force --update-order start-first', /no room beside the old task.*host port 80.*stop-first/],
-])('an update with %s explains a property and an assertion', async (flags, expected) => {
+test.each(
+  tierItems(
+    [
+      [
+        '--image bad',
+        /(?:is paused, because bad:latest|web\.\d) keeps failing with "task: non-zero exit \(1\)/,
+      ],
+      ['--image bad --update-failure-action rollback', /was rolled back, because bad/],
+      ['--force --update-delay 5m', /then waits 5m/],
+      ['--force --update-order start-first', /no room beside the old task.*host port 80.*stop-first/],
+    ],
+    { inGate: (_, i) => i === 1 },
+  ),
+)('an update with %s explains a property and an assertion', inBothTiers, async (flags, expected) => {
   const lines = [
     small,
     'lab image bad --exit 1',
@@ -159,54 +168,56 @@ const startOnWorker1 = (flags: string) => [
   'docker node update --availability active worker2',
 ];
 
-test.each([
-  [
-    /\(none\) does not replace.*worker1 is off.*--restart-condition any/,
-    [...startOnWorker1('--restart-condition none'), staysUp],
-    'crash worker1 for 2m',
-  ],
-  [
-    /path does not exist: \/srv\/site(?!.* fix )/,
+test.each(
+  tierItems([
     [
-      'ssh worker1 mkdir -p /srv/site',
-      ...startOnWorker1('--mount type=bind,src=/srv/site,dst=/site'),
-      staysUp,
+      /\(none\) does not replace.*worker1 is off.*--restart-condition any/,
+      [...startOnWorker1('--restart-condition none'), staysUp],
+      'crash worker1 for 2m',
     ],
-    'crash worker1 for 55s',
-  ],
-  [
-    /fails its health check.*--health-start-period/,
     [
-      'lab image nginx --healthy-after 60s',
-      create('-d --replicas 2 --health-cmd /health --health-interval 5s --health-retries 3'),
-      "lab property 'eventually web.running = 2'",
+      /path does not exist: \/srv\/site(?!.* fix )/,
+      [
+        'ssh worker1 mkdir -p /srv/site',
+        ...startOnWorker1('--mount type=bind,src=/srv/site,dst=/site'),
+        staysUp,
+      ],
+      'crash worker1 for 55s',
     ],
-    'none',
-  ],
-  [
-    /Autolock keeps manager1 locked.*swarm unlock/,
-    ['docker swarm update --autolock=true', "lab property 'has quorum within 1m'"],
-    'reboot manager1',
-  ],
-  [
-    /keeps failing with "No such image/,
-    ['lab image nginx --missing', create('-d'), "lab property 'eventually web.running = 1 within 1m'"],
-    'none',
-  ],
-  [
-    /All its replicas ran on worker1/,
-    [...startOnWorker1('--replicas 2'), "lab property 'web.running >= 1 within 5s'"],
-    'crash worker1 for 30s',
-  ],
-  [
-    /code 0.*background process/,
     [
-      "docker service create -qd --name app alpine sh -c 'sleep 86400 &'",
-      'sleep 60; lab expect converged app',
+      /fails its health check.*--health-start-period/,
+      [
+        'lab image nginx --healthy-after 60s',
+        create('-d --replicas 2 --health-cmd /health --health-interval 5s --health-retries 3'),
+        "lab property 'eventually web.running = 2'",
+      ],
+      'none',
     ],
-    'none',
-  ],
-])('the cause and its tested fix are %s', async (expected, lines, faults) => {
+    [
+      /Autolock keeps manager1 locked.*swarm unlock/,
+      ['docker swarm update --autolock=true', "lab property 'has quorum within 1m'"],
+      'reboot manager1',
+    ],
+    [
+      /keeps failing with "No such image/,
+      ['lab image nginx --missing', create('-d'), "lab property 'eventually web.running = 1 within 1m'"],
+      'none',
+    ],
+    [
+      /All its replicas ran on worker1/,
+      [...startOnWorker1('--replicas 2'), "lab property 'web.running >= 1 within 5s'"],
+      'crash worker1 for 30s',
+    ],
+    [
+      /code 0.*background process/,
+      [
+        "docker service create -qd --name app alpine sh -c 'sleep 86400 &'",
+        'sleep 60; lab expect converged app',
+      ],
+      'none',
+    ],
+  ]),
+)('the cause and its tested fix are %s', inBothTiers, async (expected, lines, faults) => {
   expect(unwrapped((await run([small, ...lines], { faults })).text)).toMatch(expected);
 });
 
@@ -271,7 +282,7 @@ describe('one of two properties is violated', () => {
   const lines = [small, create(pinned).replace('web', 'cache'), create(onWorkers)];
   const property = ['web.running >= 1 within 2m', 'cache.running >= 1 within 1m'];
 
-  test('a campaign shows no pass for a case that has skipped the violated property', async () => {
+  test('a campaign shows no pass for a case that has skipped the violated property', inFullRun, async () => {
     const html = write('skipped.html');
     const { out } = await campaign(lines, { seeds: ['1'], spare: ['manager1'], property, html });
     const [, faults = ''] = /The slowest run that passed:.*?--faults '(.*?)'/s.exec(out) ?? [];

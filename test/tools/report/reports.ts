@@ -7,6 +7,7 @@ import { afterAll } from 'vitest';
 import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { type ReportStep, withSteps } from '../../support/report-steps.ts';
 
 /** The database is tied to one machine. */
 export const pinned = `lab cluster --managers 3 --workers 1
@@ -15,7 +16,8 @@ lab property 'db.running >= 1 within 20s'
 `;
 
 /** Commands that write into a folder of their own, which is removed after the tests of the calling file. */
-export function reportWriter() {
+export function reportWriter(...kept: readonly ReportStep[]) {
+  const steps = withSteps(...kept);
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-html-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const file = (name: string, text: string): string => {
@@ -33,11 +35,19 @@ export function reportWriter() {
     report,
     check: (path: string | undefined, flags: Partial<CheckFlags> = {}) =>
       report((html) =>
-        checkCommand(path, { seeds: ['1', '2'], workers: 1, verbose: true, ...html, ...flags }),
+        checkCommand(path, { seeds: ['1', '2'], workers: 1, verbose: true, ...steps, ...html, ...flags }),
       ),
     tolerance: (paths: readonly string[], flags: ToleranceFlags = {}) =>
       report((html) =>
-        toleranceCommand(paths, { seeds: ['1'], upTo: 2, workers: 1, verbose: true, ...html, ...flags }),
+        toleranceCommand(paths, {
+          seeds: ['1'],
+          upTo: 2,
+          workers: 1,
+          verbose: true,
+          ...steps,
+          ...html,
+          ...flags,
+        }),
       ),
   };
 }

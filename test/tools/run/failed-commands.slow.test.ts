@@ -1,7 +1,8 @@
 // A command that a fault made fail is part of the test. One that fails by itself makes the test "not tested".
 
 import { expect, test } from 'vitest';
-import { holds, plans } from '../../../src/testing.ts';
+import { plans } from '../../../src/testing.ts';
+import { holds } from '../../support/brief-library.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { write } = temporaryFolder();

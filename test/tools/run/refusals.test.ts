@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertScenario } from '../../../src/testing.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
+import { assertScenario } from '../../support/brief-library.ts';
+import { caseCount, firstSeed, inBothTiers } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 
 const scriptIn = (lines: string) =>
@@ -48,7 +48,7 @@ const typos = [...commands.matchAll(/\b(?!lab)\w{3,}/g)].map(
   ({ 0: word, index }) => `${commands.slice(0, index)}${word}x${commands.slice(index + word.length)}`,
 );
 
-test('a script passes, and fails with a typo in any word of a `lab` command', async () => {
+test('a script passes, and fails with a typo in any word of a `lab` command', inBothTiers, async () => {
   expect((await run(`${web}\n${commands}`)).code).toBe(0);
   for (const lines of fc.sample(fc.constantFrom(...typos), { seed: firstSeed, numRuns: caseCount(6, 60) }))
     expect((await run(`${web}\n${lines}`)).code, lines).toBe(1);

@@ -13,7 +13,8 @@ import { planCases } from '../../../src/tools/search/plan.ts';
 import { CaseRunner } from '../../../src/tools/search/runner.ts';
 import { blocksOf, shareOf } from '../../../src/tools/tolerance/blocks.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { caseCount, firstSeed, isFullRun } from '../../support/cases.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { caseCount, firstSeed, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { casesOf, script } from '../campaign/harness.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -24,7 +25,7 @@ const crashes = { kinds: ['crash'], rounds: 1 } as const;
 const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns: number) =>
   fc.sample(arbitrary, { seed: firstSeed, numRuns, unbiased: true });
 
-test('both replicas are lost in a placement that only a late seed has', async () => {
+test('both replicas are lost in a placement that only a late seed has', inFullRun, async () => {
   const workload = script(`lab cluster --managers 3 --workers 2
 lab image cache:1 --healthy-after 5s
 lab image front:1 --needs cache:6379
@@ -35,7 +36,7 @@ lab property 'front.running >= 1 within 10s'`);
   expect((await casesOf({ workload }, crashes, seedsFrom(1, 20))).at(-1)?.passed).toBe(false);
 });
 
-test('a bound says if it covers only some of the seeds', async () => {
+test('a bound says if it covers only some of the seeds', inFullRun, async () => {
   const subject = { workload: script(`lab cluster --managers 1 --workers 1\n${create} web nginx`) };
   const textOf = async (seeds: number) => {
     const { bound } = await planCases(subject, seedsFrom(1, seeds), crashes);
@@ -76,8 +77,9 @@ const partlyCached = {
   seed: 3,
 };
 
-test.each([partlyCached, ...sample(systems, caseCount(1, 8))])(
+test.each([partlyCached, ...sample(systems, caseCount(8))])(
   'the search finds what brute force finds: %j',
+  inBothTiers,
   async (system) => {
     const { managers, workers, concurrent, replicas, spare, others, flags, pull, within, spared } = system;
     const workload = script(`lab cluster --managers ${managers} --workers ${workers}
@@ -128,22 +130,23 @@ const nearLimits = fc.record({
   shards: fc.integer({ min: 2, max: 5 }),
 });
 
-test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(0, 3))])(
+test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(3))])(
   'a campaign has the verdict of its merged shards: %j',
+  inFullRun,
   async ({ workers, limit, seed, shards }) => {
     const lines = oneReplica(workers, limit);
     const flags = { seeds: seedsFrom(seed, 20), targets: ['workers'], json: true };
     const file = await shardFile(shards, (shard) => campaign(lines, { ...flags, shard }));
-    const merged = await captured(() => mergeCommand([file], { json: true }));
+    const merged = await captured(() => mergeCommand([file], { ...withSteps(), json: true }));
     expect(merged.code).toBe((await campaign(lines, flags)).code);
   },
 );
 
-test('the shards of a tolerance search repeat the near misses of the whole search', async () => {
+test('the shards of a tolerance search repeat the near misses of the whole search', inFullRun, async () => {
   const lines = oneReplica(2, 26_000);
   const flags = { seeds: [1, 2, 3], spare: ['managers'], json: true };
   const file = await shardFile(6, (shard) => search(lines, { ...flags, shard }));
-  const merged = await captured(() => toleranceMergeCommand([file], { json: true }));
+  const merged = await captured(() => toleranceMergeCommand([file], { ...withSteps(), json: true }));
   const whole = JSON.parse((await search(lines, flags)).out);
   expect(whole.files[0].search.closerLook.seeds).toBeGreaterThan(20);
   expect(JSON.parse(merged.out).files[0].search).toEqual(whole.files[0].search);
@@ -184,8 +187,9 @@ test('an error in a source of faults ends the run', async () => {
   expect(broken?.found).toBe('a bug');
 });
 
-test.runIf(isFullRun)(
+test(
   'the near miss of a set of machines is repeated, also with seeds outside the campaign',
+  inFullRun,
   async () => {
     // About one seed in ten violates the property, and only if two machines crash.
     const lines = [
@@ -203,7 +207,7 @@ test.runIf(isFullRun)(
   },
 );
 
-test('a violation with a seed outside the campaign is reported, also by a merge', async () => {
+test('a violation with a seed outside the campaign is reported, also by a merge', inFullRun, async () => {
   const flags = { seeds: ['1001', '1002'], targets: ['workers'], faultKinds: ['crash'] } as const;
   const lines = oneReplica(2, 21_000);
   expect(await campaign(lines, flags)).toMatchObject({
@@ -211,5 +215,5 @@ test('a violation with a seed outside the campaign is reported, also by a merge'
     text: expect.stringMatching(/--seed \d{1,3} /),
   });
   const file = await shardFile(2, (shard) => campaign(lines, { ...flags, shard, json: true }));
-  expect((await captured(() => mergeCommand([file], { json: true }))).code).toBe(1);
+  expect((await captured(() => mergeCommand([file], { ...withSteps(), json: true }))).code).toBe(1);
 });

@@ -5,18 +5,19 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { checkPlan } from '../../../src/lab/session/plan/read.ts';
-import { holds, planOf, plans } from '../../../src/testing.ts';
+import { planOf, plans } from '../../../src/testing.ts';
 import { fromSaved } from '../../../src/tools/campaign/saved.ts';
 import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-reportSteps.findsFix = true;
+const { holds } = libraryWith('fix');
 
-const { run, campaign, search, write } = commandsOnScripts();
+const { run, campaign, search, write } = commandsOnScripts('fix');
 const cluster = 'lab cluster --managers 1 --workers 1';
 const create = 'docker service create -q --name web --constraint node.role==manager';
 const update = 'docker service update -d --image app:2 web';
@@ -147,7 +148,7 @@ test('a tolerance search combines the harmful side with each loss', async () => 
   expect(unwrapped(text)).toContain('only when a failing update of a service replaces one more task');
 });
 
-test('`holds` tries it in generated and in written plans', async () => {
+test('`holds` tries it in generated and in written plans', inFullRun, async () => {
   const setup = linesOf(extraSlot);
   const generated = plans({ managers: [1], workers: [1], setup }).map((plan) => ({ ...plan, seed: '1' }));
   await expect(holds().assert(generated, { numRuns: 1 })).rejects.toHaveProperty(
@@ -157,30 +158,36 @@ test('`holds` tries it in generated and in written plans', async () => {
   await expect(holds()(planOf({ managers: 1, workers: 1 }, '1', setup))).rejects.toThrow('extra-slot at');
 });
 
-test('the seed decides in new plans and counterexamples, and older ones take the harmless side', async () => {
-  const lines = linesOf(extraSlot).map((type) => ({ at: '0s', type }));
-  const check = (data: object) => {
-    const plan = checkPlan({ swarmlab: 'plan', cluster: { managers: 1, workers: 1 }, lines, ...data });
-    return checkTest({ workload: planWorkload(plan), seed: plan.seed });
-  };
-  const runs = [];
-  for (let seed = 2; seed <= 15; seed++) runs.push(await check({ seed, races: ['extra-slot'] }));
-  const failed = runs.filter(({ broken }) => broken !== undefined);
-  expect(failed.length).toBeLessThan(7);
-  const { seed = '', races } = failed[0]?.run.plan() ?? {};
-  expect(races).toEqual(['extra-slot']);
-  expect((await check({ seed })).broken).toBeUndefined();
+test(
+  'the seed decides in new plans and counterexamples, and older ones take the harmless side',
+  inFullRun,
+  async () => {
+    const lines = linesOf(extraSlot).map((type) => ({ at: '0s', type }));
+    const check = (data: object) => {
+      const plan = checkPlan({ swarmlab: 'plan', cluster: { managers: 1, workers: 1 }, lines, ...data });
+      return checkTest({ workload: planWorkload(plan), seed: plan.seed });
+    };
+    const runs = [];
+    for (let seed = 2; seed <= 15; seed++) runs.push(await check({ seed, races: ['extra-slot'] }));
+    const failed = runs.filter(({ broken }) => broken !== undefined);
+    expect(failed.length).toBeLessThan(7);
+    const { seed = '', races } = failed[0]?.run.plan() ?? {};
+    expect(races).toEqual(['extra-slot']);
+    expect((await check({ seed })).broken).toBeUndefined();
 
-  const script = [cluster, ...linesOf(extraSlot)];
-  const regressions = write('saved.json', '');
-  await campaign(script, { ...quick, seeds: [seed], regressions });
-  const [{ races: savedRaces, ...older }] = JSON.parse(readFileSync(regressions, 'utf8')).counterexamples;
-  const workload = planWorkload(checkPlan({ swarmlab: 'plan', cluster: { managers: 1, workers: 1 }, lines }));
-  expect(
-    (await checkTest({ workload, seed, faults: fromSaved({ ...older, races: savedRaces }) })).broken,
-  ).toBeDefined();
-  expect((await checkTest({ workload, seed, faults: fromSaved(older) })).broken).toBeUndefined();
-});
+    const script = [cluster, ...linesOf(extraSlot)];
+    const regressions = write('saved.json', '');
+    await campaign(script, { ...quick, seeds: [seed], regressions });
+    const [{ races: savedRaces, ...older }] = JSON.parse(readFileSync(regressions, 'utf8')).counterexamples;
+    const workload = planWorkload(
+      checkPlan({ swarmlab: 'plan', cluster: { managers: 1, workers: 1 }, lines }),
+    );
+    expect(
+      (await checkTest({ workload, seed, faults: fromSaved({ ...older, races: savedRaces }) })).broken,
+    ).toBeDefined();
+    expect((await checkTest({ workload, seed, faults: fromSaved(older) })).broken).toBeUndefined();
+  },
+);
 
 test('shrinking removes a side that does not matter', async () => {
   const found = parseSchedule(

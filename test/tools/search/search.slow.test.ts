@@ -1,6 +1,6 @@
 // The search of a campaign: what it finds without a random run, what it says about its bound, and how it is split.
 
-import { holds, plans } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { runnerOf } from '../../../src/tools/campaign/strategy.ts';
@@ -9,6 +9,9 @@ import { planCases } from '../../../src/tools/search/plan.ts';
 import { CaseSearch } from '../../../src/tools/search/search.ts';
 import type { RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { holds } from '../../support/brief-library.ts';
+import { withSteps } from '../../support/report-steps.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { casesOf, script } from '../campaign/harness.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -39,19 +42,23 @@ describe('sets of machines', () => {
     expect((await run(lines, { faults, quiet: true })).text).toContain('is violated');
   });
 
-  test('a service is lost with its database, in a placement that the first seed does not have', async () => {
-    const faults = await failingSchedule(
-      'lab cluster --managers 5 --workers 0',
-      'lab image store:1 --healthy-after 5s',
-      'lab image shop:1 --needs store:5432',
-      'docker network create -d overlay back',
-      `${create} store --network back store:1`,
-      `${create} mail --replicas 2 --network back nginx`,
-      `${create} shop --replicas 2 --network back -p 8080:80 shop:1`,
-      "lab property 'shop responds within 1m'",
-    );
-    expect(faults).toContain('crash');
-  });
+  test(
+    'a service is lost with its database, in a placement that the first seed does not have',
+    inFullRun,
+    async () => {
+      const faults = await failingSchedule(
+        'lab cluster --managers 5 --workers 0',
+        'lab image store:1 --healthy-after 5s',
+        'lab image shop:1 --needs store:5432',
+        'docker network create -d overlay back',
+        `${create} store --network back store:1`,
+        `${create} mail --replicas 2 --network back nginx`,
+        `${create} shop --replicas 2 --network back -p 8080:80 shop:1`,
+        "lab property 'shop responds within 1m'",
+      );
+      expect(faults).toContain('crash');
+    },
+  );
 
   const planOf = (workers: number, replicas: string, concurrent: number) =>
     planCases(
@@ -115,7 +122,9 @@ describe('a campaign that passes', () => {
     expect(whole.map(({ seed }) => seed)).toEqual(['1', '2', '3', undefined]);
     expect(parts.every(({ length }) => length > 0)).toBe(true);
     expect(parts.flat().sort()).toEqual(namesOf(whole.at(-1)).sort());
-    const merged = await captured(() => mergeCommand([write('shards.json', ...shards)], { json: true }));
+    const merged = await captured(() =>
+      mergeCommand([write('shards.json', ...shards)], { ...withSteps(), json: true }),
+    );
     expect(linesOf(merged.out)[0]).toMatchObject({ verdict: 'held', runs: whole.at(-1).runs, seeds: 3 });
   });
 });
@@ -170,7 +179,7 @@ test('a near miss is repeated with the other seeds', async () => {
   expect([await seedsWith('80s'), await seedsWith('3m')]).toEqual([7, 1]);
 });
 
-test('a recovery that takes over 90 % of its limit is a caveat of every front end', async () => {
+test('a recovery that takes over 90 % of its limit is a caveat of every front end', inFullRun, async () => {
   const caveatsWith = async (limit: string) => {
     const lines = [
       'lab cluster --managers 1 --workers 2',
@@ -252,24 +261,28 @@ test('an `always` property gets no time to start in a swarm that has stopped cha
   });
 });
 
-test('a tolerance search announces all its runs, and does not monitor what a subset has broken', async () => {
-  const { out, text } = await search(
-    [
-      'lab cluster --managers 1 --workers 3',
-      `${create} db --constraint node.hostname==worker1 nginx`,
-      `${create} web --constraint node.role==worker --restart-delay 50s nginx`,
-    ],
-    {
-      property: ['db.running >= 1 within 1m', 'web.running >= 1 within 100s'],
-      spare: ['managers'],
-      upTo: 2,
-      json: true,
-      shard: { number: 1, of: 1 },
-    },
-  );
-  const { outcomes } = JSON.parse(out).shard.searches[0];
-  const pair = outcomes.find((each: { run: string }) => each.run.includes('worker1,worker'));
-  expect(pair.verdicts[0].verdict).toBe('not judged');
-  expect(outcomes.length).toBeGreaterThan(30);
-  expect(outcomes.length).toBeLessThanOrEqual(Number(/up to (\d+) runs/.exec(text)?.[1]));
-});
+test(
+  'a tolerance search announces all its runs, and does not monitor what a subset has broken',
+  inFullRun,
+  async () => {
+    const { out, text } = await search(
+      [
+        'lab cluster --managers 1 --workers 3',
+        `${create} db --constraint node.hostname==worker1 nginx`,
+        `${create} web --constraint node.role==worker --restart-delay 50s nginx`,
+      ],
+      {
+        property: ['db.running >= 1 within 1m', 'web.running >= 1 within 100s'],
+        spare: ['managers'],
+        upTo: 2,
+        json: true,
+        shard: { number: 1, of: 1 },
+      },
+    );
+    const { outcomes } = JSON.parse(out).shard.searches[0];
+    const pair = outcomes.find((each: { run: string }) => each.run.includes('worker1,worker'));
+    expect(pair.verdicts[0].verdict).toBe('not judged');
+    expect(outcomes.length).toBeGreaterThan(30);
+    expect(outcomes.length).toBeLessThanOrEqual(Number(/up to (\d+) runs/.exec(text)?.[1]));
+  },
+);

@@ -21,7 +21,7 @@ import {
   tables,
 } from '../../../src/tools/self-test/templates.ts';
 import { featureWorkloads } from '../../../src/tools/self-test/workloads/features.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { failedCommandsOf } from '../campaign/harness.ts';
 
 test('a plan depends only on its seed', () => {
@@ -64,6 +64,7 @@ test.each([...workloads, ...featureWorkloads])(
 
 test.each(Array.from({ length: caseCount(4, 15) }, (_, i) => String(i + 1)))(
   'the swarm of seed %s keeps all invariants and comes to rest',
+  inBothTiers,
   async (seed) => {
     const { broken } = await runAndCheck(withProperties(generatePlan(seed), [selfTestProperty]));
     expect(broken).toBeUndefined();

@@ -7,9 +7,9 @@ import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { generateWorkloadPlan } from '../../../src/tools/self-test/generate.ts';
 import { serviceWorkloads } from '../../../src/tools/self-test/workloads/services.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
+import { caseCount, firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
 
-test.each(raceNames)('generated workloads pass with %s forced', async (name) => {
+test.each(tierItems(raceNames))('generated workloads pass with %s forced', inBothTiers, async (name) => {
   const forced = { at: '0s', type: raceLine({ name, mode: 'always' }) };
   for (let i = 0; i < caseCount(1, 15); i++) {
     const seed = `${name}-${firstSeed + i}`;

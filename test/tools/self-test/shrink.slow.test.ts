@@ -5,6 +5,7 @@ import { checkPlan } from '../../../src/lab/session/plan/read.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { shrink } from '../../../src/tools/self-test/shrink.ts';
 import { passes, passesAfter } from '../../../src/tools/self-test/shrink-passes.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 type Line = readonly [at: string, type: string, on?: string];
 
@@ -49,7 +50,7 @@ test('removed machines appear in no line', () => {
   ]);
 });
 
-test('only the lines that violate the property remain, with round times', async () => {
+test('only the lines that violate the property remain, with round times', inFullRun, async () => {
   const found = await runAndCheck(eventful);
   expect(found.broken).toMatchObject({ property: 'web.running >= 3' });
   let runs = 0;

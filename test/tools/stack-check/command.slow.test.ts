@@ -18,6 +18,7 @@ import { errorProblem } from '../../../src/tools/stack-check/report/problems.ts'
 import { reportSarif } from '../../../src/tools/stack-check/report/sarif.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { needs } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { check, fileOf, postgres } from './checks.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-stack-'));
@@ -131,23 +132,27 @@ describe('a baseline', () => {
     expect(err).not.toContain('matches nothing');
   });
 
-  test('includes what the accepted findings hid, and the trials that no repair lets run', async () => {
-    const at = repository({
-      'shop.yml': `services:
+  test(
+    'includes what the accepted findings hid, and the trials that no repair lets run',
+    inFullRun,
+    async () => {
+      const at = repository({
+        'shop.yml': `services:
   site: { image: nginx }
   db: { ${postgres}, deploy: { placement: { constraints: [node.role == worker] } } }
   odd: { image: nginx, deploy: { placement: { constraints: [node.role == worker, node.role != worker] } } }`,
-    });
-    await run([at('shop.yml')], { writeBaseline: true });
-    const { accept } = readSettings(readFileSync(at('swarmlab.yml'), 'utf8'), 'x');
-    expect(accept.map(({ finding, service }) => `${finding} ${service}`)).toEqual([
-      'never-comes-up db',
-      'never-comes-up odd',
-      'data-not-in-volume db',
-      'not-tested odd',
-    ]);
-    expect((await run([at('shop.yml')])).code).toBe(0);
-  });
+      });
+      await run([at('shop.yml')], { writeBaseline: true });
+      const { accept } = readSettings(readFileSync(at('swarmlab.yml'), 'utf8'), 'x');
+      expect(accept.map(({ finding, service }) => `${finding} ${service}`)).toEqual([
+        'never-comes-up db',
+        'never-comes-up odd',
+        'data-not-in-volume db',
+        'not-tested odd',
+      ]);
+      expect((await run([at('shop.yml')])).code).toBe(0);
+    },
+  );
 
   test('keeps every line of the settings', async () => {
     const { findings } = await check(`services: { db: { ${postgres} } }`, ['new image']);

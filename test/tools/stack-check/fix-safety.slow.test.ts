@@ -11,8 +11,8 @@ import { reportMarkdown } from '../../../src/tools/report/markdown.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
 import { isInstalled } from '../../support/installed.ts';
+import { caseCount, firstSeed, inBothTiers } from '../../support/tiers.ts';
 import { checkAndFix } from './checks.ts';
 import { reportText } from './report-text.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
@@ -110,7 +110,7 @@ async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<numbe
   return fixed.length;
 }
 
-test('fixes are valid, safe and effective', { timeout: numRuns * 60_000 }, async () => {
+test('fixes are valid, safe and effective', inBothTiers, async () => {
   let fixes = 0;
   const property = fc.asyncProperty(stackFiles, async (stack) => {
     fixes += await expectSafeFixes(stack);

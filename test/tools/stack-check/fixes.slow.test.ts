@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { checkAndFix } from './checks.ts';
 import { reportText } from './report-text.ts';
 
@@ -22,8 +23,11 @@ volumes:
 `;
 const stack = { stack: 'shop', text, env: new Map() };
 
-test('fixes are chained and minimal, and no finding is left with all of them applied', async () => {
-  const original = `services:
+test(
+  'fixes are chained and minimal, and no finding is left with all of them applied',
+  inFullRun,
+  async () => {
+    const original = `services:
   db:
     image: postgres:16   # since 2019
     env_file: db.env
@@ -37,8 +41,8 @@ test('fixes are chained and minimal, and no finding is left with all of them app
     ports: ['25:25']
     deploy: { replicas: 2 }
 `;
-  const result = await checkAndFix({ ...stack, text: original }, {});
-  expect(result.fixedText).toBe(`services:
+    const result = await checkAndFix({ ...stack, text: original }, {});
+    expect(result.fixedText).toBe(`services:
   db:
     image: postgres:16   # since 2019
     env_file: db.env
@@ -68,11 +72,12 @@ configs:
   site-site.conf:
     file: ./site.conf
 `);
-  expect((await checkStack({ ...stack, text: result.fixedText }, {})).findings).toEqual([]);
-  const report = reportText(result, { file: 'shop.yml', isVerbose: true });
-  expect(report).toContain('docker node update --label-add shop_db=yes NODE');
-  expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
-});
+    expect((await checkStack({ ...stack, text: result.fixedText }, {})).findings).toEqual([]);
+    const report = reportText(result, { file: 'shop.yml', isVerbose: true });
+    expect(report).toContain('docker node update --label-add shop_db=yes NODE');
+    expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
+  },
+);
 
 test('a volume is not moved, a constraint is not removed, and a health test is not guessed', async () => {
   const { findings, fixedText } = await checkAndFix(stack, {});
@@ -108,7 +113,7 @@ test('any trial satisfies a `sometimes` property', async () => {
   ]);
 });
 
-test('a user property is checked in every trial', async () => {
+test('a user property is checked in every trial', inFullRun, async () => {
   // In the update, all requests fail for about 5 s, so that limit would leave the verdict to chance.
   const { findings } = await checkStack(stack, { properties: ['web answers within 3s'] });
   expect(findings.find(({ name }) => name === 'promise-broken')).toMatchObject({
@@ -118,17 +123,21 @@ test('a user property is checked in every trial', async () => {
   await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
 });
 
-test('a bad image that takes both replicas only in a race is a finding, and its fix avoids the race', async () => {
-  const text = `services:
+test(
+  'a bad image that takes both replicas only in a race is a finding, and its fix avoids the race',
+  inFullRun,
+  async () => {
+    const text = `services:
   web:
     image: shop/web
     ports: ['80:80']
     healthcheck: { test: curl -f localhost, interval: 5s, start_period: 1m }
     deploy: { replicas: 2 }
 `;
-  const report = reportText(await checkAndFix({ ...stack, text }, { managers: 3, workers: 1 }), {
-    file: 'shop.yml',
-  }).replace(/\s+/g, ' ');
-  expect(report).toContain('the race extra-slot');
-  expect(report).toMatch(/delay: \d+s/);
-});
+    const report = reportText(await checkAndFix({ ...stack, text }, { managers: 3, workers: 1 }), {
+      file: 'shop.yml',
+    }).replace(/\s+/g, ' ');
+    expect(report).toContain('the race extra-slot');
+    expect(report).toMatch(/delay: \d+s/);
+  },
+);

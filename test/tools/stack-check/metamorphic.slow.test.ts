@@ -11,7 +11,7 @@ import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { caseCount, isFullRun } from '../../support/cases.ts';
+import { caseCount, inBothTiers, isFullRun } from '../../support/tiers.ts';
 
 const numRuns = caseCount(1, 5);
 const quickGroups = new Set<TrialGroup>(['new image', 'bad image']);
@@ -154,52 +154,54 @@ const improvements: Readonly<Record<string, (service: Service) => Service>> = {
   'a rollback': (service) => ({ ...service, failureAction: 'rollback' }),
 };
 
-test('more availability and our hints make nothing worse, and names, order and a tenth of a second change nothing', {
-  timeout: numRuns * 300_000,
-}, async () => {
-  let findings = 0;
-  const property = fc.asyncProperty(stacks, async (services) => {
-    const before = await judged(services);
-    findings += before.findings.size;
-    for (const [what, improve] of Object.entries(improvements)) {
-      const after = await judged(services.map(improve));
-      // A second replica asks for continuity, so what was a note about its updates can become a finding.
-      const isAsked =
-        what === 'a stateless replica' && services[0]?.replicas === 1 && services[0].order === undefined;
-      const worse = [...after.findings].filter(
-        ([key, severity]) =>
-          ![severity, 'error'].includes(before.findings.get(key) ?? '') &&
-          !(isAsked && aboutUpdates.test(key) && key.endsWith(' 0')),
+test(
+  'more availability and our hints make nothing worse, and names, order and a tenth of a second change nothing',
+  inBothTiers,
+  async () => {
+    let findings = 0;
+    const property = fc.asyncProperty(stacks, async (services) => {
+      const before = await judged(services);
+      findings += before.findings.size;
+      for (const [what, improve] of Object.entries(improvements)) {
+        const after = await judged(services.map(improve));
+        // A second replica asks for continuity, so what was a note about its updates can become a finding.
+        const isAsked =
+          what === 'a stateless replica' && services[0]?.replicas === 1 && services[0].order === undefined;
+        const worse = [...after.findings].filter(
+          ([key, severity]) =>
+            ![severity, 'error'].includes(before.findings.get(key) ?? '') &&
+            !(isAsked && aboutUpdates.test(key) && key.endsWith(' 0')),
+        );
+        expect.soft(worse, `with ${what}:\n${before.text}`).toEqual([]);
+      }
+      const single = services.filter(
+        ({ replicas, order, image }) => replicas === 1 && order === undefined && !image.includes('stated'),
       );
-      expect.soft(worse, `with ${what}:\n${before.text}`).toEqual([]);
-    }
-    const single = services.filter(
-      ({ replicas, order, image }) => replicas === 1 && order === undefined && !image.includes('stated'),
-    );
-    const aboutSingle = [...before.findings.keys()].filter(
-      (key) => aboutUpdates.test(key) && single.some(({ id }) => key.endsWith(` ${id}`)),
-    );
-    expect.soft(aboutSingle, `downtime that the file asks for:\n${before.text}`).toEqual([]);
-    const quicker = await judged(services, [
-      { at: ['images', 'example/api', 'responds_after'], value: '4900ms' },
-    ]);
-    expect
-      .soft([...quicker.findings.keys()].sort(), `with 4.9 s:\n${before.text}`)
-      .toEqual([...before.findings.keys()].sort());
-    const hinted = await judged(services, before.corrections);
-    const newErrors = [...hinted.findings].filter(
-      ([key, severity]) => severity === 'error' && before.findings.get(key) !== 'error',
-    );
-    expect.soft(newErrors, `with its hints:\n${before.text}`).toEqual([]);
-    // Docker creates the services in the order of their names, so that is reversed too.
-    const renamed = await judged(
-      services.map((service) => ({ ...service, name: `app-${9 - service.id}` })).reverse(),
-    );
-    expect
-      .soft([renamed.verdict, renamed.findings], `renamed:\n${before.text}`)
-      .toEqual([before.verdict, before.findings]);
-  });
-  // Each run takes seconds, which is too slow for shrinking.
-  await fc.assert(property, { numRuns, endOnFailure: true });
-  expect(findings).toBeGreaterThanOrEqual(Math.floor(numRuns / 2));
-});
+      const aboutSingle = [...before.findings.keys()].filter(
+        (key) => aboutUpdates.test(key) && single.some(({ id }) => key.endsWith(` ${id}`)),
+      );
+      expect.soft(aboutSingle, `downtime that the file asks for:\n${before.text}`).toEqual([]);
+      const quicker = await judged(services, [
+        { at: ['images', 'example/api', 'responds_after'], value: '4900ms' },
+      ]);
+      expect
+        .soft([...quicker.findings.keys()].sort(), `with 4.9 s:\n${before.text}`)
+        .toEqual([...before.findings.keys()].sort());
+      const hinted = await judged(services, before.corrections);
+      const newErrors = [...hinted.findings].filter(
+        ([key, severity]) => severity === 'error' && before.findings.get(key) !== 'error',
+      );
+      expect.soft(newErrors, `with its hints:\n${before.text}`).toEqual([]);
+      // Docker creates the services in the order of their names, so that is reversed too.
+      const renamed = await judged(
+        services.map((service) => ({ ...service, name: `app-${9 - service.id}` })).reverse(),
+      );
+      expect
+        .soft([renamed.verdict, renamed.findings], `renamed:\n${before.text}`)
+        .toEqual([before.verdict, before.findings]);
+    });
+    // Each run takes seconds, which is too slow for shrinking.
+    await fc.assert(property, { numRuns, endOnFailure: true });
+    expect(findings).toBeGreaterThanOrEqual(Math.floor(numRuns / 2));
+  },
+);

@@ -2,12 +2,13 @@
 
 import { expect, test } from 'vitest';
 import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { noSettings } from '../../../src/tools/project/load/settings.ts';
 import { openProject } from '../../../src/tools/project/project.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { check, checkAndFix, fileOf, graded } from './checks.ts';
 
@@ -80,7 +81,7 @@ test('it is an error with advice, or a condition if a volume may have data alrea
   ]);
 });
 
-test('the address that needs such a server fails, in the check and in a search', async () => {
+test('the address that needs such a server fails, in the check and in a search', inFullRun, async () => {
   const text = stack(["image: app, ports: ['80:80'], environment: [DB_HOST=s1]", postgres(':18')]);
   const { addresses } = await check(text);
   expect(addresses?.map(({ faults }) => faults.state)).toEqual(['broken']);

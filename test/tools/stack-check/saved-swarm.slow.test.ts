@@ -14,7 +14,7 @@ import { openProject } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { StackResult } from '../../../src/tools/stack-check/result.ts';
-import { caseCount } from '../../support/cases.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { load, onManagers, socket } from '../project/sites.ts';
 
 const [, exportLine = ''] =
@@ -103,7 +103,7 @@ function answerOf({ addresses, findings }: StackResult) {
   };
 }
 
-test('the addresses, single points of failure and findings are those of the files', async () => {
+test('the addresses, single points of failure and findings are those of the files', inBothTiers, async () => {
   const property = fc.asyncProperty(projects, async (text) => {
     const { cluster } = await exported(stacksOf(text));
     expect(JSON.stringify(cluster)).not.toContain('hunter2');

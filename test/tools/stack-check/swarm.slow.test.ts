@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { inSwarm } from '../../../src/tools/project/load/existing-swarm.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const service = (Name: string, Image: string, more = {}) => ({
   Name,
@@ -35,14 +36,14 @@ test('the services of an existing swarm are checked on its nodes', async () => {
   expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 18]);
 });
 
-test('the loss of the quorum is not blamed on the services', async () => {
+test('the loss of the quorum is not blamed on the services', inFullRun, async () => {
   expect(found(await checkStack([], { cluster: swarm(1) }))).toEqual([
     'no-majority',
     'update-loses production_web',
   ]);
 });
 
-test('a single manager gets two others, and an accepted finding gets no fix', async () => {
+test('a single manager gets two others, and an accepted finding gets no fix', inFullRun, async () => {
   const accept = [{ finding: 'update-loses', reason: 'it is updated at night' }] as const;
   const { findings, accepted } = await fixStack([], await checkStack([], { cluster: swarm(1), accept }), {
     cluster: swarm(1),
@@ -68,7 +69,7 @@ services:
   expect([found(result), result.made]).toEqual([[], []]);
 });
 
-test('the fixes for an existing swarm are verified commands', async () => {
+test('the fixes for an existing swarm are verified commands', inFullRun, async () => {
   const mount = { Type: 'volume', Source: 'data', Target: '/var/lib/postgresql/data' };
   const container = { Image: 'postgres:16', Mounts: [mount] };
   const db = service('db', 'postgres:16', {

@@ -6,6 +6,7 @@ import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/c
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { showFinding } from '../../../src/tools/stack-check/show.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { found } from './checks.ts';
 
 /** Images whose releases the tests do not doubt. */
@@ -214,7 +215,7 @@ describe('assumptions', () => {
     ]);
   });
 
-  test("a finding names the image's own health check as an assumption", async () => {
+  test("a finding names the image's own health check as an assumption", inFullRun, async () => {
     const api = "  api: { image: example/api, ports: ['80:80'], deploy: { replicas: 3 } }";
     const { findings } = await check(api);
     expect(findings).toMatchObject([
@@ -226,7 +227,7 @@ describe('assumptions', () => {
   });
 });
 
-test('a full network is named, although docker reports no error', async () => {
+test('a full network is named, although docker reports no error', inFullRun, async () => {
   const result = await check(
     '  worker: { image: example/worker, deploy: { replicas: 30 } }',
     'networks: { default: { ipam: { config: [{ subnet: 10.20.0.0/28 }] } } }',

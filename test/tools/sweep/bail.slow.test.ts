@@ -2,16 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { tolerance } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { expect, test } from 'vitest';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { countWork } from '../../bench/count-work.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
-reportSteps.triesOtherSeeds = true;
+const { tolerance } = libraryWith('odds');
 
 const { folder, write } = temporaryFolder();
 const swarmlab = (line: string) => inProcess(line.split(' '), folder);
@@ -78,11 +78,7 @@ test('a campaign plans no further seed, and each format says what was not tried'
   expect([code, out.replace(/\s+/g, ' ')]).toEqual([1, expect.stringMatching(notTried)]);
 });
 
-test('the runs that were left out do not count against a fix', async () => {
-  reportSteps.findsFix = true;
-  onTestFinished(() => {
-    reportSteps.findsFix = false;
-  });
+test('the runs that were left out do not count against a fix', inFullRun, async () => {
   const { out } = await swarmlab('campaign pinned.sh --bail --seeds 1 --fault-kinds crash --rounds 1');
   expect(out.replace(/\s+/g, ' ')).toContain('Tested in the same campaign.');
 });

@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { stackCommand } from '../../../src/apps/cli/check/stack.ts';
-import { assertScenario, holds, plans, type Scenario, tolerance } from '../../../src/testing.ts';
+import { plans, type Scenario } from '../../../src/testing.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { run, campaign, search, write } = commandsOnScripts();

@@ -6,9 +6,12 @@ import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { type ReportStep, withSteps } from '../../support/report-steps.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
-export function commandsOnScripts() {
+/** @param kept the costly steps of a report that the tests are about */
+export function commandsOnScripts(...kept: readonly ReportStep[]) {
+  const steps = withSteps(...kept);
   const { write } = temporaryFolder();
   const printed = async (command: () => Promise<number>) => {
     const { code, out, err } = await captured(command);
@@ -17,13 +20,14 @@ export function commandsOnScripts() {
   return {
     write,
     run: (lines: readonly string[], flags: RunFlags = {}) =>
-      printed(() => runCommand(write('a.sh', ...lines), flags)),
+      printed(() => runCommand(write('a.sh', ...lines), { ...steps, ...flags })),
     campaign: (lines: readonly string[], flags: Partial<CampaignFlags> = {}) =>
       printed(() =>
         campaignCommand(write('a.sh', ...lines), {
           seeds: ['1', '2', '3'],
           workers: 1,
           verbose: true,
+          ...steps,
           ...flags,
         }),
       ),
@@ -34,6 +38,7 @@ export function commandsOnScripts() {
           upTo: 1,
           workers: 1,
           verbose: true,
+          ...steps,
           ...flags,
         }),
       ),

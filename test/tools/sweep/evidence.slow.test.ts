@@ -2,12 +2,14 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { holds, plans } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import { toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { holds } from '../../support/brief-library.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { withoutOutages } from '../tolerance/without-outages.ts';
 import { commandsOnScripts } from './commands.ts';
 
@@ -20,15 +22,19 @@ const crashes = { faultKinds: ['crash'], rounds: 1 };
 const saying = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
 
 describe('exposure', () => {
-  test('a property that no fault could expose is not tested, also beside one that held', async () => {
-    const flags = { property: ['has quorum', 'web.running >= 1 within 2m'] };
-    expect(await campaign(['lab cluster --managers 2 --workers 2', web], flags)).toMatchObject(
-      saying(
-        1,
-        /1 of 2 properties not tested.*has quorum: not tested: no fault hit a machine that it depends on/s,
-      ),
-    );
-  });
+  test(
+    'a property that no fault could expose is not tested, also beside one that held',
+    inFullRun,
+    async () => {
+      const flags = { property: ['has quorum', 'web.running >= 1 within 2m'] };
+      expect(await campaign(['lab cluster --managers 2 --workers 2', web], flags)).toMatchObject(
+        saying(
+          1,
+          /1 of 2 properties not tested.*has quorum: not tested: no fault hit a machine that it depends on/s,
+        ),
+      );
+    },
+  );
 
   test('one that the chosen targets cannot touch stays held, and the gap is named', async () => {
     const flags = { ...crashes, property: ['db.running >= 1'], targets: ['worker2'] };
@@ -293,7 +299,7 @@ test('the shards of a search may stand in one file', async () => {
   expect([code, JSON.parse(out)]).toEqual([0, withoutOutages(whole)]);
 });
 
-test('SIGTERM to the process group lets the seeds in progress finish', async () => {
+test('SIGTERM to the process group lets the seeds in progress finish', inFullRun, async () => {
   needs('posix');
   const args = [cli, 'campaign', write('group.sh', small), '--seeds', '1..9999', '--workers', '2', '--json'];
   const child = spawn(process.execPath, args, { detached: true });

@@ -1,14 +1,15 @@
 // All front ends give the same verdict for the same run, and the conditions about requests agree with `lab load`.
 
 import fc from 'fast-check';
-import { holds, planOf, type TestPlan, tolerance } from 'swarmlab/testing';
+import { planOf, type TestPlan } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import { Session } from '../../../src/lab/session/session.ts';
 import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { campaignProgram } from '../../../src/tools/lessons/campaign-program.ts';
 import { maxFaultsOf } from '../../../src/tools/search/fault-targets.ts';
 import { randomRounds } from '../../../src/tools/search/random/rounds.ts';
-import { caseCount } from '../../support/cases.ts';
+import { holds, tolerance } from '../../support/brief-library.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign } = commandsOnScripts();
@@ -51,7 +52,7 @@ async function inCourse(lines: readonly string[], flags: string) {
   return text;
 }
 
-test('a campaign, the course, holds() and the replay of its schedule agree', async () => {
+test('a campaign, the course, holds() and the replay of its schedule agree', inFullRun, async () => {
   const seen = new Set();
   const agree = fc.asyncProperty(workloads, async (workload) => {
     const [lines, { seed, property }] = [linesOf(workload), workload];
@@ -81,7 +82,7 @@ test('a campaign, the course, holds() and the replay of its schedule agree', asy
       verdict === 'violated',
     ]);
   });
-  await fc.assert(agree, { numRuns: caseCount(4, 12), endOnFailure: true });
+  await fc.assert(agree, { numRuns: caseCount(12), endOnFailure: true });
   expect(seen.size).toBeGreaterThan(1);
 });
 
@@ -92,7 +93,7 @@ test('the course does not pass a state that no seed has reached', async () => {
   );
 });
 
-test('a search and `swarmlab run` agree about each set', async () => {
+test('a search and `swarmlab run` agree about each set', inBothTiers, async () => {
   const seen = new Set();
   const agree = fc.asyncProperty(workloads, async (workload) => {
     const [lines, { seed, property }] = [linesOf(workload), workload];
@@ -120,7 +121,7 @@ test('a search and `swarmlab run` agree about each set', async () => {
   expect(seen.size).toBe(2);
 });
 
-test('`success` and `responds` see what `lab load` sees on the same route', async () => {
+test('`success` and `responds` see what `lab load` sees on the same route', inBothTiers, async () => {
   const seen = new Set();
   const routes = fc.constantFrom(['via lb', 'lb:80'], ['from api', '--from api web']);
   const faults = fc.constantFrom(
@@ -163,7 +164,7 @@ test('`success` and `responds` see what `lab load` sees on the same route', asyn
   expect(seen.size).toBe(3);
 });
 
-test('the recovery of `responds` lasts as long as `lab load` sees failures', async () => {
+test('the recovery of `responds` lasts as long as `lab load` sees failures', inFullRun, async () => {
   const lines = [
     small,
     'docker service create -q --name web --replicas 2 -p 80:80 --constraint node.role==worker nginx',

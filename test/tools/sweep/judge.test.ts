@@ -11,6 +11,7 @@ import {
   type RunVerdict,
 } from '../../../src/tools/sweep/outcome.ts';
 import { seedsOfShard } from '../../../src/tools/sweep/shard.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 
 const others: RunVerdict[] = [
   { verdict: 'violated', at: 1, cause: 'down' },
@@ -49,7 +50,7 @@ const sweeps = fc
     return { outcomes, plan: { runs: outcomes.map(({ run }) => run), isUnderFaults: true } };
   });
 
-test('nothing holds once an outcome is removed', () => {
+test('nothing holds once an outcome is removed', inBothTiers, () => {
   const seen = new Set();
   fc.assert(
     fc.property(sweeps, fc.nat(), ({ plan, outcomes }, i) => {
@@ -62,7 +63,7 @@ test('nothing holds once an outcome is removed', () => {
   expect(seen.size).toBe(3);
 });
 
-test('the order, the sharding and the repetition of outcomes do not matter', () => {
+test('the order, the sharding and the repetition of outcomes do not matter', inBothTiers, () => {
   fc.assert(
     fc.property(sweeps, fc.integer({ min: 1, max: 4 }), ({ plan, outcomes }, of) => {
       const shards = Array.from({ length: of }, (_, i) => seedsOfShard(plan.runs, { number: of - i, of }));
@@ -73,18 +74,22 @@ test('the order, the sharding and the repetition of outcomes do not matter', () 
   );
 });
 
-test('a property holds exactly if every run has held it, and one has exposed it or no target can', () => {
-  fc.assert(
-    fc.property(sweeps, ({ plan, outcomes }) => {
-      const runs = outcomes.flatMap(({ properties }) => properties.slice(0, 1));
-      const exposures = new Set(runs.flatMap(({ exposure }) => exposure ?? []));
-      const hasEvidence = exposures.has('exposed') || [...exposures].join() === 'out of reach';
-      const expected = hasEvidence && runs.every(({ verdict }) => verdict === 'held');
-      expect(judge(plan, outcomes).properties[0]?.verdict === 'held').toBe(expected);
-    }),
-    { numRuns: 500 },
-  );
-});
+test(
+  'a property holds exactly if every run has held it, and one has exposed it or no target can',
+  inBothTiers,
+  () => {
+    fc.assert(
+      fc.property(sweeps, ({ plan, outcomes }) => {
+        const runs = outcomes.flatMap(({ properties }) => properties.slice(0, 1));
+        const exposures = new Set(runs.flatMap(({ exposure }) => exposure ?? []));
+        const hasEvidence = exposures.has('exposed') || [...exposures].join() === 'out of reach';
+        const expected = hasEvidence && runs.every(({ verdict }) => verdict === 'held');
+        expect(judge(plan, outcomes).properties[0]?.verdict === 'held').toBe(expected);
+      }),
+      { numRuns: 500 },
+    );
+  },
+);
 
 test.each([
   [1, '1 of 10 outages over the limit (median 5s, 90% within 9s)', 5],

@@ -1,9 +1,10 @@
 // A pass meets its obligations: each thing that a property depends on is lost for longer than it allows.
 
 import { readFileSync } from 'node:fs';
-import { holds, plans } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { cases } from '../../support/cases.ts';
+import { holds } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();
@@ -21,22 +22,17 @@ const saying = (code: number, text: RegExp) => ({ code, text: expect.stringMatch
 const zones = '--label manager1:zone=a,manager2:zone=a,manager3:zone=b,worker1:zone=a,worker2:zone=b';
 
 describe('a campaign', () => {
-  test('outlasts an error budget', async () => {
+  test('outlasts an error budget', inFullRun, async () => {
     const flags = { seeds: ['1'], property: ['db.success >= 80% over 10m'] };
     expect(await campaign([small, pinned], flags)).toMatchObject(
       saying(1, /lab crash worker1\n +sleep 12\d/),
     );
   });
 
-  test.each(cases(['any'], ['77', 'any']))(
-    'meets them whatever its first seed is, such as %s',
-    async (seed) => {
-      const lines = ['lab cluster --managers 1 --workers 8', pinned];
-      expect((await campaign(lines, { seeds: [seed], property: ['db.running >= 1 within 5m'] })).code).toBe(
-        1,
-      );
-    },
-  );
+  test.each(['77', 'any'])('meets them whatever its first seed is, such as %s', inFullRun, async (seed) => {
+    const lines = ['lab cluster --managers 1 --workers 8', pinned];
+    expect((await campaign(lines, { seeds: [seed], property: ['db.running >= 1 within 5m'] })).code).toBe(1);
+  });
 
   test('names the only manager if a service has run there', async () => {
     const lines = [small, 'docker service create -q --name web --mode global nginx'];
@@ -80,7 +76,7 @@ describe('a campaign', () => {
       );
   });
 
-  test('follows what an image needs', async () => {
+  test('follows what an image needs', inFullRun, async () => {
     const lines = [
       small,
       'docker network create -d overlay net; lab image api --needs db:80',
@@ -119,7 +115,7 @@ describe('a campaign', () => {
     );
   });
 
-  test('repeats a loss that an update has made good', async () => {
+  test('repeats a loss that an update has made good', inFullRun, async () => {
     const slow =
       'docker service create -q --name web --restart-delay 3m --constraint node.role==worker nginx';
     const update = ['lab faults begin', 'docker service update -d --image nginx:2 web'];
@@ -143,7 +139,7 @@ describe('a campaign', () => {
     );
   });
 
-  test('says that the workload has waited for a lost machine', async () => {
+  test('says that the workload has waited for a lost machine', inFullRun, async () => {
     const lines = [
       small,
       web.replace('nginx', '--replicas-max-per-node 1 --update-failure-action continue nginx'),
@@ -168,7 +164,7 @@ describe('a campaign', () => {
 });
 
 describe('holds().assert', () => {
-  test('finds a service that is pinned to one of many machines', async () => {
+  test('finds a service that is pinned to one of many machines', inFullRun, async () => {
     const swarms = plans({ managers: [1], workers: [14], setup: [pinned] });
     await expect(
       holds('db.running >= 1 within 5m').assert(swarms, { seed: 1, numRuns: 2 }),
@@ -248,10 +244,15 @@ describe('a saved counterexample', () => {
   /** The seed's own fault is too short to fail. */
   const mild = { seeds: ['1'], faultKinds: ['clock'] };
 
-  test.each([
-    ['its service', 'worker2', '1m'],
-    ['its limit', 'worker1', '2m'],
-  ])('follows %s', async (name, machine, time) => {
+  test.each(
+    tierItems(
+      [
+        ['its service', 'worker2', '1m'],
+        ['its limit', 'worker1', '2m'],
+      ],
+      { inGate: (_, i) => i === 1 },
+    ),
+  )('follows %s', inBothTiers, async (name, machine, time) => {
     const flags = { ...mild, property: [limit(time)], regressions: await saved(`${name}.json`) };
     expect(await campaign([small, db(machine)], flags)).toMatchObject(
       saying(1, /run first: 0 passed, 1 failed/),

@@ -1,9 +1,11 @@
 // Flawed systems that must fail or have a caveat, each beside a sound one that must not.
 
 import { describe, expect, test } from 'vitest';
-import { assertScenario, type Lab } from '../../../src/testing.ts';
+import type { Lab } from '../../../src/testing.ts';
 import type { Caveat } from '../../../src/tools/sweep/caveats.ts';
 import { review } from '../../../src/tools/sweep/review.ts';
+import { assertScenario } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const commands = commandsOnScripts();
@@ -235,7 +237,7 @@ test('`eventually web responds` allows for a start after the repair', async () =
   expect(await run([...lines, property('eventually web responds within 10s')], flags)).toBe('failed');
 });
 
-test('default faults leave one of two workers', async () => {
+test('default faults leave one of two workers', inFullRun, async () => {
   const lines = ['lab cluster --managers 3 --workers 2', create('--replicas 2'), runs];
   expect(await campaign(lines)).toEqual([]);
   expect(await campaign(lines, { concurrent: 2, spare: ['managers'] })).toBe('failed');
@@ -257,10 +259,12 @@ describe('an obligation', () => {
     expect(await campaign([...lines, 'docker service update -q --force web'])).toEqual([]);
   });
 
-  test.each([
-    ['--replicas 3', 1, 3],
-    ['--replicas 3 --replicas-max-per-node 1', 2, 2],
-  ])('is the loss of all room for a service with "%s"', async (flags, count, concurrent) => {
+  test.each(
+    tierItems([
+      ['--replicas 3', 1, 3],
+      ['--replicas 3 --replicas-max-per-node 1', 2, 2],
+    ]),
+  )('is the loss of all room for a service with "%s"', inBothTiers, async (flags, count, concurrent) => {
     const lines = [
       'lab cluster --managers 1 --workers 7 --label worker2:ssd=1,worker5:ssd=1,worker7:ssd=1',
       create(`--constraint node.labels.ssd==1 ${flags}`),
@@ -305,7 +309,7 @@ describe('an obligation', () => {
     );
   });
 
-  test('is the same wherever the task runs', async () => {
+  test('is the same wherever the task runs', inFullRun, async () => {
     const lines = [small, 'docker service create -q --name web -p 80:80 nginx', runs];
     for (const seed of ['61', '62', '63', '64', '65', '66'])
       expect(await campaign(lines, { seeds: [seed, '1', '2'] }), seed).toEqual(['only-manager']);

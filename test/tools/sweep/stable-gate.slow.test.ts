@@ -2,11 +2,11 @@
 
 import { holds, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
-import { caseCount, caseSeeds } from '../../support/cases.ts';
+import { caseCount, caseSeeds, inFullRun } from '../../support/tiers.ts';
 
 const seeds = caseSeeds(1, 2);
 
-test.each(seeds)('with seed %i it has no caveat to accept', async (seed) => {
+test.each(seeds)('with seed %i it has no caveat to accept', inFullRun, async (seed) => {
   const swarms = plans({
     managers: [3, 5],
     workers: [2, 3, 4, 5, 6],
@@ -16,6 +16,6 @@ test.each(seeds)('with seed %i it has no caveat to accept', async (seed) => {
     failOn: 'caveat',
     accept: [],
   });
-  await properties.assert(swarms, { seed, numRuns: caseCount(4, 100) });
+  await properties.assert(swarms, { seed, numRuns: caseCount(100) });
   expect([properties.verdict, properties.caveats]).toEqual(['held', []]);
 });

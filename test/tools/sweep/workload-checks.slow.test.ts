@@ -1,8 +1,10 @@
 // What a workload checks by itself, and the moments of its updates: found with one seed, or named by a caveat.
 
-import { assertScenario, holds, type Lab, plans, tolerance } from 'swarmlab/testing';
+import { type Lab, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import type { PlanOptions } from '../../../src/apps/testing/plan-options.ts';
+import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const commands = commandsOnScripts();
@@ -34,11 +36,13 @@ describe('a check after `lab faults begin`', () => {
   const campaign = (...lines: string[]) =>
     commands.campaign([small, ...lines], { seeds: ['any'], faultKinds: ['crash'], verbose: false });
 
-  test.each([
-    'sleep 400; lab expect web responds; sleep 400',
-    'sleep 400; curl -sf -m 2 http://manager1/',
-    'set -e; sleep 400; curl -sf -m 2 http://manager1/; sleep 100',
-  ])('has a machine lost at its moment: %s', async (check) => {
+  test.each(
+    tierItems([
+      'sleep 400; lab expect web responds; sleep 400',
+      'sleep 400; curl -sf -m 2 http://manager1/',
+      'set -e; sleep 400; curl -sf -m 2 http://manager1/; sleep 100',
+    ]),
+  )('has a machine lost at its moment: %s', inBothTiers, async (check) => {
     const { code, text } = await campaign(pinned, 'lab faults begin', check);
     expect([code, text]).toEqual([1, expect.stringContaining('crash worker1')]);
   });
@@ -121,7 +125,7 @@ describe('a machine that differs in a way that the scheduler does not see', () =
     expect(await answerOf({ cluster: four, setup: elsewhere(harmless) }, runs)).toEqual([]);
   });
 
-  test('gets one although the scheduler prefers any other machine', async () => {
+  test('gets one although the scheduler prefers any other machine', inFullRun, async () => {
     const busy = (lab: Lab) => {
       lab.docker(
         'docker service create -q --name other --replicas 2 --constraint node.hostname==worker4 redis',

@@ -8,12 +8,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
 import type { ToleranceReport } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { nodeFlags } from '../../support/node-flags.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 import { withoutOutages } from './without-outages.ts';
@@ -60,12 +60,14 @@ write(
   "  lab.service.create('db', { image: 'nginx', constraints: ['node.hostname==worker1'] }); } };",
 );
 
-test.each([
-  "db.sh --property 'db responds' --property 'eventually db.running = 1 within 1m' --property 'has quorum'",
-  "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0 --spare manager1",
-  "shop.yml --dotenv shop.env --name x --property 'db.running >= 1 within 1m'",
-  'db.ts',
-])('each replay command of %s shows its violation', async (line) => {
+test.each(
+  tierItems([
+    "db.sh --property 'db responds' --property 'eventually db.running = 1 within 1m' --property 'has quorum'",
+    "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0 --spare manager1",
+    "shop.yml --dotenv shop.env --name x --property 'db.running >= 1 within 1m'",
+    'db.ts',
+  ]),
+)('each replay command of %s shows its violation', inBothTiers, async (line) => {
   const { properties } = await reportOf(`${line} --up-to 1 --seeds 2`);
   for (const { property, counterexamples } of properties.filter(
     (each) => each.property !== workloadProperty,
@@ -81,16 +83,20 @@ test.each([
   }
 });
 
-test('the replay of a project leaves out its default properties, and shows the same violation', async () => {
-  const db = 'db: {image: redis, deploy: {placement: {constraints: [node.hostname==worker1]}}}';
-  write('site.yml', `services: {web: {image: nginx, ports: ["80:80"], depends_on: [db]}, ${db}}`);
-  const { properties } = await reportOf('site.yml --up-to 1 --seeds 1 --spare managers');
-  const [example] = properties.find(({ property }) => property.startsWith('web:80'))?.counterexamples ?? [];
-  expect(example?.replay).not.toContain('--property');
-  expect(shell(example?.replay ?? '').stderr).toContain(
-    `at ${formatTime(example?.at ?? 0)}: the property "web:80`,
-  );
-});
+test(
+  'the replay of a project leaves out its default properties, and shows the same violation',
+  inFullRun,
+  async () => {
+    const db = 'db: {image: redis, deploy: {placement: {constraints: [node.hostname==worker1]}}}';
+    write('site.yml', `services: {web: {image: nginx, ports: ["80:80"], depends_on: [db]}, ${db}}`);
+    const { properties } = await reportOf('site.yml --up-to 1 --seeds 1 --spare managers');
+    const [example] = properties.find(({ property }) => property.startsWith('web:80'))?.counterexamples ?? [];
+    expect(example?.replay).not.toContain('--property');
+    expect(shell(example?.replay ?? '').stderr).toContain(
+      `at ${formatTime(example?.at ?? 0)}: the property "web:80`,
+    );
+  },
+);
 
 test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash'])(
   'the command of the slowest run of %s repeats its outage, and can be exported',
@@ -138,7 +144,6 @@ const search = 'three.sh --seeds 1..2';
 describe('the answer of one process', () => {
   let whole: ToleranceReport;
   beforeAll(async () => {
-    reportSteps.triesOtherSeeds = true;
     whole = await reportOf(`${search} --workers 1`);
   });
 
@@ -181,7 +186,7 @@ describe('the answer of one process', () => {
     expect(await reportOf('merge only.json')).toEqual(withoutOutages(unsharded));
   });
 
-  test.skipIf(!hasRedis)('is that of a queue', async () => {
+  test.skipIf(!hasRedis)('is that of a queue', inFullRun, async () => {
     const { address } = await TestRedis.start();
     await startWorker(address);
     expect(await reportOf(`${search} --queue ${address}`)).toEqual(whole);

@@ -3,9 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
-import { tolerance, toleranceText } from '../../../src/testing.ts';
+import { toleranceText } from '../../../src/testing.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { toleranceFaults } from '../../../src/tools/tolerance/result.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { script } from '../campaign/harness.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -72,7 +74,7 @@ test('a set near its limit gets more seeds, which can break it', async () => {
   expect(near.properties[0]?.sets[0]?.failingSeeds).not.toContain('1');
 });
 
-test('a set that stays very near its limit gets 200 more seeds', async () => {
+test('a set that stays very near its limit gets 200 more seeds', inFullRun, async () => {
   const searchWithin = (limit: string) =>
     search(['lab cluster --managers 1 --workers 0', `lab property 'has quorum within ${limit}'`], {
       fault: 'reboot',

@@ -4,9 +4,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { caseCount, cases, firstSeed, rotated } from '../../support/cases.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { caseCount, firstSeed, inFullRun, rotated } from '../../support/tiers.ts';
 import { script } from '../campaign/harness.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -61,17 +61,17 @@ const quick = all
 
 const oneLastingCrash = { kinds: ['crash'], rounds: 1, concurrent: 1, duration: '3m' } as const;
 
-test('no single crash breaks a layout that tolerates any machine', async () => {
+test('no single crash breaks a layout that tolerates any machine', inFullRun, async () => {
   const contradictions: string[] = [];
   let tolerated = 0;
-  for (const [i, lines] of cases(quick, [...quick, ...rotated(all, 3)])) {
+  for (const [i, lines] of [...quick, ...rotated(all, 3)]) {
     const { tolerates, files } = await tolerance(write('layout.sh', ...lines), { upTo: 1 });
     if (tolerates < 1) continue;
     const near =
       files[0]?.caveats?.filter(({ id }) => id === 'near-limit').map(({ subject }) => subject) ?? [];
     tolerated += 1;
     const subject = { workload: script(lines.join('\n')) };
-    for (let seed = 1; seed <= caseCount(4, 25); seed++) {
+    for (let seed = 1; seed <= caseCount(25); seed++) {
       const { broken, run } = await runUnderFaults(subject, String(seed), oneLastingCrash);
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);

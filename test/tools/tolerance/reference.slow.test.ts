@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isProperSubsequence, setsOf } from '../../../src/lab/base/subsets.ts';
 import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
-import { tolerance } from '../../../src/testing.ts';
 import { caseOf } from '../../../src/tools/search/case.ts';
 import { runsOf, setsIn } from '../../../src/tools/search/cases/named-sets.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
@@ -13,14 +12,16 @@ import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
-import { caseCount, isFullRun } from '../../support/cases.ts';
+import { tolerance } from '../../support/brief-library.ts';
+import { caseCount, cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
-test.each([1, 2, 3, ...(isFullRun ? [4, 5, 6, 7] : [])])(
+test.each(cases([1, 2, 3], [4, 5, 6, 7]))(
   '%i managers keep their quorum without any minority',
+  inBothTiers,
   async (managers) => {
     const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
     const minority = Math.floor((managers - 1) / 2);
@@ -62,14 +63,17 @@ function generated({ managers, workers, replicas, placement, detach }: Record<st
   );
 }
 
-test.each([
-  [counted, 'crash', false],
-  [['eventually all converged within 1m', 'web.running >= 1'], 'crash', false],
-  [measured, 'crash', false],
-  [[...counted, 'web responds within 2m'], 'reboot', true],
-  [['has quorum within 2m', 'web.success >= 1% over 2m'], 'isolate', true],
-] as const)(
+test.each(
+  tierItems([
+    [counted, 'crash', false],
+    [['eventually all converged within 1m', 'web.running >= 1'], 'crash', false],
+    [measured, 'crash', false],
+    [[...counted, 'web responds within 2m'], 'reboot', true],
+    [['has quorum within 2m', 'web.success >= 1% over 2m'], 'isolate', true],
+  ] as const),
+)(
   'a run from a fork is the one that its replay command makes: %j, %s',
+  inBothTiers,
   async (properties, fault, inTurn) => {
     const agrees = fc.asyncProperty(swarms, fc.nat(), async (swarm, offset) => {
       const options = { properties, fault, inTurn, upTo: 2, seeds: [swarm.seed] };
@@ -91,8 +95,9 @@ test.each([
   },
 );
 
-test.each([false, true])(
+test.each(tierItems([false, true]))(
   'the minimal failures are those of a loop that skips nothing (in turn: %s)',
+  inBothTiers,
   async (inTurn) => {
     const verdicts = new Set();
     const properties = ['has quorum within 1m', 'web.running >= 1', 'db keeps its data'];

@@ -2,17 +2,18 @@
 
 import { describe, expect, test } from 'vitest';
 import { setsOf } from '../../../src/lab/base/subsets.ts';
-import { tolerance, toleranceText } from '../../../src/testing.ts';
-import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
+import { toleranceText } from '../../../src/testing.ts';
 import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
+import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from './files.ts';
 import { withoutOutages } from './without-outages.ts';
 
-reportSteps.triesOtherSeeds = true;
+const { tolerance } = libraryWith('odds');
 
 const { write } = temporaryFolder();
 
@@ -111,7 +112,7 @@ test.each([
 });
 
 describe('after `lab faults begin`', () => {
-  test('the moments are found at which one machine has the only replica', async () => {
+  test('the moments are found at which one machine has the only replica', inFullRun, async () => {
     const file = write(
       'moments.sh',
       small,
@@ -149,7 +150,7 @@ describe('after `lab faults begin`', () => {
     expect(toleranceText(report, { verbose: true })).toMatch(/worker\d breaks it at 1 of 1 moment: 1m/);
   });
 
-  test('a command that waits for ever is abandoned, and assertions count', async () => {
+  test('a command that waits for ever is abandoned, and assertions count', inFullRun, async () => {
     const file = write(
       'waits.sh',
       small,

@@ -5,6 +5,7 @@ import { Regressions } from '../../../tools/campaign/regressions.ts';
 import { prepareCampaign } from '../../../tools/campaign/setup.ts';
 import { runnerOf } from '../../../tools/campaign/strategy.ts';
 import { printError } from '../../../tools/io/output.ts';
+import { stepOptionsOf } from '../../../tools/run/report-steps.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { withHtmlFile } from '../html-file.ts';
 import { withJunit } from '../junit-file.ts';
@@ -39,11 +40,15 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
         ...caveatOptions,
         html,
         junitFile,
-        replayer: scheduleReplayer(result.summary, subject, {
-          requested: flags.for === undefined ? [...new Set(flags.seeds)] : undefined,
-          saved,
-          caveats: caveatOptions,
-        }),
+        replayer: scheduleReplayer(
+          result.summary,
+          { ...subject, ...stepOptionsOf(flags) },
+          {
+            requested: flags.for === undefined ? [...new Set(flags.seeds)] : undefined,
+            saved,
+            caveats: caveatOptions,
+          },
+        ),
         // A shard (one part of a split campaign) saves no counterexamples. `campaign merge` saves them.
         saving: regressions && flags.shard === undefined ? { regressions, subject } : undefined,
       });

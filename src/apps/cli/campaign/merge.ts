@@ -12,6 +12,7 @@ import { printError } from '../../../tools/io/output.ts';
 import { requireOwnScenario } from '../../../tools/jobs/job.ts';
 import { readSource } from '../../../tools/project/source.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
+import { stepOptionsOf } from '../../../tools/run/report-steps.ts';
 import { selfTestFacts } from '../../../tools/self-test/facts.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
@@ -61,7 +62,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
           saving,
           replayer: replaysPlans
             ? planReplayer(run?.test)
-            : scheduleReplayer(summary, subject, {
+            : scheduleReplayer(summary, subject && { ...subject, ...stepOptionsOf(flags) }, {
                 requested: first?.requested,
                 saved: saving?.regressions.own,
                 caveats: caveatOptions,

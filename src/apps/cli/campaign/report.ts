@@ -18,12 +18,13 @@ import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { linkParagraphs, reportText } from '../../../tools/report/text.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
+import type { StepOptions } from '../../../tools/run/report-steps.ts';
 import { type CaveatOptions, reviewed } from '../../../tools/sweep/review.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { textOptionsOf } from '../text-options.ts';
 import { counterexamplesOf, type Replayer } from './counterexamples.ts';
 
-export interface ReportFlags extends CaveatOptions {
+export interface ReportFlags extends CaveatOptions, StepOptions {
   readonly json?: boolean;
   readonly verbose?: boolean;
   readonly junit?: string;

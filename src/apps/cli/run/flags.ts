@@ -2,9 +2,10 @@
 
 import type { Language } from '../../../lab/base/language.ts';
 import type { ReplayFlags } from '../../../tools/run/command-line.ts';
+import type { StepOptions } from '../../../tools/run/report-steps.ts';
 import type { CaveatOptions } from '../../../tools/sweep/review.ts';
 
-export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions, 'failOn'> {
+export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions, 'failOn'>, StepOptions {
   /** Default: that of a plan, or else 1. */
   readonly seed?: string | undefined;
   readonly seeds?: readonly string[];

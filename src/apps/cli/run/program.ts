@@ -11,6 +11,7 @@ import { givenRuns } from '../../../tools/diagnosis/user-test.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { type Reading, readingsOf } from '../../../tools/run/measuring.ts';
+import { stepOptionsOf } from '../../../tools/run/report-steps.ts';
 import { failureText } from '../../../tools/run/scenario-workload.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
 import { caveatsOf } from '../../../tools/sweep/caveats.ts';
@@ -77,7 +78,7 @@ export async function diagnoseRun(
   seeds: readonly string[],
   { checked, failure }: { readonly checked: CheckedRun; readonly failure: PropertyFailure },
 ): Promise<RunFailure> {
-  const subject = { ...program.test(), ...settingsOf(flags) };
+  const subject = { ...program.test(), ...settingsOf(flags), ...stepOptionsOf(flags) };
   const caveats = flags.failOn === undefined ? {} : await caveatOptionsOf(file, flags);
   return await diagnose(subject, checked, failure, givenRuns(subject, seeds, scheduleOf(flags), caveats));
 }

@@ -8,6 +8,7 @@ import type { UserTest } from '../../diagnosis/user-test.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { shortReplay } from '../../report/repeat.ts';
 import { stepErrorText } from '../../run/optional-step.ts';
+import { type StepOptions, stepOptionsOf } from '../../run/report-steps.ts';
 import { caseOf } from '../../search/case.ts';
 import type { CaveatOptions } from '../../sweep/review.ts';
 import { causesOf } from '../cause-groups.ts';
@@ -31,7 +32,8 @@ const maxDiagnosed = 3;
 export async function diagnosed(
   file: FileTolerance,
   search: RepeatedSearch,
-  options: CaveatOptions & { readonly require?: number | undefined; readonly skipsFixes?: boolean },
+  options: CaveatOptions &
+    StepOptions & { readonly require?: number | undefined; readonly skipsFixes?: boolean },
 ): Promise<readonly (readonly [Counterexample, DiagnosedRun])[]> {
   const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
@@ -43,6 +45,7 @@ export async function diagnosed(
         search.runner,
         answer.property,
         example,
+        options,
       );
       if (found !== undefined) all.push([Object.assign(example, outageMembers(found)), found]);
     } catch (error) {
@@ -61,6 +64,7 @@ async function diagnoseExample(
   runner: Runner,
   violated: string,
   example: Counterexample,
+  steps: StepOptions,
 ): Promise<DiagnosedRun | undefined> {
   const checked = await runner.check(caseOf(example.seed, example.faults));
   const failure =
@@ -68,7 +72,7 @@ async function diagnoseExample(
       ? checked.workloadFailure
       : checked.run.session.properties.failures.find(({ property }) => property === violated);
   if (failure === undefined) return undefined;
-  const { subject } = runner;
+  const subject = { ...runner.subject, ...stepOptionsOf(steps) };
   const found =
     test === undefined
       ? await withOutage(subject, { checked, failure })

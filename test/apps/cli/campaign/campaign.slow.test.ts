@@ -7,8 +7,8 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
 import { cli } from '../../../support/built.ts';
-import { isFullRun } from '../../../support/cases.ts';
 import { nodeFlags } from '../../../support/node-flags.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-campaign-'));
@@ -47,7 +47,7 @@ const campaign = [
   '--verbose',
 ];
 
-test('the replay command shows the same violation, and JUnit and merge have it too', async () => {
+test('the replay command shows the same violation, and JUnit and merge have it too', inFullRun, async () => {
   const { code, out } = await swarmlab('check', ...campaign, '--junit', 'report.xml');
   const [, time] = /violated at (\S+): 0 of db run/.exec(out) ?? [];
   expect([code, replayOf(out)]).toEqual([
@@ -165,17 +165,21 @@ test('`sometimes` needs one seed, and a property needs a fault', async () => {
   });
 });
 
-test('the default campaign finds the flaw of the maintenance script, and passes its correction', async () => {
-  const [seeds, count] = isFullRun ? ['1..20', '20 random seeds'] : ['1', '1 random seed'];
-  const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', seeds);
-  expect((await check('maintenance.sh')).out).toMatch(
-    /^FAILED .*worker1 is drained.*cause +\S+\s+line\s+19: /s,
-  );
-  expect(await check('maintenance-fixed.sh')).toMatchObject({
-    code: 0,
-    out: expect.stringMatching(new RegExp(count.replaceAll(' ', '\\s+'))),
-  });
-});
+test(
+  'the default campaign finds the flaw of the maintenance script, and passes its correction',
+  inFullRun,
+  async () => {
+    const [seeds, count] = ['1..20', '20 random seeds'];
+    const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', seeds);
+    expect((await check('maintenance.sh')).out).toMatch(
+      /^FAILED .*worker1 is drained.*cause +\S+\s+line\s+19: /s,
+    );
+    expect(await check('maintenance-fixed.sh')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(new RegExp(count.replaceAll(' ', '\\s+'))),
+    });
+  },
+);
 
 test.each([
   [['check', pinned, '--fault-kinds', 'crahs'], /did you mean crash\?/],

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { cli } from '../../../support/built.ts';
 import { nodeFlags } from '../../../support/node-flags.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-check-'));
@@ -23,7 +24,7 @@ const seedsOf = (out: string) =>
     .filter((line) => line.startsWith('{"seed":'))
     .sort((a, b) => (a < b ? -1 : 1));
 
-test('workers and shards give the results of a single run, and merge reports them', async () => {
+test('workers and shards give the results of a single run, and merge reports them', inFullRun, async () => {
   const args = [shop, '--property', 'web.running >= 3', '--seeds', '1..3', '--json'];
   const whole = await check(...args);
   expect(whole.code).toBe(1);

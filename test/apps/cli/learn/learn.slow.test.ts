@@ -9,7 +9,7 @@ import { afterAll, expect, test } from 'vitest';
 import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { drawTest } from '../../../../src/tools/lessons/final-test.ts';
 import { cli } from '../../../support/built.ts';
-import { isFullRun } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-learn-'));
@@ -23,48 +23,52 @@ function learn(args: readonly string[], lines: readonly string[] = [], env: Reco
   });
 }
 
-test('a lesson is played to its end over a damaged progress file, and is then listed as done', () => {
-  mkdirSync(join(folder, 'swarmlab'));
-  writeFileSync(join(folder, 'swarmlab', 'progress.json'), '{"version": 1, "less');
-  const lines = [
-    'why',
-    'hint',
-    '',
-    '',
-    'docker swarm leave --force',
-    'again',
-    '',
-    '',
-    '3',
-    '',
-    '',
-    'skip',
-    '',
-    'skip',
-    '1',
-    '',
-  ];
-  const { stdout, stderr, status } = learn(['first-service'], lines);
-  expect([status, stderr]).toEqual([0, '']);
-  const parts = [
-    'Expected: `manager1` is a node of the swarm',
-    'Hint: ',
-    'Step 2 of 5',
-    'Step 2 of 5',
-    'prediction was wrong',
-    'Goal:',
-    'Takeaway: ',
-    'What-if: ',
-    'Complete',
-  ];
-  expect(stdout).toMatch(new RegExp(parts.join('.*'), 's'));
-  expect(JSON.parse(readFileSync(join(folder, 'swarmlab', 'progress.json'), 'utf8'))).toEqual({
-    swarmlab: 'progress',
-    version: 1,
-    lessons: { '01-first-service': { step: 1, done: true, tasks: { 5: 'skipped' } } },
-  });
-  expect(learn([], [], { LC_ALL: 'zh_CN.UTF-8' }).stdout).toContain('第一个服务 [已完成]');
-});
+test(
+  'a lesson is played to its end over a damaged progress file, and is then listed as done',
+  inFullRun,
+  () => {
+    mkdirSync(join(folder, 'swarmlab'));
+    writeFileSync(join(folder, 'swarmlab', 'progress.json'), '{"version": 1, "less');
+    const lines = [
+      'why',
+      'hint',
+      '',
+      '',
+      'docker swarm leave --force',
+      'again',
+      '',
+      '',
+      '3',
+      '',
+      '',
+      'skip',
+      '',
+      'skip',
+      '1',
+      '',
+    ];
+    const { stdout, stderr, status } = learn(['first-service'], lines);
+    expect([status, stderr]).toEqual([0, '']);
+    const parts = [
+      'Expected: `manager1` is a node of the swarm',
+      'Hint: ',
+      'Step 2 of 5',
+      'Step 2 of 5',
+      'prediction was wrong',
+      'Goal:',
+      'Takeaway: ',
+      'What-if: ',
+      'Complete',
+    ];
+    expect(stdout).toMatch(new RegExp(parts.join('.*'), 's'));
+    expect(JSON.parse(readFileSync(join(folder, 'swarmlab', 'progress.json'), 'utf8'))).toEqual({
+      swarmlab: 'progress',
+      version: 1,
+      lessons: { '01-first-service': { step: 1, done: true, tasks: { 5: 'skipped' } } },
+    });
+    expect(learn([], [], { LC_ALL: 'zh_CN.UTF-8' }).stdout).toContain('第一个服务 [已完成]');
+  },
+);
 
 test('a lesson plays although the progress cannot be written', () => {
   const file = join(folder, 'file');
@@ -95,7 +99,7 @@ test('an exercise hides its setup, and shows its cause and solution at the end',
   expect(after).toMatch(/mistyped.*One solution:.*disk=ssd worker1.*learn e1 --seed 3/s);
 });
 
-test('the final test records each result, which is exported', () => {
+test('the final test records each result, which is exported', inFullRun, () => {
   const env = { XDG_STATE_HOME: join(folder, 'test') };
   const drawn = drawTest(course(), '1');
   const { stdout } = learn(['test'], ['', 'hint', 'skip', ''], env);
@@ -114,7 +118,7 @@ test('the final test records each result, which is exported', () => {
   });
 });
 
-test.runIf(isFullRun)('a whole final test ends with its score', () => {
+test('a whole final test ends with its score', inFullRun, () => {
   const { stdout } = learn(['test'], Array.from({ length: 10 }, () => ['skip', '']).flat());
   expect(stdout).toMatch(/10 of 10.*Score: 0 of 10.*Lessons to repeat:/s);
 });

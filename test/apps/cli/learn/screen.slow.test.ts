@@ -11,7 +11,7 @@ import { messages } from '../../../../src/tools/lessons/catalogue/texts.ts';
 import { type Lesson, plainText, questionOf } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../../src/tools/lessons/player.ts';
-import { isFullRun } from '../../../support/cases.ts';
+import { inBothTiers, tierItems } from '../../../support/tiers.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const [columns, rows] = [80, 24];
@@ -67,12 +67,11 @@ async function play(
 
 const plays = course()
   .filter(({ isExercise }) => !isExercise)
-  .flatMap((entry) => ['en', 'zh'].map((language) => ({ ...entry, language })))
-  // In the gate, `course-text.test.ts` stands in for the others: their reasons come last, and are as short.
-  .filter(({ id, language }) => isFullRun || ['1 en', '6 en', '23 zh'].includes(`${id} ${language}`));
+  .flatMap((entry) => ['en', 'zh'].map((language) => ({ ...entry, language })));
 
-test.each(plays)(
+test.each(tierItems(plays, { pathOf: ({ name }) => `docs/lessons/${name}` }))(
   '$name in $language ends each step with its verdict and its reason in sight',
+  inBothTiers,
   async ({ folder, language }) => {
     const lesson = readLesson(join(folder, `${language}.md`));
     const words = messages[lesson.language];

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assertScenario } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
+import { assertScenario } from '../../../support/brief-library.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { inProcess } from '../in-process.ts';
 

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
@@ -87,51 +87,55 @@ async function expectReadableServices(page: Page): Promise<void> {
 }
 
 describePage('the failure grid', 'vite.web.config.ts', (open) => {
-  test('a red cell plays its loss of data, the form sets the machines, and the fix turns the loss into a wait', async () => {
-    const t = en.check;
-    const page = await open('', { viewport: { width: 1366, height: 768 } });
-    const grid = page.getByRole('region', { name: t.byMachine });
-    await paste(page, crowded);
-    await button(page, t.title).click();
-    await grid
-      .getByTitle(/ lost$/)
-      .filter({ hasText: t.states['data is lost'] })
-      .first()
-      .click();
-    await page.getByRole('button', { name: new RegExp(`^${en.branch} \\w+ lost`) }).waitFor();
-    await page.getByRole('tab', { name: /powered off/ }).waitFor();
-    await expectLossInSight(page);
-    await expectReadableServices(page);
-    await audit(page, 'lost data');
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator('.phone').waitFor();
-    await expectLossInSight(page);
+  test(
+    'a red cell plays its loss of data, the form sets the machines, and the fix turns the loss into a wait',
+    inFullRun,
+    async () => {
+      const t = en.check;
+      const page = await open('', { viewport: { width: 1366, height: 768 } });
+      const grid = page.getByRole('region', { name: t.byMachine });
+      await paste(page, crowded);
+      await button(page, t.title).click();
+      await grid
+        .getByTitle(/ lost$/)
+        .filter({ hasText: t.states['data is lost'] })
+        .first()
+        .click();
+      await page.getByRole('button', { name: new RegExp(`^${en.branch} \\w+ lost`) }).waitFor();
+      await page.getByRole('tab', { name: /powered off/ }).waitFor();
+      await expectLossInSight(page);
+      await expectReadableServices(page);
+      await audit(page, 'lost data');
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.locator('.phone').waitFor();
+      await expectLossInSight(page);
 
-    await button(page, t.back).click();
-    await page.getByText(t.sideways).waitFor();
-    const form = page.getByRole('form', { name: t.questions });
-    await form.getByLabel(t.amounts.workers, { exact: true }).fill('1');
-    const address = grid.getByRole('row', { name: 'front:80' });
-    expect(await address.getByText(t.behind('front')).count()).toBe(7);
-    expect(await grid.locator('.is-held', { hasText: /\d/ }).count()).toBe(0);
-    expect(await page.getByRole('dialog').textContent()).not.toMatch(/--env-file|--name/);
-    await page.getByRole('textbox', { name: en.fileContent }).fill(shop);
-    await button(page, t.submit).click();
-    await page.getByRole('status').getByText('3 managers and 1 worker').waitFor();
-    await button(page, t.apply).waitFor();
-    await audit(page, 'grid');
-    await grid.scrollIntoViewIfNeeded();
-    expect(await isInSight(grid.getByText(t.redCells(2)).first())).toBe(true);
-    await button(page, t.apply).click();
-    await page.getByRole('status').getByText('stack: passed').waitFor();
-    expect(await grid.getByRole('button', { name: t.states['waits for its machine'] }).count()).toBe(2);
-    expect(await grid.getByText(t.states['data is lost']).count()).toBe(0);
-    expect(await page.getByRole('textbox', { name: en.fileContent }).inputValue()).toContain(
-      'node.labels.stack_db',
-    );
-  });
+      await button(page, t.back).click();
+      await page.getByText(t.sideways).waitFor();
+      const form = page.getByRole('form', { name: t.questions });
+      await form.getByLabel(t.amounts.workers, { exact: true }).fill('1');
+      const address = grid.getByRole('row', { name: 'front:80' });
+      expect(await address.getByText(t.behind('front')).count()).toBe(7);
+      expect(await grid.locator('.is-held', { hasText: /\d/ }).count()).toBe(0);
+      expect(await page.getByRole('dialog').textContent()).not.toMatch(/--env-file|--name/);
+      await page.getByRole('textbox', { name: en.fileContent }).fill(shop);
+      await button(page, t.submit).click();
+      await page.getByRole('status').getByText('3 managers and 1 worker').waitFor();
+      await button(page, t.apply).waitFor();
+      await audit(page, 'grid');
+      await grid.scrollIntoViewIfNeeded();
+      expect(await isInSight(grid.getByText(t.redCells(2)).first())).toBe(true);
+      await button(page, t.apply).click();
+      await page.getByRole('status').getByText('stack: passed').waitFor();
+      expect(await grid.getByRole('button', { name: t.states['waits for its machine'] }).count()).toBe(2);
+      expect(await grid.getByText(t.states['data is lost']).count()).toBe(0);
+      expect(await page.getByRole('textbox', { name: en.fileContent }).inputValue()).toContain(
+        'node.labels.stack_db',
+      );
+    },
+  );
 
-  test.runIf(isFullRun)('with reduced motion, a cell opens at its end, with its own update', async () => {
+  test('with reduced motion, a cell opens at its end, with its own update', inFullRun, async () => {
     const page = await open('', { viewport: { width: 1366, height: 640 }, reducedMotion: 'reduce' });
     await paste(
       page,

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import type { ToPage } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import type { Plan } from '../../../../src/lab/session/plan/plan.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 import { plans } from './scenes-from-plans.ts';
 
@@ -64,7 +65,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
         .map((each) => each.textContent);
     });
 
-  test('pending tasks have cards and a reason, and the first suggestion places them', async () => {
+  test('pending tasks have cards and a reason, and the first suggestion places them', inFullRun, async () => {
     const { page, run } = await show(plans.pending);
     expect(await headline(page)).toEqual(['east is down: no node fits.', '0 of 3 tasks run.', 'Show all']);
     await page.getByRole('button', { name: 'Show all' }).click();
@@ -82,7 +83,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     expect(await textsOf(machine(page, 'worker1').locator('.labels li'))).toEqual(['region=east']);
   });
 
-  test('a stack has readable names, one story entry, and fits on a laptop', async () => {
+  test('a stack has readable names, one story entry, and fits on a laptop', inFullRun, async () => {
     const { page } = await show(plans.stack);
     expect(await textsOf(machine(page, 'worker2').locator('.name'))).toEqual(
       expect.arrayContaining(['database.1', 'monitor']),
@@ -106,32 +107,36 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     expect(await textsOf(page.locator('.log .entry'))).toContain('running');
   });
 
-  test('a dead database is not counted, the story says so in sight, and its menu opens Why', async () => {
-    const { page, run } = await show(plans['dead-node']);
-    expect(await headline(page)).toEqual(['myshop_database is down: no node fits.', '13 of 14 tasks run.']);
-    const services = await textsOf(page.locator('.svc'));
-    expect(services).toContain('Ddatabase 0 of 1 (managers believe 1/1)');
-    expect(services).toContain('Mmonitor 5 of 5 (managers believe 6/5)');
-    expect(await textsOf(machine(page, 'worker2').locator('.belief, .volume'))).toEqual([
-      'managers say down',
-      'myshop_data has files, not in use',
-    ]);
-    expect((await story(page)).slice(0, 3)).toEqual([
-      expect.stringMatching(/ of worker2 (is|are) replaced on /),
-      'Tasks of myshop_database are pending: no node fits.',
-      'The managers mark worker2 as down.',
-    ]);
-    expect(await clipped(page, '.task, .volume b')).toEqual([]);
-    expect((await page.locator('.story li').nth(2).boundingBox())?.y).toBeLessThan(700);
-    expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['lab restart worker2']);
-    expect(await barriers(page)).toEqual([]);
-    await page.locator('.svc', { hasText: 'database' }).click();
-    await page.getByRole('menuitem', { name: 'Why is myshop_database as it is?' }).click();
-    await run();
-    await page.getByRole('tab', { name: 'Why', selected: true }).waitFor();
-  });
+  test(
+    'a dead database is not counted, the story says so in sight, and its menu opens Why',
+    inFullRun,
+    async () => {
+      const { page, run } = await show(plans['dead-node']);
+      expect(await headline(page)).toEqual(['myshop_database is down: no node fits.', '13 of 14 tasks run.']);
+      const services = await textsOf(page.locator('.svc'));
+      expect(services).toContain('Ddatabase 0 of 1 (managers believe 1/1)');
+      expect(services).toContain('Mmonitor 5 of 5 (managers believe 6/5)');
+      expect(await textsOf(machine(page, 'worker2').locator('.belief, .volume'))).toEqual([
+        'managers say down',
+        'myshop_data has files, not in use',
+      ]);
+      expect((await story(page)).slice(0, 3)).toEqual([
+        expect.stringMatching(/ of worker2 (is|are) replaced on /),
+        'Tasks of myshop_database are pending: no node fits.',
+        'The managers mark worker2 as down.',
+      ]);
+      expect(await clipped(page, '.task, .volume b')).toEqual([]);
+      expect((await page.locator('.story li').nth(2).boundingBox())?.y).toBeLessThan(700);
+      expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['lab restart worker2']);
+      expect(await barriers(page)).toEqual([]);
+      await page.locator('.svc', { hasText: 'database' }).click();
+      await page.getByRole('menuitem', { name: 'Why is myshop_database as it is?' }).click();
+      await run();
+      await page.getByRole('tab', { name: 'Why', selected: true }).waitFor();
+    },
+  );
 
-  test('two swarms each have their own quorum, services and machines', async () => {
+  test('two swarms each have their own quorum, services and machines', inFullRun, async () => {
     const { page } = await show(plans['two-swarms']);
     expect(await headline(page)).toEqual([
       'There are two swarms.',
@@ -155,27 +160,33 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('the ring opens for an election and folds after it, and living tasks stay in sight during a paused update', async () => {
-    const { page, run } = await show(plans.election);
-    expect(await page.locator('.ring-box').count()).toBe(1);
-    await run(50);
-    await waitForHeadline(page, 'now leads, in term');
-    expect(await page.locator('.ring-box').count()).toBe(0);
-    await page.getByRole('button', { name: 'Update to an image that fails' }).click();
-    await run(25);
-    await waitForHeadline(page, 'The update of web is paused.');
-    await page.getByRole('button', { name: 'Close the update view' }).click();
-    expect(await clipped(page, '.node')).toEqual([]);
-    expect(
-      await page.locator('.node li:has([data-reported="failed"]) ~ li [data-wanted="run"]').count(),
-    ).toBe(0);
-    expect(await textsOf(page.locator('.node .fold'))).toContainEqual(expect.stringMatching(/^\d failed/));
-    expect(await textsOf(page.locator('.update'))).toEqual([
-      expect.stringMatching(/^update paused, \d of 5 replaced and running$/),
-    ]);
-    expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['docker service rollback web']);
-    expect(await barriers(page)).toEqual([]);
-  });
+  test(
+    'the ring opens for an election and folds after it, and living tasks stay in sight during a paused update',
+    inFullRun,
+    async () => {
+      const { page, run } = await show(plans.election);
+      expect(await page.locator('.ring-box').count()).toBe(1);
+      await run(50);
+      await waitForHeadline(page, 'now leads, in term');
+      expect(await page.locator('.ring-box').count()).toBe(0);
+      await page.getByRole('button', { name: 'Update to an image that fails' }).click();
+      await run(25);
+      await waitForHeadline(page, 'The update of web is paused.');
+      await page.getByRole('button', { name: 'Close the update view' }).click();
+      expect(await clipped(page, '.node')).toEqual([]);
+      expect(
+        await page.locator('.node li:has([data-reported="failed"]) ~ li [data-wanted="run"]').count(),
+      ).toBe(0);
+      expect(await textsOf(page.locator('.node .fold'))).toContainEqual(expect.stringMatching(/^\d failed/));
+      expect(await textsOf(page.locator('.update'))).toEqual([
+        expect.stringMatching(/^update paused, \d of 5 replaced and running$/),
+      ]);
+      expect(await textsOf(suggestions(page).first().locator('code'))).toEqual([
+        'docker service rollback web',
+      ]);
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 
   test('a lost quorum is named, on a phone too, and both ways out are offered', async () => {
     const { page, run } = await show(plans['lost-quorum'], phone);
@@ -197,7 +208,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     await page.locator('.headline').getByText('All 5 tasks run.').waitFor();
   });
 
-  test('the suggestions lead from no swarm through init to join', async () => {
+  test('the suggestions lead from no swarm through init to join', inFullRun, async () => {
     const { page, run } = await show(plans.fresh);
     await suggestions(page).first().click();
     await run(5);
@@ -214,19 +225,23 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('a failing health check and a plain container are drawn, and the first suggestion asks why', async () => {
-    const { page } = await show(plans.sick);
-    expect(await textsOf(page.locator('.task'))).toEqual(
-      Array(2).fill(expect.stringMatching(/^Ssick\.\d starting check failed 1\/3$/)),
-    );
-    expect(await textsOf(machine(page, 'manager1').locator('.container'))).toEqual(['mine running']);
-    expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['lab explain sick']);
-    expect(await textsOf(suggestions(page))).not.toContainEqual(expect.stringContaining('scale'));
-    expect(await clipped(page, '.task > *')).toEqual([]);
-    expect(await barriers(page)).toEqual([]);
-  });
+  test(
+    'a failing health check and a plain container are drawn, and the first suggestion asks why',
+    inFullRun,
+    async () => {
+      const { page } = await show(plans.sick);
+      expect(await textsOf(page.locator('.task'))).toEqual(
+        Array(2).fill(expect.stringMatching(/^Ssick\.\d starting check failed 1\/3$/)),
+      );
+      expect(await textsOf(machine(page, 'manager1').locator('.container'))).toEqual(['mine running']);
+      expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['lab explain sick']);
+      expect(await textsOf(suggestions(page))).not.toContainEqual(expect.stringContaining('scale'));
+      expect(await clipped(page, '.task > *')).toEqual([]);
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 
-  test('a partition has two sides, in Chinese on a dark phone too', async () => {
+  test('a partition has two sides, in Chinese on a dark phone too', inFullRun, async () => {
     const { page } = await show(plans.partition, { ...phone, locale: 'zh-CN', colorScheme: 'dark' });
     const side = (name: string) => textsOf(page.getByRole('region', { name }).locator('h3'));
     expect(await side('分区 1：不足法定人数')).toEqual(['manager1', 'worker1']);
@@ -234,44 +249,52 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('a stopped daemon, an old entry, a network, the registry and a load balancer each have a mark', async () => {
-    const { page } = await show(plans.surroundings);
-    expect(await textsOf(machine(page, 'manager1').locator('.status'))).toEqual(['Docker is stopped']);
-    expect(await page.getByRole('tab', { name: 'manager1 (Docker is stopped)' }).count()).toBe(1);
-    await onScreen(page, '(Docker is stopped)');
-    expect(await page.getByRole('button', { name: /^Switch to/ }).count()).toBe(0);
-    expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['systemctl start docker']);
-    expect(await textsOf(machine(page, 'Old entry of worker3').locator('.status'))).toEqual(['old entry']);
-    expect(await textsOf(page.locator('.chip, .backend'))).toEqual([
-      expect.stringMatching(/^shop · web \(VIP 10\.0\.1\.\d\)$/),
-      expect.stringMatching(/^example\.com\/app:latest @[0-9a-f]{6}$/),
-      'lb:80',
-      'manager1:80 down',
-      'manager2:80 up',
-    ]);
-    expect(await textsOf(machine(page, 'manager2').locator('.port'))).toEqual([':80']);
-    expect(await barriers(page)).toEqual([]);
-  });
+  test(
+    'a stopped daemon, an old entry, a network, the registry and a load balancer each have a mark',
+    inFullRun,
+    async () => {
+      const { page } = await show(plans.surroundings);
+      expect(await textsOf(machine(page, 'manager1').locator('.status'))).toEqual(['Docker is stopped']);
+      expect(await page.getByRole('tab', { name: 'manager1 (Docker is stopped)' }).count()).toBe(1);
+      await onScreen(page, '(Docker is stopped)');
+      expect(await page.getByRole('button', { name: /^Switch to/ }).count()).toBe(0);
+      expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['systemctl start docker']);
+      expect(await textsOf(machine(page, 'Old entry of worker3').locator('.status'))).toEqual(['old entry']);
+      expect(await textsOf(page.locator('.chip, .backend'))).toEqual([
+        expect.stringMatching(/^shop · web \(VIP 10\.0\.1\.\d\)$/),
+        expect.stringMatching(/^example\.com\/app:latest @[0-9a-f]{6}$/),
+        'lb:80',
+        'manager1:80 down',
+        'manager2:80 up',
+      ]);
+      expect(await textsOf(machine(page, 'manager2').locator('.port'))).toEqual([':80']);
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 
-  test('in a frame of 900 pixels no name is cut off', async () => {
+  test('in a frame of 900 pixels no name is cut off', inFullRun, async () => {
     const { page } = await show(plans.election, { viewport: { width: 900, height: 2_000 } });
     expect(await page.locator('.task .name').count()).toBeGreaterThan(4);
     expect(await clipped(page, '.node h3, .node h3 *, .task .name')).toEqual([]);
   });
 
-  test.runIf(shots !== undefined).each(Object.entries(plans))('screenshots of %s', async (name, plan) => {
-    const { page } = await show(plan);
-    for (const [width, height] of [
-      [1366, 768],
-      [1440, 900],
-      [390, 844],
-    ] as const) {
-      await page.setViewportSize({ width, height });
-      for (const colorScheme of ['light', 'dark'] as const) {
-        await page.emulateMedia({ colorScheme });
-        await page.screenshot({ path: join(shots ?? '', `${name}-${width}-${colorScheme}.png`) });
-        expect.soft(await barriers(page), `${width} ${colorScheme}`).toEqual([]);
+  test.runIf(shots !== undefined).each(Object.entries(plans))(
+    'screenshots of %s',
+    inFullRun,
+    async (name, plan) => {
+      const { page } = await show(plan);
+      for (const [width, height] of [
+        [1366, 768],
+        [1440, 900],
+        [390, 844],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        for (const colorScheme of ['light', 'dark'] as const) {
+          await page.emulateMedia({ colorScheme });
+          await page.screenshot({ path: join(shots ?? '', `${name}-${width}-${colorScheme}.png`) });
+          expect.soft(await barriers(page), `${width} ${colorScheme}`).toEqual([]);
+        }
       }
-    }
-  });
+    },
+  );
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { outOfSight, resize, sizes } from './in-sight.ts';
 
@@ -34,7 +35,7 @@ async function problemsOf(page: Page, name: string, view: keyof typeof essential
 describePage('fitted views', 'vite.web.config.ts', (open) => {
   const laptop = { viewport: sizes.laptop, reducedMotion: 'reduce' } as const;
 
-  test('a link from the Raft view opens it, also in a frame without words', async () => {
+  test('a link from the Raft view opens it, also in a frame without words', inFullRun, async () => {
     const page = await open('', laptop);
     for (const name of [t.pause, t.raft, t.share])
       await page.getByRole('button', { name, exact: true }).click();
@@ -59,21 +60,25 @@ describePage('fitted views', 'vite.web.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('a failed update is in sight, and the menu offers a rollback and a late crash', async () => {
-    const page = await open('', laptop);
-    await page.getByRole('button', { name: /^Speed/ }).click();
-    await page.getByRole('menuitem', { name: /^10×/ }).click();
-    await page.locator('.svc').click();
-    await page.getByRole('menuitem', { name: t.actions.lateCrash }).waitFor();
-    await page.getByRole('menuitem', { name: t.actions.automaticRollback }).click();
-    await page
-      .locator('.svc .update')
-      .getByText(t.updateStates.rollback_completed, { exact: true })
-      .waitFor();
-    await page.getByRole('button', { name: t.pause, exact: true }).click();
-    await page.locator('.svc').click();
-    await page.getByRole('menuitem', { name: t.actions.showUpdate }).click();
-    expect(await problemsOf(page, 'rollback', 'update')).toEqual([]);
-    expect(await barriers(page)).toEqual([]);
-  });
+  test(
+    'a failed update is in sight, and the menu offers a rollback and a late crash',
+    inFullRun,
+    async () => {
+      const page = await open('', laptop);
+      await page.getByRole('button', { name: /^Speed/ }).click();
+      await page.getByRole('menuitem', { name: /^10×/ }).click();
+      await page.locator('.svc').click();
+      await page.getByRole('menuitem', { name: t.actions.lateCrash }).waitFor();
+      await page.getByRole('menuitem', { name: t.actions.automaticRollback }).click();
+      await page
+        .locator('.svc .update')
+        .getByText(t.updateStates.rollback_completed, { exact: true })
+        .waitFor();
+      await page.getByRole('button', { name: t.pause, exact: true }).click();
+      await page.locator('.svc').click();
+      await page.getByRole('menuitem', { name: t.actions.showUpdate }).click();
+      expect(await problemsOf(page, 'rollback', 'update')).toEqual([]);
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 });

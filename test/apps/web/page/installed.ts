@@ -1,5 +1,5 @@
 // Checks that `swarmlab play` of an installed package serves a playground that works, and writes one as a file: `installed.ts COMMAND`.
-// It opens the first two listed scenarios, a module and a script. With FULL_RUN, it opens the first eight.
+// It opens the first two listed scenarios, a module and a script. With FULL_RUN, it opens all of them.
 
 import { deepStrictEqual } from 'node:assert';
 import { execFileSync, spawn } from 'node:child_process';
@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
-import { cases } from '../../../support/cases.ts';
+import { cases } from '../../../support/tiers.ts';
 import { findChromium } from './browser.ts';
 
 async function addressIn(output: Readable): Promise<string> {
@@ -22,9 +22,11 @@ async function addressIn(output: Readable): Promise<string> {
 /** Returns how many scenarios it has opened. */
 async function openScenarios(page: Page): Promise<number> {
   const listed = page.locator('.scenario-list button');
-  const count = cases(2, 8);
+  let count = 2;
   for (let i = 0; i < count; i++) {
     await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
+    await listed.first().waitFor();
+    count = cases(count, await listed.count());
     const name = await listed.nth(i).evaluate(({ firstChild }) => firstChild?.textContent ?? '');
     await listed.nth(i).click();
     await page.getByRole('heading', { name, exact: true }).waitFor();

@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { cases, isFullRun, rotated } from '../../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage, onScreen } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -113,24 +113,18 @@ echo '<img src=x onerror="window.hacked=1">'
 
 type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
-const somePlays: readonly Play[] = [
-  [1, 'by keyboard alone', keyboard],
-  [10, 'by mouse', mouse],
+const plays: readonly Play[] = [
   [1, 'on a phone, in Chinese', thumb],
-  [20, 'by keyboard alone', keyboard],
-];
-
-const allPlays: readonly Play[] = [
-  ...somePlays.filter(([, , visitor]) => visitor !== mouse),
-  [10, 'by keyboard alone', keyboard],
+  ...[1, 10, 20].map((number): Play => [number, 'by keyboard alone', keyboard]),
   ...course()
     .filter(({ isExercise }) => !isExercise)
     .map(({ number }): Play => [number, 'by mouse', mouse]),
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(cases(somePlays.slice(2), [...somePlays.slice(0, 2), ...rotated(allPlays, 6)]))(
+  test.each(tierItems(plays, { inGate: ([number, , visitor]) => number === 1 && visitor === thumb }))(
     'lesson %i %s',
+    inBothTiers,
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;
       const lesson = lessonOf(number, w === en ? 'en' : 'zh');
@@ -160,54 +154,59 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     },
   );
 
-  test('a link opens a step, which survives other commands, another language, a restart and a reload', async () => {
-    const [lesson, translation] = [lessonOf(1), lessonOf(1, 'zh')];
-    const [, step, asking] = lesson.steps;
-    const page = await open('#lesson=1&step=2', laptop);
-    await atSection(page, step);
-    const type = async (line: string) => {
-      await page.getByRole('textbox', { name: 'Terminal input' }).focus();
-      await page.keyboard.type(`${line}\n`);
-    };
+  test(
+    'a link opens a step, which survives other commands, another language, a restart and a reload',
+    inFullRun,
+    async () => {
+      const [lesson, translation] = [lessonOf(1), lessonOf(1, 'zh')];
+      const [, step, asking] = lesson.steps;
+      const page = await open('#lesson=1&step=2', laptop);
+      await atSection(page, step);
+      const type = async (line: string) => {
+        await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+        await page.keyboard.type(`${line}\n`);
+      };
 
-    await type('docker service create -d --name web nginx');
-    await page.locator('.unmet').getByText('web has 2 running tasks.').waitFor();
-    // Selected text gets a style attribute, which the content security policy has to allow.
-    await page.locator('.screen').click({ clickCount: 3, position: { x: 60, y: 10 } });
-    await button(page, en.hint).click();
-    await audit(page, 'not done');
-    await button(page, t.otherLanguage).click();
-    await atSection(page, translation.steps[1]);
-    await page.locator('.hint').getByText(zh.hint).waitFor();
-    await page.locator('.unmet').getByText('管理节点记录了').waitFor();
-    await type('docker service scale -d web=2');
-    await inPhase(page, 'done');
-    await page.locator('.scene .task').first().waitFor();
-    await button(page, 'EN').click();
+      await type('docker service create -d --name web nginx');
+      await page.locator('.unmet').getByText('web has 2 running tasks.').waitFor();
+      // Selected text gets a style attribute, which the content security policy has to allow.
+      await page.locator('.screen').click({ clickCount: 3, position: { x: 60, y: 10 } });
+      await button(page, en.hint).click();
+      await audit(page, 'not done');
+      await button(page, t.otherLanguage).click();
+      await atSection(page, translation.steps[1]);
+      await page.locator('.hint').getByText(zh.hint).waitFor();
+      await page.locator('.unmet').getByText('管理节点记录了').waitFor();
+      await type('docker service scale -d web=2');
+      await inPhase(page, 'done');
+      await page.locator('.scene .task').first().waitFor();
+      await button(page, 'EN').click();
 
-    await chooseMore(page, en.restart);
-    await inPhase(page, 'working');
-    await page.locator('.svc').waitFor({ state: 'detached' });
-    await chooseMore(page, en.solve);
-    await button(page, en.nextStep).click();
-    await atSection(page, asking);
-    await button(page, en.choose).click();
-    for (const choice of await page.locator('.choices button').all()) {
-      await choice.click();
-      await choice.and(page.locator('[aria-pressed="true"]')).waitFor();
-    }
-    await chooseMore(page, en.copyLink);
-    await page.getByText(t.lessonLinkCopied).waitFor();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/#lesson=1&step=3$/);
-    await page.reload();
-    await atSection(page, asking);
-    await button(page, en.allLessons).click();
-    await page.getByRole('button', { name: en.atStep(3) }).waitFor();
-    await audit(page, 'list');
-  });
+      await chooseMore(page, en.restart);
+      await inPhase(page, 'working');
+      await page.locator('.svc').waitFor({ state: 'detached' });
+      await chooseMore(page, en.solve);
+      await button(page, en.nextStep).click();
+      await atSection(page, asking);
+      await button(page, en.choose).click();
+      for (const choice of await page.locator('.choices button').all()) {
+        await choice.click();
+        await choice.and(page.locator('[aria-pressed="true"]')).waitFor();
+      }
+      await chooseMore(page, en.copyLink);
+      await page.getByText(t.lessonLinkCopied).waitFor();
+      expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/#lesson=1&step=3$/);
+      await page.reload();
+      await atSection(page, asking);
+      await button(page, en.allLessons).click();
+      await page.getByRole('button', { name: en.atStep(3) }).waitFor();
+      await audit(page, 'list');
+    },
+  );
 
-  test.each(isFullRun ? [mouse, thumb] : [thumb])(
+  test.each([thumb, mouse])(
     'an exercise covers the diagram until it is repaired, and can be repeated (%#)',
+    inFullRun,
     async (visitor) => {
       const w = visitor.texts === t ? en : zh;
       const page = await open('#lesson=e1&seed=2', { ...laptop, ...visitor.options });
@@ -229,7 +228,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     },
   );
 
-  test.runIf(isFullRun)("a teacher's lesson survives a reload, and has a link", async () => {
+  test("a teacher's lesson survives a reload, and has a link", inFullRun, async () => {
     const page = await open('', laptop);
     await openFile(page, 'outage.md', exerciseText);
     await page.waitForURL(/#lesson=text&.*data=/);
@@ -249,8 +248,9 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.getByText(en.damagedLink).waitFor();
   });
 
-  test.runIf(isFullRun)(
+  test(
     'the final test does not grade another experiment, and ends with a score that can be exported',
+    inFullRun,
     async () => {
       const page = await open('#lesson=test', laptop, () => {
         const items = [
@@ -292,7 +292,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     },
   );
 
-  test('the arrow keys move through a lesson, but not while the learner types', async () => {
+  test('the arrow keys move through a lesson, but not while the learner types', inFullRun, async () => {
     const page = await open('#lesson=1&step=2', laptop);
     const [, second, asking] = lessonOf(1).steps;
     const press = (key: string) => page.keyboard.press(key);
@@ -315,7 +315,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await atSection(page, second);
   });
 
-  test('what-if branches and free play follow the last step, with storage blocked', async () => {
+  test('what-if branches and free play follow the last step, with storage blocked', inFullRun, async () => {
     const lesson = lessonOf(1);
     const [whatIf] = whatIfsOf(lesson);
     const page = await open(
@@ -341,29 +341,35 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await audit(page, 'ending');
   });
 
-  test('a lesson file is shown as text, and damaged files, links and progress stop nothing', async () => {
-    const page = await open('#lesson=99', laptop, () =>
-      localStorage.setItem(
-        'swarmlab.lessons',
-        '{"version":1,"lessons":{"01-first-service":{"step":"x"},"b":null}}',
-      ),
-    );
-    await page.getByText(en.noSuchLesson).waitFor();
-    await openFile(page, 'notes.md', 'No title');
-    await page.getByText('notes.md:1: a lesson must start with its title').waitFor();
-    await openFile(page, 'deep.md', `# Deep\n\n## Step\n\n${'> '.repeat(100)}text\n`);
-    await page.getByText('deep.md: quotes or lists are nested too deeply').waitFor();
+  test(
+    'a lesson file is shown as text, and damaged files, links and progress stop nothing',
+    inFullRun,
+    async () => {
+      const page = await open('#lesson=99', laptop, () =>
+        localStorage.setItem(
+          'swarmlab.lessons',
+          '{"version":1,"lessons":{"01-first-service":{"step":"x"},"b":null}}',
+        ),
+      );
+      await page.getByText(en.noSuchLesson).waitFor();
+      await openFile(page, 'notes.md', 'No title');
+      await page.getByText('notes.md:1: a lesson must start with its title').waitFor();
+      await openFile(page, 'deep.md', `# Deep\n\n## Step\n\n${'> '.repeat(100)}text\n`);
+      await page.getByText('deep.md: quotes or lists are nested too deeply').waitFor();
 
-    await openFile(page, 'mine.md', hostile);
-    await page.locator('button.typed').click();
-    await inPhase(page, 'done');
-    const panel = page.locator('.lesson');
-    for (const text of ['"window.hacked=1"> Title', '<script>window', '<iframe src', '<b onmouseover'])
-      expect(await panel.textContent()).toContain(text);
-    expect(await panel.locator('.expected').textContent()).toContain('<img src=x');
-    expect(await panel.locator('img, script, iframe, [onmouseover]').count()).toBe(0);
-    const links = await panel.locator('a').evaluateAll((all) => all.map((each) => each.getAttribute('href')));
-    expect(links).toEqual(['https://example.org/a.png', 'https://example.org/docs']);
-    expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
-  });
+      await openFile(page, 'mine.md', hostile);
+      await page.locator('button.typed').click();
+      await inPhase(page, 'done');
+      const panel = page.locator('.lesson');
+      for (const text of ['"window.hacked=1"> Title', '<script>window', '<iframe src', '<b onmouseover'])
+        expect(await panel.textContent()).toContain(text);
+      expect(await panel.locator('.expected').textContent()).toContain('<img src=x');
+      expect(await panel.locator('img, script, iframe, [onmouseover]').count()).toBe(0);
+      const links = await panel
+        .locator('a')
+        .evaluateAll((all) => all.map((each) => each.getAttribute('href')));
+      expect(links).toEqual(['https://example.org/a.png', 'https://example.org/docs']);
+      expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
+    },
+  );
 });

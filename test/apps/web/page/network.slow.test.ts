@@ -7,7 +7,7 @@ import { lessonTexts as lessonEn } from '../../../../src/apps/web/page/texts/en/
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { lessonTexts as lessonZh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;
@@ -78,7 +78,7 @@ async function inspect(page: Page, name: string, selector: string): Promise<void
 }
 
 describePage('the network view', 'vite.web.config.ts', (open) => {
-  test('lesson 9 goes from the lost packet through the tunnel to the name', async () => {
+  test('lesson 9 goes from the lost packet through the tunnel to the name', inFullRun, async () => {
     const page = await open('/#lesson=9', laptop);
     const map = page.locator('.net-map');
     await play(page, 9, 1);
@@ -115,7 +115,7 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
     expect(await machinesUnder(page, '.net-service')).toEqual([]);
   });
 
-  test('after a step of lesson 9, a request is followed step by step', async () => {
+  test('after a step of lesson 9, a request is followed step by step', inFullRun, async () => {
     const page = await open('/#lesson=9&step=5', laptop);
     await press(page, en.showAll);
     await page.locator('.net-step').getByText('wants to connect to').waitFor();
@@ -135,7 +135,7 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
     await page.locator('.net-step').getByText('No machine has that address').waitFor();
   });
 
-  test.runIf(isFullRun)('in lesson 24, in Chinese, the picture shows what the words are about', async () => {
+  test('in lesson 24, in Chinese, the picture shows what the words are about', inFullRun, async () => {
     const page = await open('/#lesson=24', { ...laptop, locale: 'zh-CN', colorScheme: 'dark' });
     const outcomes = () => page.locator('.net-outcomes li').allTextContents();
     await play(page, 24, 1);

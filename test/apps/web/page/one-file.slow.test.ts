@@ -11,6 +11,7 @@ import { dataIds, decompress } from '../../../../src/apps/web/one-file/format.ts
 import { lessonTexts as w } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { cli } from '../../../support/built.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { barriers, describePage, onScreen, phone, plainHost } from './in-browser.ts';
 import { mouse } from './visitor.ts';
 
@@ -67,46 +68,50 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
   const openFile = (name: string, options: BrowserContextOptions = {}, before?: () => void) =>
     open(pathToFileURL(join(folder, name)).href, { ...laptop, offline: true, ...options }, before);
 
-  test('plays a scenario, rewinds, runs a command, and saves a file that has the run and the course', async () => {
-    expect(write('all.html')).toMatchObject({ status: 0, stderr: '' });
-    expect(statSync(join(folder, 'all.html')).size).toBeLessThan(3_000_000);
-    const page = await openFile('all.html');
-    await onScreen(page, 'manager1:~$');
-    // The worker starts another worker for an explanation.
-    await page.locator('.task').first().click();
-    await page.locator('.why li').first().waitFor();
-    await button(page, t.scenarios.title).click();
-    await page.getByRole('button', { name: / drain$/ }).click();
-    await page.getByText(t.scenarios.howToStart).waitFor();
-    const now = async () => Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
-    await page.getByRole('slider').press('End');
-    await expect.poll(now).toBeGreaterThan(10);
-    const end = await now();
-    await mouse.dragTo(page, end / 2);
-    await expect.poll(now).toBeLessThan(end * 0.75);
-    await type(page, 'echo "sum $((40 + 2))"');
-    await onScreen(page, 'sum 42');
-    await button(page, t.save).click();
-    const name = await downloadBy(page.getByRole('menuitem', { name: t.saveOneFile }), 'saved.html');
-    await page.close();
+  test(
+    'plays a scenario, rewinds, runs a command, and saves a file that has the run and the course',
+    inFullRun,
+    async () => {
+      expect(write('all.html')).toMatchObject({ status: 0, stderr: '' });
+      expect(statSync(join(folder, 'all.html')).size).toBeLessThan(3_000_000);
+      const page = await openFile('all.html');
+      await onScreen(page, 'manager1:~$');
+      // The worker starts another worker for an explanation.
+      await page.locator('.task').first().click();
+      await page.locator('.why li').first().waitFor();
+      await button(page, t.scenarios.title).click();
+      await page.getByRole('button', { name: / drain$/ }).click();
+      await page.getByText(t.scenarios.howToStart).waitFor();
+      const now = async () => Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
+      await page.getByRole('slider').press('End');
+      await expect.poll(now).toBeGreaterThan(10);
+      const end = await now();
+      await mouse.dragTo(page, end / 2);
+      await expect.poll(now).toBeLessThan(end * 0.75);
+      await type(page, 'echo "sum $((40 + 2))"');
+      await onScreen(page, 'sum 42');
+      await button(page, t.save).click();
+      const name = await downloadBy(page.getByRole('menuitem', { name: t.saveOneFile }), 'saved.html');
+      await page.close();
 
-    const saved = await openFile(name);
-    // A run with chapters opens at its start, as its link does.
-    await saved.getByText(t.scenarios.howToStart).waitFor();
-    await saved.getByRole('slider').press('End');
-    await onScreen(saved, 'sum 42');
-    await saved.getByRole('button', { name: t.keys }).click();
-    await saved.getByText(t.licenses, { exact: true }).click();
-    expect(await saved.locator('.licenses').textContent()).toMatch(/Apache License.*## preact/s);
-    await saved.keyboard.press('Escape');
-    await button(saved, t.lessons).click();
-    const first = saved.locator('.course li').first();
-    await first.waitFor();
-    await button(saved, t.otherLanguage).click();
-    await first.getByText(/\p{Script=Han}/u).waitFor();
-  });
+      const saved = await openFile(name);
+      // A run with chapters opens at its start, as its link does.
+      await saved.getByText(t.scenarios.howToStart).waitFor();
+      await saved.getByRole('slider').press('End');
+      await onScreen(saved, 'sum 42');
+      await saved.getByRole('button', { name: t.keys }).click();
+      await saved.getByText(t.licenses, { exact: true }).click();
+      expect(await saved.locator('.licenses').textContent()).toMatch(/Apache License.*## preact/s);
+      await saved.keyboard.press('Escape');
+      await button(saved, t.lessons).click();
+      const first = saved.locator('.course li').first();
+      await first.waitFor();
+      await button(saved, t.otherLanguage).click();
+      await first.getByText(/\p{Script=Han}/u).waitFor();
+    },
+  );
 
-  test("opens on a teacher's lesson, and keeps the progress or says that it cannot", async () => {
+  test("opens on a teacher's lesson, and keeps the progress or says that it cannot", inFullRun, async () => {
     expect(write('lesson.html', { 'lesson.md': lesson })).toMatchObject({ status: 0, stderr: '' });
     const finish = async (page: Page) => {
       await page.locator('button.typed').click();
@@ -137,45 +142,49 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
     expect(readFileSync(join(folder, exported), 'utf8')).toMatch(/"done": ?true/);
   });
 
-  test("lists a teacher's lessons and scenarios first, and keeps the progress of each lesson apart", async () => {
-    const named = (title: string, text: string) =>
-      lesson.replace(/^# .*/, `# ${title}`).replace('a greeting', text);
-    const files = {
-      'a/week.md': named('Week', 'A'),
-      'b/week.md': named('Week', 'B'),
-      'c/en.md': named('Both', 'C'),
-      'c/zh.md': named('双语', '丙'),
-      'demo.sh': "lab say 'My own chapter'\nlab wait 1s\n",
-    };
-    expect(write('class.html', files)).toMatchObject({ status: 0, stderr: '' });
-    const page = await openFile('class.html');
-    const entries = page.locator('.course li button');
-    const listed = async () => (await entries.allTextContents()).slice(0, 5).map((text) => text.trim());
-    await entries.nth(5).waitFor();
-    await audit(page, 'class');
-    await entries.nth(1).click();
-    await page.getByText('Print B.').waitFor();
-    await page.locator('button.typed').click();
-    await button(page, w.nextLesson).click();
-    await page.getByText('Print C.').waitFor();
-    await button(page, t.otherLanguage).click();
-    await page.getByText('Print 丙.').waitFor();
-    await button(page, 'EN').click();
-    await button(page, w.allLessons).click();
-    await entries.nth(5).waitFor();
-    expect(await listed()).toEqual([
-      '1 Week (a/week.md)',
-      `2 Week (b/week.md) ✓ ${w.finished}`,
-      '3 Both',
-      '1 demo.sh',
-      expect.stringMatching(/^1 /),
-    ]);
-    await button(page, t.scenarios.title).click();
-    await page.locator('.scenario-list button').first().click();
-    await button(page, t.discardSwarm).click();
-    await button(page, t.scenarios.next).click();
-    await page.locator('.chapter-text').getByText('My own chapter').waitFor();
-  });
+  test(
+    "lists a teacher's lessons and scenarios first, and keeps the progress of each lesson apart",
+    inFullRun,
+    async () => {
+      const named = (title: string, text: string) =>
+        lesson.replace(/^# .*/, `# ${title}`).replace('a greeting', text);
+      const files = {
+        'a/week.md': named('Week', 'A'),
+        'b/week.md': named('Week', 'B'),
+        'c/en.md': named('Both', 'C'),
+        'c/zh.md': named('双语', '丙'),
+        'demo.sh': "lab say 'My own chapter'\nlab wait 1s\n",
+      };
+      expect(write('class.html', files)).toMatchObject({ status: 0, stderr: '' });
+      const page = await openFile('class.html');
+      const entries = page.locator('.course li button');
+      const listed = async () => (await entries.allTextContents()).slice(0, 5).map((text) => text.trim());
+      await entries.nth(5).waitFor();
+      await audit(page, 'class');
+      await entries.nth(1).click();
+      await page.getByText('Print B.').waitFor();
+      await page.locator('button.typed').click();
+      await button(page, w.nextLesson).click();
+      await page.getByText('Print C.').waitFor();
+      await button(page, t.otherLanguage).click();
+      await page.getByText('Print 丙.').waitFor();
+      await button(page, 'EN').click();
+      await button(page, w.allLessons).click();
+      await entries.nth(5).waitFor();
+      expect(await listed()).toEqual([
+        '1 Week (a/week.md)',
+        `2 Week (b/week.md) ✓ ${w.finished}`,
+        '3 Both',
+        '1 demo.sh',
+        expect.stringMatching(/^1 /),
+      ]);
+      await button(page, t.scenarios.title).click();
+      await page.locator('.scenario-list button').first().click();
+      await button(page, t.discardSwarm).click();
+      await button(page, t.scenarios.next).click();
+      await page.locator('.chapter-text').getByText('My own chapter').waitFor();
+    },
+  );
 
   test('shows markup as text, hides passwords, and has a content security policy', async () => {
     const script = `lab say '${markup}'\ndocker service create -q --name db --label 'note=${markup}' -e DB_PASSWORD=Tr0ub4dor3x nginx\n`;
@@ -197,35 +206,41 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
     );
   });
 
-  test('Share offers the file only on a local address, and puts a lesson from beside the page into it', async () => {
-    const page = await open('', { ...laptop, ...phone });
-    const address = page.url();
-    await page.route('**/week1.md', (route) => route.fulfill({ body: lesson }));
-    await page.locator('.task').first().waitFor();
-    await page.goto(`${address}#lesson=week1.md`);
-    await page.locator('button.typed').waitFor();
-    await button(page, t.share).click();
-    await page.getByText(t.localLink).waitFor();
-    await audit(page, 'share');
-    await page.route('**/one-file.json', (route) => route.fulfill({ body: '{' }), { times: 1 });
-    await button(page, t.downloadOneFile).click();
-    await page.getByText(t.oneFileFailed[0]).waitFor();
-    await button(page, t.share).click();
-    const name = await downloadBy(button(page, t.downloadOneFile), 'shared.html');
-    await page.goto(address.replace('127.0.0.1', plainHost));
-    await button(page, t.share).click();
-    await page.getByText(t.linkShown).waitFor();
-    expect(await page.getByText(t.localLink).count()).toBe(0);
-    await page.close();
-    await (await openFile(name)).getByText('Print a greeting.').waitFor();
-  });
+  test(
+    'Share offers the file only on a local address, and puts a lesson from beside the page into it',
+    inFullRun,
+    async () => {
+      const page = await open('', { ...laptop, ...phone });
+      const address = page.url();
+      await page.route('**/week1.md', (route) => route.fulfill({ body: lesson }));
+      await page.locator('.task').first().waitFor();
+      await page.goto(`${address}#lesson=week1.md`);
+      await page.locator('button.typed').waitFor();
+      await button(page, t.share).click();
+      await page.getByText(t.localLink).waitFor();
+      await audit(page, 'share');
+      await page.route('**/one-file.json', (route) => route.fulfill({ body: '{' }), { times: 1 });
+      await button(page, t.downloadOneFile).click();
+      await page.getByText(t.oneFileFailed[0]).waitFor();
+      await button(page, t.share).click();
+      const name = await downloadBy(button(page, t.downloadOneFile), 'shared.html');
+      await page.goto(address.replace('127.0.0.1', plainHost));
+      await button(page, t.share).click();
+      await page.getByText(t.linkShown).waitFor();
+      expect(await page.getByText(t.localLink).count()).toBe(0);
+      await page.close();
+      await (await openFile(name)).getByText('Print a greeting.').waitFor();
+    },
+  );
 
-  test.each([
-    ['empty.md', 'No title.', [], 1],
-    ['cut.json', '{"swarmlab": "plan"', [], 1],
-    ['broken.sh', 'if then (', [], 1],
-    ['flags.md', lesson, ['--keep-going'], 2],
-  ])('%s is refused in one line, and nothing is written', (name, text, flags, status) => {
+  test.each(
+    tierItems([
+      ['empty.md', 'No title.', [], 1],
+      ['cut.json', '{"swarmlab": "plan"', [], 1],
+      ['broken.sh', 'if then (', [], 1],
+      ['flags.md', lesson, ['--keep-going'], 2],
+    ]),
+  )('%s is refused in one line, and nothing is written', inBothTiers, (name, text, flags, status) => {
     const stderr = expect.stringMatching(new RegExp(`^${name}.*\n$`));
     const others = flags.length === 0 && { 'good.md': lesson, 'good.sh': 'lab wait 1s' };
     expect(write('refused.html', { ...others, [name]: text }, ...flags)).toMatchObject({ status, stderr });

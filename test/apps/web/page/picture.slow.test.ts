@@ -10,6 +10,7 @@ import { Run } from '../../../../src/apps/web/worker/run.ts';
 import { plain } from '../../../../src/lab/base/sentence.ts';
 import { ViewModelBuilder } from '../../../../src/lab/observe/view-model/build-view-model.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 
 function start(managers = 1, workers = 2) {
   const run = new Run({
@@ -69,26 +70,30 @@ test('tasks that never pass their health check do not count, and the headline na
   expect(headline(zh)).toBe('sick 不可用。 健康检查“false”失败。2 个任务中有 0 个在运行。');
 });
 
-test('a crash loop with the policy `any` is never called final, and an elected leader is never denied', async () => {
-  const { run, type, headline, picture } = start(3, 0);
-  await type(`lab image app:2 --exit 1 --after 2s; ${create} app --replicas 3 app:1`, 6);
-  const seen = new Set<string>();
-  const watch = (line: string, seconds: number) => {
-    run.type('manager2', line, false);
-    return run.advance(run.now + seconds * second, () => {
-      const isLed = picture().managers.some(({ state }) => state === 'leads');
-      seen.add(`${isLed ? 'led' : 'not led'}: ${headline().replace(/\d[\d.]*/g, 'N')}`);
-      return true;
-    });
-  };
-  await watch('docker service update -d --image app:2 app', 8);
-  await watch('lab crash manager1', 22);
-  expect([...seen].filter((text) => /no replacement|not restarted|^led: .*no leader/i.test(text))).toEqual(
-    [],
-  );
-  expect([...seen]).toContainEqual(expect.stringMatching(/Tasks have exited and are being replaced/));
-  expect([...seen]).toContainEqual(expect.stringMatching(/^led: managerN has won the election/));
-});
+test(
+  'a crash loop with the policy `any` is never called final, and an elected leader is never denied',
+  inFullRun,
+  async () => {
+    const { run, type, headline, picture } = start(3, 0);
+    await type(`lab image app:2 --exit 1 --after 2s; ${create} app --replicas 3 app:1`, 6);
+    const seen = new Set<string>();
+    const watch = (line: string, seconds: number) => {
+      run.type('manager2', line, false);
+      return run.advance(run.now + seconds * second, () => {
+        const isLed = picture().managers.some(({ state }) => state === 'leads');
+        seen.add(`${isLed ? 'led' : 'not led'}: ${headline().replace(/\d[\d.]*/g, 'N')}`);
+        return true;
+      });
+    };
+    await watch('docker service update -d --image app:2 app', 8);
+    await watch('lab crash manager1', 22);
+    expect([...seen].filter((text) => /no replacement|not restarted|^led: .*no leader/i.test(text))).toEqual(
+      [],
+    );
+    expect([...seen]).toContainEqual(expect.stringMatching(/Tasks have exited and are being replaced/));
+    expect([...seen]).toContainEqual(expect.stringMatching(/^led: managerN has won the election/));
+  },
+);
 
 test('a node that has joined again is drawn twice', async () => {
   const { type, headline, picture, machine } = start();

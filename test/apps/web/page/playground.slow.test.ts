@@ -11,6 +11,7 @@ import { Run } from '../../../../src/apps/web/worker/run.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import type { Plan, PlanLine } from '../../../../src/lab/session/plan/plan.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { testFailures } from './failures.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
@@ -84,85 +85,97 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     );
   });
 
-  test('the terminal marks a dead machine, can be resized, and answers while paused and in the past', async () => {
-    const page = await openPaused([{ at: '30s', type: 'lab crash manager1' }], 58);
-    await page.getByRole('tab', { name: 'manager1 (powered off)' }).waitFor();
-    await shows(page, /\(powered off\) manager1:~\$ .*Use manager2/);
-    await audit(page, 'dead machine');
-    await button(page, t.switchTo('manager2')).click();
-    await paste(page, 'docker node ls\n');
-    await shows(page, /HOSTNAME.*\n.*manager1 .*Unreachable(?:.*\n){5}.*worker3/);
+  test(
+    'the terminal marks a dead machine, can be resized, and answers while paused and in the past',
+    inFullRun,
+    async () => {
+      const page = await openPaused([{ at: '30s', type: 'lab crash manager1' }], 58);
+      await page.getByRole('tab', { name: 'manager1 (powered off)' }).waitFor();
+      await shows(page, /\(powered off\) manager1:~\$ .*Use manager2/);
+      await audit(page, 'dead machine');
+      await button(page, t.switchTo('manager2')).click();
+      await paste(page, 'docker node ls\n');
+      await shows(page, /HOSTNAME.*\n.*manager1 .*Unreachable(?:.*\n){5}.*worker3/);
 
-    const divider = page.getByRole('separator', { name: t.terminalHeight });
-    const rowCount = () => expect.poll(async () => (await rows(page)).length);
-    const before = (await rows(page)).length;
-    await divider.press('ArrowUp');
-    await rowCount().toBeGreaterThan(before);
-    await divider.hover();
-    await page.mouse.down();
-    await page.mouse.move(400, 400);
-    await page.mouse.up();
-    expect(await divider.getAttribute('aria-valuenow')).toBe('368');
-    await page.getByRole('textbox', { name: 'Terminal input' }).press('Alt+Enter');
-    await rowCount().toBeGreaterThan(25);
-    await button(page, t.restoreTerminal).click();
+      const divider = page.getByRole('separator', { name: t.terminalHeight });
+      const rowCount = () => expect.poll(async () => (await rows(page)).length);
+      const before = (await rows(page)).length;
+      await divider.press('ArrowUp');
+      await rowCount().toBeGreaterThan(before);
+      await divider.hover();
+      await page.mouse.down();
+      await page.mouse.move(400, 400);
+      await page.mouse.up();
+      expect(await divider.getAttribute('aria-valuenow')).toBe('368');
+      await page.getByRole('textbox', { name: 'Terminal input' }).press('Alt+Enter');
+      await rowCount().toBeGreaterThan(25);
+      await button(page, t.restoreTerminal).click();
 
-    await page.getByRole('slider').press('Home');
-    await page.getByText(t.pastBranches).waitFor();
-    await shows(page, /^manager2:~\$\n/);
-    await paste(page, 'docker node ls\n');
-    await shows(page, /manager1 +Ready +Active +Leader/);
-    expect(await page.locator('.branch b').textContent()).toBe('main');
-    await paste(page, 'cd /tmp\nlab crash worker2\n');
-    await page.getByRole('button', { name: `${t.branch} lab crash worker2` }).waitFor();
-  });
+      await page.getByRole('slider').press('Home');
+      await page.getByText(t.pastBranches).waitFor();
+      await shows(page, /^manager2:~\$\n/);
+      await paste(page, 'docker node ls\n');
+      await shows(page, /manager1 +Ready +Active +Leader/);
+      expect(await page.locator('.branch b').textContent()).toBe('main');
+      await paste(page, 'cd /tmp\nlab crash worker2\n');
+      await page.getByRole('button', { name: `${t.branch} lab crash worker2` }).waitFor();
+    },
+  );
 
-  test('a stack file is opened, edited, checked and deployed, and is kept by a reload and a link', async () => {
-    const page = await openPaused([], 4, { ...laptop, colorScheme: 'dark', reducedMotion: 'no-preference' });
-    const content = (of: Page) => of.getByRole('textbox', { name: t.fileContent });
-    const chooser = page.waitForEvent('filechooser');
-    await button(page, t.open).click();
-    await (await chooser).setFiles({
-      name: 'My Shop.yml',
-      mimeType: 'text/yaml',
-      buffer: Buffer.from('services:\r\n  web: {}\r\n'),
-    });
-    expect(await content(page).inputValue()).toBe('services:\n  web: {}\n');
-    await button(page, t.check.title).click();
-    await page.getByRole('dialog', { name: t.check.title }).getByText('no image specified').waitFor();
-    await button(page, t.check.toEditor).click();
-    await audit(page, 'editor');
-    await content(page).fill(shop);
-    await button(page, t.deploy).click();
-    await button(page, t.play).click();
-    await shows(
-      page,
-      /docker stack deploy -d -c 'My Shop.yml' my-shop[\s\S]*Creating service my-shop_web\nmanager1:~\$/,
-    );
-    await button(page, t.pause).click();
-    await button(page, t.share).click();
-    await page.getByText(t.linkCopied).waitFor();
-    const link = await page.evaluate(() => navigator.clipboard.readText());
+  test(
+    'a stack file is opened, edited, checked and deployed, and is kept by a reload and a link',
+    inFullRun,
+    async () => {
+      const page = await openPaused([], 4, {
+        ...laptop,
+        colorScheme: 'dark',
+        reducedMotion: 'no-preference',
+      });
+      const content = (of: Page) => of.getByRole('textbox', { name: t.fileContent });
+      const chooser = page.waitForEvent('filechooser');
+      await button(page, t.open).click();
+      await (await chooser).setFiles({
+        name: 'My Shop.yml',
+        mimeType: 'text/yaml',
+        buffer: Buffer.from('services:\r\n  web: {}\r\n'),
+      });
+      expect(await content(page).inputValue()).toBe('services:\n  web: {}\n');
+      await button(page, t.check.title).click();
+      await page.getByRole('dialog', { name: t.check.title }).getByText('no image specified').waitFor();
+      await button(page, t.check.toEditor).click();
+      await audit(page, 'editor');
+      await content(page).fill(shop);
+      await button(page, t.deploy).click();
+      await button(page, t.play).click();
+      await shows(
+        page,
+        /docker stack deploy -d -c 'My Shop.yml' my-shop[\s\S]*Creating service my-shop_web\nmanager1:~\$/,
+      );
+      await button(page, t.pause).click();
+      await button(page, t.share).click();
+      await page.getByText(t.linkCopied).waitFor();
+      const link = await page.evaluate(() => navigator.clipboard.readText());
 
-    await page.reload();
-    await shows(page, /Creating service my-shop_web\nmanager1:~\$/);
-    await paste(page, 'vi other.yml\n');
-    await button(page, 'My Shop.yml').click();
-    expect(await content(page).inputValue()).toBe(shop);
-    await page.close();
+      await page.reload();
+      await shows(page, /Creating service my-shop_web\nmanager1:~\$/);
+      await paste(page, 'vi other.yml\n');
+      await button(page, 'My Shop.yml').click();
+      expect(await content(page).inputValue()).toBe(shop);
+      await page.close();
 
-    const other = await open(link, laptop);
-    await shows(other, /Creating service my-shop_web\nmanager1:~\$/);
-    await button(other, t.files).click();
-    expect(await content(other).inputValue()).toBe(shop);
-    await other.keyboard.press('Escape');
-    // The dialog loses its role before the page hears that it has closed, which would close the next file too.
-    await other.locator('dialog').waitFor({ state: 'detached' });
-    await paste(other, '#!/bin/bash\necho "from $0"\n');
-    await button(other, t.runScript).click();
-    await shows(other, /\nfrom script.sh\n/);
-    expect(await other.getByRole('alert').count()).toBe(0);
-  });
+      const other = await open(link, laptop);
+      await shows(other, /Creating service my-shop_web\nmanager1:~\$/);
+      await button(other, t.files).click();
+      expect(await content(other).inputValue()).toBe(shop);
+      await other.keyboard.press('Escape');
+      // The dialog loses its role before the page hears that it has closed, which would close the next file too.
+      await other.locator('dialog').waitFor({ state: 'detached' });
+      await paste(other, '#!/bin/bash\necho "from $0"\n');
+      await button(other, t.runScript).click();
+      await shows(other, /\nfrom script.sh\n/);
+      expect(await other.getByRole('alert').count()).toBe(0);
+    },
+  );
 
   test('a first visit has help and definitions, and leads through init and join', async () => {
     const page = await openPaused([], 4);
@@ -193,34 +206,38 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await page.getByRole('article', { name: 'worker3' }).waitFor();
   });
 
-  test('on a phone a command that only prints shows its output, and the line being typed wraps', async () => {
-    const page = await openPaused(
-      [{ at: '4s', type: 'docker service create -d --name web nginx' }],
-      9,
-      phone,
-    );
-    await page.locator('.svc').tap();
-    await page.getByRole('menuitem', { name: t.actions.tasks }).tap();
-    await page.locator('.screen').waitFor();
-    await shows(page, /web\.1 +nginx.*Running/);
-    expect((await page.locator('.lines button').allTextContents()).slice(0, 3)).toEqual([
-      'docker node ls',
-      'docker service ls',
-      'docker ps',
-    ]);
+  test(
+    'on a phone a command that only prints shows its output, and the line being typed wraps',
+    inFullRun,
+    async () => {
+      const page = await openPaused(
+        [{ at: '4s', type: 'docker service create -d --name web nginx' }],
+        9,
+        phone,
+      );
+      await page.locator('.svc').tap();
+      await page.getByRole('menuitem', { name: t.actions.tasks }).tap();
+      await page.locator('.screen').waitFor();
+      await shows(page, /web\.1 +nginx.*Running/);
+      expect((await page.locator('.lines button').allTextContents()).slice(0, 3)).toEqual([
+        'docker node ls',
+        'docker service ls',
+        'docker ps',
+      ]);
 
-    const line = 'docker service create -d --name east2 --replicas 3 --constraint node.labels';
-    await page.locator('.shell').evaluate((shell) => shell.scrollTo({ left: 300 }));
-    await paste(page, line);
-    await shows(page, /node\.labels/);
-    const typed = (await rows(page)).filter((row) => row !== '').slice(-2);
-    expect(typed.join('').replaceAll(' ', '')).toBe(`manager1:~$${line}`.replaceAll(' ', ''));
-    const cursor = await page.getByRole('textbox', { name: 'Terminal input' }).boundingBox();
-    expect(cursor?.x).toBeGreaterThan(0);
-    expect(cursor?.x).toBeLessThan(390);
-    expect(await page.locator('.shell').evaluate((shell) => shell.scrollLeft)).toBe(0);
-    await audit(page, 'phone terminal');
-  });
+      const line = 'docker service create -d --name east2 --replicas 3 --constraint node.labels';
+      await page.locator('.shell').evaluate((shell) => shell.scrollTo({ left: 300 }));
+      await paste(page, line);
+      await shows(page, /node\.labels/);
+      const typed = (await rows(page)).filter((row) => row !== '').slice(-2);
+      expect(typed.join('').replaceAll(' ', '')).toBe(`manager1:~$${line}`.replaceAll(' ', ''));
+      const cursor = await page.getByRole('textbox', { name: 'Terminal input' }).boundingBox();
+      expect(cursor?.x).toBeGreaterThan(0);
+      expect(cursor?.x).toBeLessThan(390);
+      expect(await page.locator('.shell').evaluate((shell) => shell.scrollLeft)).toBe(0);
+      await audit(page, 'phone terminal');
+    },
+  );
 
   describe('when something is wrong', () => testFailures(open, folder));
 });

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 
 const property = 'web.running >= 1 within 5s';
@@ -31,36 +32,44 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 }
 
 describePage('properties', 'vite.web.config.ts', (open) => {
-  test('the headline, the story and the timeline name the violation of an opened plan', async () => {
-    const page = await open('/', { viewport: { width: 1366, height: 768 } });
-    await drop(page, 'out.json', JSON.stringify(plan));
-    await page.getByRole('heading', { level: 1, name: `“${property}” is violated.` }).waitFor();
-    expect(await page.locator('.headline p').textContent()).toContain('worker1 has no power');
-    expect(await page.locator('.story .last').textContent()).toContain(
-      `${property} is violated: web runs 0 of 1 tasks: worker1 is off`,
-    );
-    expect(await page.locator('.property-lane .text').textContent()).toBe(`violated: ${property}`);
-    expect(await page.locator('.property-lane .outage').count()).toBe(1);
-    expect(await page.getByRole('button', { name: en.play, exact: true }).count()).toBe(1);
-    await page.getByRole('button', { name: en.allProperties(3) }).click();
-    expect(await page.locator('.properties').textContent()).toMatch(/violated at 00:15.*so far.*not checked/);
-    expect(await barriers(page)).toEqual([]);
-    await page.getByRole('button', { name: en.showCauses }).click();
-    await page
-      .locator('.why')
-      .getByText(/worker1/)
-      .first()
-      .waitFor();
+  test(
+    'the headline, the story and the timeline name the violation of an opened plan',
+    inFullRun,
+    async () => {
+      const page = await open('/', { viewport: { width: 1366, height: 768 } });
+      await drop(page, 'out.json', JSON.stringify(plan));
+      await page.getByRole('heading', { level: 1, name: `“${property}” is violated.` }).waitFor();
+      expect(await page.locator('.headline p').textContent()).toContain('worker1 has no power');
+      expect(await page.locator('.story .last').textContent()).toContain(
+        `${property} is violated: web runs 0 of 1 tasks: worker1 is off`,
+      );
+      expect(await page.locator('.property-lane .text').textContent()).toBe(`violated: ${property}`);
+      expect(await page.locator('.property-lane .outage').count()).toBe(1);
+      expect(await page.getByRole('button', { name: en.play, exact: true }).count()).toBe(1);
+      await page.getByRole('button', { name: en.allProperties(3) }).click();
+      expect(await page.locator('.properties').textContent()).toMatch(
+        /violated at 00:15.*so far.*not checked/,
+      );
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: en.showCauses }).click();
+      await page
+        .locator('.why')
+        .getByText(/worker1/)
+        .first()
+        .waitFor();
 
-    await drop(page, 'quorum.ts', 'export default {};');
-    await page.getByText('swarmlab play quorum.ts').waitFor();
-    expect(await barriers(page)).toEqual([]);
-  });
+      await drop(page, 'quorum.ts', 'export default {};');
+      await page.getByText('swarmlab play quorum.ts').waitFor();
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 
-  test.each([
-    ["run shop.yml --faults 'crash worker1'", '“shop_db.running >= 1 within 2m” is violated.'],
-    ['check shop.yml --play 1', /^shop_db has started empty on \w+, and its data stays behind on \w+\.$/],
-  ])('`swarmlab %s` is shown on a new branch', async (command, heading) => {
+  test.each(
+    tierItems([
+      ["run shop.yml --faults 'crash worker1'", '“shop_db.running >= 1 within 2m” is violated.'],
+      ['check shop.yml --play 1', /^shop_db has started empty on \w+, and its data stays behind on \w+\.$/],
+    ]),
+  )('`swarmlab %s` is shown on a new branch', inBothTiers, async (command, heading) => {
     const placement = command.startsWith('run')
       ? ', deploy: {placement: {constraints: [node.hostname == worker1]}}'
       : '';
@@ -74,7 +83,7 @@ describePage('properties', 'vite.web.config.ts', (open) => {
     await page.getByRole('heading', { level: 1, name: heading }).waitFor();
   });
 
-  test('a Chinese phone shows it too', async () => {
+  test('a Chinese phone shows it too', inFullRun, async () => {
     const page = await open('/', { ...phone, locale: 'zh-CN', colorScheme: 'dark' });
     await drop(page, 'out.json', JSON.stringify(plan));
     await page.getByRole('heading', { level: 1, name: `属性“${property}”被违反。` }).waitFor();

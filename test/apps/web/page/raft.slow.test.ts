@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { cases, isFullRun } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -42,7 +42,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(story).not.toContain('manager3 refuses');
   });
 
-  test('while time is paused, the dots are the messages that the list counts', async () => {
+  test('while time is paused, the dots are the messages that the list counts', inFullRun, async () => {
     const page = await open('/', laptop);
     await press(page, 'Raft');
     const dots = '.ring circle:is(.ask, .reply, .doomed)';
@@ -70,7 +70,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(seen.filter((each) => !each || each.drawn !== each.listed + each.lost)).toEqual([]);
   });
 
-  test('an entry conflicts, stays in view, and is overwritten', async () => {
+  test('an entry conflicts, stays in view, and is overwritten', inFullRun, async () => {
     const page = await open('/', { ...laptop, colorScheme: 'dark' });
     await openRaftView(page);
     await choose(page, /^manager1: /, /^Cut off/);
@@ -91,8 +91,9 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await barriers(page)).toEqual([]);
   });
 
-  test.runIf(isFullRun)(
+  test(
     'lesson 23 tells a committed entry from one that can be lost, and its terms apart',
+    inFullRun,
     async () => {
       const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
       await page.locator('.choices button').first().click();
@@ -131,7 +132,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(overlaps).toEqual([]);
   });
 
-  test('nothing marks the stopped managers of exercise 2', async () => {
+  test('nothing marks the stopped managers of exercise 2', inFullRun, async () => {
     const page = await open('/#lesson=e2&seed=1', laptop);
     await page.getByRole('heading', { name: 'Scale the service' }).waitFor();
     await page.getByRole('tab', { name: 'manager2', exact: true }).click();
@@ -140,24 +141,24 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
 
-  test.each<readonly [string, object]>([['a laptop', laptop], ...cases([], [['a phone', phone] as const])])(
-    'on %s, lesson 15 shows why a late crash is not rolled back',
-    async (_, options) => {
-      const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
-      await page
-        .getByRole('button', { name: /^Run the commands/ })
-        .first()
-        .click();
-      await press(page, 'Show all');
-      const view = page.getByRole('region', { name: 'Update of app' });
-      await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
-      expect(await view.locator('.states .present').textContent()).toBe('completed');
-      expect(await view.locator('.lane').count()).toBe(5);
-      expect(await barriers(page)).toEqual([]);
-      await press(page, 'Close the update view');
-      await view.waitFor({ state: 'detached' });
-      await choose(page, /^app /, /^Show its last update/);
-      await view.waitFor();
-    },
-  );
+  test.each<readonly [string, object]>([
+    ['a laptop', laptop],
+    ['a phone', phone],
+  ])('on %s, lesson 15 shows why a late crash is not rolled back', inFullRun, async (_, options) => {
+    const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
+    await page
+      .getByRole('button', { name: /^Run the commands/ })
+      .first()
+      .click();
+    await press(page, 'Show all');
+    const view = page.getByRole('region', { name: 'Update of app' });
+    await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
+    expect(await view.locator('.states .present').textContent()).toBe('completed');
+    expect(await view.locator('.lane').count()).toBe(5);
+    expect(await barriers(page)).toEqual([]);
+    await press(page, 'Close the update view');
+    await view.waitFor({ state: 'detached' });
+    await choose(page, /^app /, /^Show its last update/);
+    await view.waitFor();
+  });
 });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { inBothTiers, tierItems } from '../../../support/tiers.ts';
 import { inProcess } from '../../cli/in-process.ts';
 import { barriers, hasBrowser, launchBrowser, phone } from './in-browser.ts';
 
@@ -54,37 +55,50 @@ describe.skipIf(!hasBrowser)('the report of', () => {
   });
   afterAll(() => browser?.close());
 
-  test.each([
-    [
-      'a campaign',
+  test.each(
+    tierItems(
       [
-        'check',
-        script,
-        ...'--seeds 1..2 --targets worker1 --fault-kinds crash --fault-duration 1m'.split(' '),
+        [
+          'a campaign',
+          [
+            'check',
+            script,
+            ...'--seeds 1..2 --targets worker1 --fault-kinds crash --fault-duration 1m'.split(' '),
+          ],
+          '.timeline',
+        ],
+        [
+          'a tolerance search',
+          ['tolerance', script, ...'--by zone --up-to 1 --seeds 1'.split(' ')],
+          '.timeline',
+        ],
+        ['a stack check', ['check', stack], '.command'],
       ],
-      '.timeline',
-    ],
-    ['a tolerance search', ['tolerance', script, ...'--by zone --up-to 1 --seeds 1'.split(' ')], '.timeline'],
-    ['a stack check', ['check', stack], '.command'],
-  ])('%s is accessible, fits a phone, loads nothing, and shows names as text', async (_, args, part) => {
-    const page = await browser.newPage();
-    const problems: string[] = [];
-    page.on('request', (request) => problems.push(request.url()));
-    page.on('console', (message) => problems.push(message.text()));
-    await page.setContent(await reportOf(args));
-    expect(await page.locator(part).count()).toBeGreaterThan(0);
-    expect(await page.locator('script, img, link, [onerror]').count()).toBe(0);
-    expect(await page.locator('main').textContent()).toContain(hostile);
-    for (const summary of await page.locator('summary').all()) await summary.click();
-    expect(await barriers(page)).toEqual([]);
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await page.setViewportSize(phone.viewport ?? { width: 0, height: 0 });
-    expect(await barriers(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
-    const ink = () => page.evaluate(() => getComputedStyle(document.body).color);
-    expect(await ink()).toBe('rgb(238, 238, 234)');
-    await page.emulateMedia({ media: 'print' });
-    expect(await ink()).toBe('rgb(26, 28, 30)');
-    expect(problems).toEqual([]);
-  });
+      { inGate: (_, i) => i === 2 },
+    ),
+  )(
+    '%s is accessible, fits a phone, loads nothing, and shows names as text',
+    inBothTiers,
+    async (_, args, part) => {
+      const page = await browser.newPage();
+      const problems: string[] = [];
+      page.on('request', (request) => problems.push(request.url()));
+      page.on('console', (message) => problems.push(message.text()));
+      await page.setContent(await reportOf(args));
+      expect(await page.locator(part).count()).toBeGreaterThan(0);
+      expect(await page.locator('script, img, link, [onerror]').count()).toBe(0);
+      expect(await page.locator('main').textContent()).toContain(hostile);
+      for (const summary of await page.locator('summary').all()) await summary.click();
+      expect(await barriers(page)).toEqual([]);
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await page.setViewportSize(phone.viewport ?? { width: 0, height: 0 });
+      expect(await barriers(page)).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
+      const ink = () => page.evaluate(() => getComputedStyle(document.body).color);
+      expect(await ink()).toBe('rgb(238, 238, 234)');
+      await page.emulateMedia({ media: 'print' });
+      expect(await ink()).toBe('rgb(26, 28, 30)');
+      expect(problems).toEqual([]);
+    },
+  );
 });

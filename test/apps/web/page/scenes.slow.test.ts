@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Frame, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
-import { cases } from '../../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 declare global {
@@ -22,15 +22,17 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     return page;
   }
 
-  test.each([
-    ['rest', 'api: all 3 tasks run.', {}],
-    ['election', 'manager3 asks for votes.', { colorScheme: 'dark' as const }],
-    ['update', 'The update of api is paused.', phone],
-    ['cut', 'api.1 and web.4 run twice.', {}],
-    ['compare', 'All tasks run in B; A is missing one task.', {}],
-    ['many', '/ tasks run.', {}],
-    ['rest', 'api：3 个任务全部运行中。', { locale: 'zh-CN' }],
-  ])('%s says "%s" and has no barrier that axe finds', async (scene, headline, options) => {
+  test.each(
+    tierItems([
+      ['rest', 'api: all 3 tasks run.', {}],
+      ['election', 'manager3 asks for votes.', { colorScheme: 'dark' as const }],
+      ['update', 'The update of api is paused.', phone],
+      ['cut', 'api.1 and web.4 run twice.', {}],
+      ['compare', 'All tasks run in B; A is missing one task.', {}],
+      ['many', '/ tasks run.', {}],
+      ['rest', 'api：3 个任务全部运行中。', { locale: 'zh-CN' }],
+    ]),
+  )('%s says "%s" and has no barrier that axe finds', inBothTiers, async (scene, headline, options) => {
     const page = await open(scene, options);
     const said = await page.getByRole('heading', { level: 1 }).textContent();
     if (headline.startsWith('/')) expect(said).toContain(headline.slice(1));
@@ -38,8 +40,9 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test.each(cases(['election'], ['rest', 'election', 'compare', 'many']))(
+  test.each(tierItems(['election', 'rest', 'compare', 'many']))(
     '%s at four times its size needs no scrolling sideways, and shows each machine by its whole name',
+    inBothTiers,
     async (scene) => {
       const page = await open(scene, { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
@@ -50,7 +53,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     },
   );
 
-  test('by keyboard alone a menu types its line at a machine that has power', async () => {
+  test('by keyboard alone a menu types its line at a machine that has power', inFullRun, async () => {
     const page = await open('election');
     await page.getByRole('button', { name: 'manager1', exact: true }).focus();
     await page.keyboard.press('Enter');
@@ -61,27 +64,31 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     ]);
   });
 
-  test('a line is typed, edited and completed in the terminal, and Tab leaves it when it is empty', async () => {
-    const page = await open('rest');
-    const input = page.getByRole('textbox', { name: 'Terminal input' });
-    await input.waitFor({ state: 'attached' });
-    await input.focus();
-    await page.keyboard.type('docker ser');
-    await page.keyboard.press('Tab');
-    await page.waitForFunction(() => window.said.some(({ kind }) => kind === 'ask'));
-    await page.keyboard.type('lz');
-    await page.keyboard.press('Backspace');
-    await page.keyboard.type('s');
-    await page.keyboard.press('Enter');
-    expect(await page.evaluate(() => window.said.find(({ kind }) => kind === 'line'))).toEqual({
-      kind: 'line',
-      machine: 'manager1',
-      text: 'docker service ls',
-      clicked: false,
-    });
-    await page.keyboard.press('Tab');
-    expect(await input.evaluate((element) => element === document.activeElement)).toBe(false);
-  });
+  test(
+    'a line is typed, edited and completed in the terminal, and Tab leaves it when it is empty',
+    inFullRun,
+    async () => {
+      const page = await open('rest');
+      const input = page.getByRole('textbox', { name: 'Terminal input' });
+      await input.waitFor({ state: 'attached' });
+      await input.focus();
+      await page.keyboard.type('docker ser');
+      await page.keyboard.press('Tab');
+      await page.waitForFunction(() => window.said.some(({ kind }) => kind === 'ask'));
+      await page.keyboard.type('lz');
+      await page.keyboard.press('Backspace');
+      await page.keyboard.type('s');
+      await page.keyboard.press('Enter');
+      expect(await page.evaluate(() => window.said.find(({ kind }) => kind === 'line'))).toEqual({
+        kind: 'line',
+        machine: 'manager1',
+        text: 'docker service ls',
+        clicked: false,
+      });
+      await page.keyboard.press('Tab');
+      expect(await input.evaluate((element) => element === document.activeElement)).toBe(false);
+    },
+  );
 
   test('a click on a task shows its causes, and a cause leads to its moment', async () => {
     const page = await open('update');
@@ -94,22 +101,26 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     await page.getByText('00:36.5').first().waitFor();
   });
 
-  test('in Chinese causes and advice are Chinese, and a click types the line of an advice', async () => {
-    const page = await open('update', { locale: 'zh-CN' });
-    await page
-      .getByRole('article', { name: 'manager3' })
-      .getByRole('button', { name: /api\.1 失败/ })
-      .click();
-    await page.getByRole('heading', { name: '更新器暂停了 api 的更新：' }).waitFor();
-    expect(await page.locator('main [lang="en"]').count()).toBe(0);
-    await page.getByRole('button', { name: '回滚到上一个版本' }).click();
-    expect(await page.evaluate(() => window.said.at(-1))).toMatchObject({
-      kind: 'line',
-      text: 'docker service rollback api',
-    });
-  });
+  test(
+    'in Chinese causes and advice are Chinese, and a click types the line of an advice',
+    inFullRun,
+    async () => {
+      const page = await open('update', { locale: 'zh-CN' });
+      await page
+        .getByRole('article', { name: 'manager3' })
+        .getByRole('button', { name: /api\.1 失败/ })
+        .click();
+      await page.getByRole('heading', { name: '更新器暂停了 api 的更新：' }).waitFor();
+      expect(await page.locator('main [lang="en"]').count()).toBe(0);
+      await page.getByRole('button', { name: '回滚到上一个版本' }).click();
+      expect(await page.evaluate(() => window.said.at(-1))).toMatchObject({
+        kind: 'line',
+        text: 'docker service rollback api',
+      });
+    },
+  );
 
-  test('two branches are compared again when something has happened in either', async () => {
+  test('two branches are compared again when something has happened in either', inFullRun, async () => {
     const page = await open('compare');
     const compared = () =>
       page.evaluate(
@@ -127,7 +138,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     await expect.poll(compared).toBe(before + 1);
   });
 
-  test('a message is asked about by a click on it, or from a list', async () => {
+  test('a message is asked about by a click on it, or from a list', inFullRun, async () => {
     const page = await open('election');
     const asked = () =>
       page.evaluate(() =>
@@ -143,7 +154,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     await page.close();
   });
 
-  test('the saved picture looks as on the page, in a window of any size', async () => {
+  test('the saved picture looks as on the page, in a window of any size', inFullRun, async () => {
     const page = await open('rest', { colorScheme: 'dark' });
     /** Where the cards and what is written on them stand, from the corner of the picture on. */
     const cards = (of: Page) =>
@@ -166,7 +177,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     expect(await cards(file)).toEqual(await cards(page));
   });
 
-  test('a file that is dropped on the page is opened', async () => {
+  test('a file that is dropped on the page is opened', inFullRun, async () => {
     const page = await open('rest');
     await page.evaluate(() => {
       const dataTransfer = new DataTransfer();

@@ -20,7 +20,7 @@ import {
 } from '../../../../src/tools/lessons/lesson.ts';
 import { variantOf } from '../../../../src/tools/lessons/variant.ts';
 import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
-import { cases, rotated } from '../../../support/cases.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';
@@ -106,14 +106,9 @@ async function problemsAt(page: Page, { name, section }: Stop, language: Languag
 
 type Tour = readonly [lesson: string, language: Language, steps: readonly number[] | 'all'];
 
-const someTours: readonly Tour[] = [
-  ['10', 'en', [3]],
+const tours: readonly Tour[] = [
   ['14', 'en', [1]],
   ['22', 'zh', [3]],
-  ['23', 'en', [2]],
-];
-
-const allTours = [
   ...course().map(({ id }): Tour => [id, 'en', 'all']),
   ...['1', '9', '23', '24'].map((id): Tour => [id, 'zh', 'all']),
 ];
@@ -127,8 +122,9 @@ test('every step of the course has a subject, and every question the claims of i
 });
 
 describePage('subjects', 'vite.web.config.ts', (open, folder) => {
-  test.each(cases(someTours.slice(0, -1), [...someTours.slice(-1), ...rotated(allTours, 4)]))(
+  test.each(tierItems(tours))(
     'lesson %s (%s) shows the subject of each step',
+    inBothTiers,
     async (id, language, steps) => {
       const stops = stopsOf(id, lessonOf(id, language)).filter(
         (_, i) => steps === 'all' || steps.includes(i + 1),
@@ -144,7 +140,7 @@ describePage('subjects', 'vite.web.config.ts', (open, folder) => {
     },
   );
 
-  test('a finding in a large swarm is shown on the machines that it concerns most', async () => {
+  test('a finding in a large swarm is shown on the machines that it concerns most', inFullRun, async () => {
     const page = await open('', laptop);
     const plan = {
       swarmlab: 'plan',
@@ -169,20 +165,24 @@ describePage('subjects', 'vite.web.config.ts', (open, folder) => {
     expect(await page.locator('.hosts > p').textContent()).toBe(t.otherMachines(7));
   });
 
-  test('a scene fills the stage, and leaves out other services until they are asked for', async () => {
-    const page = await open('#lesson=4&step=4', laptop);
-    await page.locator('.has-subject .node').first().waitFor();
-    expect(await outOfSight(page, ['.scene .node'])).toEqual([]);
-    const [first, last] = [
-      await page.locator('.node').first().boundingBox(),
-      await page.locator('.node').last().boundingBox(),
-    ];
-    expect((last?.x ?? 0) + (last?.width ?? 0) - (first?.x ?? 0)).toBeGreaterThan(800);
-    expect(await page.locator('.task').count()).toBe(0);
-    expect(await barriers(page)).toEqual([]);
-    await page.getByRole('button', { name: t.showAll }).click();
-    await page.locator('.task[data-slot="web.1"]').waitFor();
-    await page.getByRole('button', { name: t.showLess }).click();
-    await page.locator('.task').first().waitFor({ state: 'detached' });
-  });
+  test(
+    'a scene fills the stage, and leaves out other services until they are asked for',
+    inFullRun,
+    async () => {
+      const page = await open('#lesson=4&step=4', laptop);
+      await page.locator('.has-subject .node').first().waitFor();
+      expect(await outOfSight(page, ['.scene .node'])).toEqual([]);
+      const [first, last] = [
+        await page.locator('.node').first().boundingBox(),
+        await page.locator('.node').last().boundingBox(),
+      ];
+      expect((last?.x ?? 0) + (last?.width ?? 0) - (first?.x ?? 0)).toBeGreaterThan(800);
+      expect(await page.locator('.task').count()).toBe(0);
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: t.showAll }).click();
+      await page.locator('.task[data-slot="web.1"]').waitFor();
+      await page.getByRole('button', { name: t.showLess }).click();
+      await page.locator('.task').first().waitFor({ state: 'detached' });
+    },
+  );
 });

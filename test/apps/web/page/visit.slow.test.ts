@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { ToPage } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
-import { cases } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { compareAllPrograms } from './programs.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -20,7 +20,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
     ['by keyboard alone', keyboard],
   ] as const;
 
-  test.each(visitors.slice(0, cases(1, 3)))('%s', async (how, visitor) => {
+  test.each(visitors)('%s', inFullRun, async (how, visitor) => {
     const { texts: t } = visitor;
     const page = await open('', visitor.options);
     const button = (name: string) => page.getByRole('button', { name });

@@ -9,6 +9,7 @@ import { openWorld } from '../../../../src/apps/web/worker/worlds.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import type { Plan } from '../../../../src/lab/session/plan/plan.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;
@@ -64,22 +65,26 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
     await page.getByRole('button', { name: /Roll back to the previous version/ }).waitFor();
   });
 
-  test('a healthy worker that is marked down leads back to the crash, and its rule opens', async () => {
-    const page = await openPaused(leaderCrash);
-    await page.getByRole('button', { name: /worker1 as down/ }).click();
-    await page.getByRole('button', { name: 'R-R156' }).click();
-    await page
-      .locator('.rule-text')
-      .getByText(/unknown/)
-      .first()
-      .waitFor();
-    const chain = await chainOf(page, 'healthy worker');
-    expect(chain[0]).toBe('manager1 loses power: an injected fault.');
-    expect(chain.join()).toContain('is running but has lost its session');
-    expect(await barriers(page)).toEqual([]);
-  });
+  test(
+    'a healthy worker that is marked down leads back to the crash, and its rule opens',
+    inFullRun,
+    async () => {
+      const page = await openPaused(leaderCrash);
+      await page.getByRole('button', { name: /worker1 as down/ }).click();
+      await page.getByRole('button', { name: 'R-R156' }).click();
+      await page
+        .locator('.rule-text')
+        .getByText(/unknown/)
+        .first()
+        .waitFor();
+      const chain = await chainOf(page, 'healthy worker');
+      expect(chain[0]).toBe('manager1 loses power: an injected fault.');
+      expect(chain.join()).toContain('is running but has lost its session');
+      expect(await barriers(page)).toEqual([]);
+    },
+  );
 
-  test('a fault that is in force is listed below the chain, with what happens next', async () => {
+  test('a fault that is in force is listed below the chain, with what happens next', inFullRun, async () => {
     const page = await openPaused(planWith('lab slow-disk worker1 --latency 2s; lab crash worker1', '40s'));
     await page.locator('button.svc').first().click();
     await page.getByRole('menuitem', { name: en.actions.why('web') }).click();
@@ -91,7 +96,7 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
   test.each([
     ['in English', en, {}, /its update is paused, because nginx:1.29 .* "task: non-zero exit \(1\)"/],
     ['on a phone, in Chinese', zh, { ...phone, locale: 'zh-CN' }, /更新已暂停.*nginx:1.29/],
-  ])('"Why?" in the menu of a service opens the panel %s', async (name, texts, options, title) => {
+  ])('"Why?" in the menu of a service opens the panel %s', inFullRun, async (name, texts, options, title) => {
     const page = await openPaused(failedUpdate, options);
     await page.locator('button.svc').first().click();
     await page.getByRole('menuitem', { name: texts.actions.why('web') }).click();

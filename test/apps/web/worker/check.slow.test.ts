@@ -11,7 +11,7 @@ import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
 import { replayPlan } from '../../../../src/tools/stack-check/grid/replay.ts';
 import type { ResultWithFixes } from '../../../../src/tools/stack-check/remedies/fixed-result.ts';
-import { isFullRun } from '../../../support/cases.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { postgres } from '../../../tools/stack-check/checks.ts';
 import { captured } from '../../cli/captured.ts';
@@ -113,30 +113,37 @@ const shop: Files = {
   'app/stack.yml': `services:\n  web: { image: nginx, ports: ['80:80'], environment: [DB_HOST=db], networks: [data_default], ${onWorkers} }\nnetworks: { data_default: { external: true } }\n`,
 };
 
-test('a project loses its data with one machine, and waits for that machine once it is fixed', async () => {
-  const before = await inPage(shop);
-  await expectSameAnswer(shop, before);
-  const lost = (table: GridTable, name: string) => cellsOf(table, name, 'machine lost');
-  const filled = before.partial.map(({ byMachine }) => lost(byMachine, 'data_db').length);
-  expect([...new Set(filled)]).toEqual([0, 1, 2, 3]);
-  const [loss, ...others] = lost(before.grid.byMachine, 'app_web:80').filter(({ severity }) => severity);
-  assert(loss !== undefined);
-  expect([loss, others]).toMatchObject([{ state: 'data is lost', service: 'data_db', number: 1 }, []]);
-  expect(await violatedBy(loss)).toBe('violated: data_db keeps its data');
+test(
+  'a project loses its data with one machine, and waits for that machine once it is fixed',
+  inFullRun,
+  async () => {
+    const before = await inPage(shop);
+    await expectSameAnswer(shop, before);
+    const lost = (table: GridTable, name: string) => cellsOf(table, name, 'machine lost');
+    const filled = before.partial.map(({ byMachine }) => lost(byMachine, 'data_db').length);
+    expect([...new Set(filled)]).toEqual([0, 1, 2, 3]);
+    const [loss, ...others] = lost(before.grid.byMachine, 'app_web:80').filter(({ severity }) => severity);
+    assert(loss !== undefined);
+    expect([loss, others]).toMatchObject([{ state: 'data is lost', service: 'data_db', number: 1 }, []]);
+    expect(await violatedBy(loss)).toBe('violated: data_db keeps its data');
 
-  const { files = [], commands } = before.report.findings[0]?.fix ?? {};
-  expect(files.map(({ name }) => name)).toEqual(['data/stack.yml']);
-  expect(commands?.join()).toContain('docker node update --label-add');
-  const after = await inPage({ ...shop, ...Object.fromEntries(files.map(({ name, text }) => [name, text])) });
-  const wait = lost(after.grid.byMachine, 'app_web:80').find(({ service }) => service === 'data_db');
-  assert(wait !== undefined);
-  expect([after.report.verdict, wait.state, wait.severity]).toEqual([
-    'held',
-    'waits for its machine',
-    undefined,
-  ]);
-  expect(await violatedBy(wait)).toBe('violated: app_web:80 responds within 2m');
-});
+    const { files = [], commands } = before.report.findings[0]?.fix ?? {};
+    expect(files.map(({ name }) => name)).toEqual(['data/stack.yml']);
+    expect(commands?.join()).toContain('docker node update --label-add');
+    const after = await inPage({
+      ...shop,
+      ...Object.fromEntries(files.map(({ name, text }) => [name, text])),
+    });
+    const wait = lost(after.grid.byMachine, 'app_web:80').find(({ service }) => service === 'data_db');
+    assert(wait !== undefined);
+    expect([after.report.verdict, wait.state, wait.severity]).toEqual([
+      'held',
+      'waits for its machine',
+      undefined,
+    ]);
+    expect(await violatedBy(wait)).toBe('violated: app_web:80 responds within 2m');
+  },
+);
 
 test('the fix for a lost quorum changes swarmlab.yml, and a violated property is stated with full names', async () => {
   const { grid, report } = await inPage({
@@ -188,8 +195,9 @@ const weak = new URL('../../../tools/stack-check/weak/', import.meta.url);
 /** No property expresses these. */
 const withoutProperty = ['members-apart'];
 
-test.runIf(isFullRun).each(readdirSync(weak))(
+test.each(readdirSync(weak))(
   '%s has the answer of the command, and its findings and red cells play',
+  inFullRun,
   async (name) => {
     const files = { 'stack.yml': readFileSync(new URL(name, weak), 'utf8') };
     const page = await inPage(files);

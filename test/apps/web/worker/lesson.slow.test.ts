@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { LessonAction, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { exerciseText, fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const scaling = `# Scaling
@@ -221,19 +222,23 @@ test('an election is shown in slow motion only where it is the subject', async (
   expect(await speeds('An election', 'quorum')).not.toContain(0.001);
 });
 
-test('a campaign shows its line at once and stops at Ctrl-C, or else reports its progress', async () => {
-  const { playground, output, type } = await openLesson(scaling);
-  await type(
-    `printf '%s\\n' 'lab cluster --managers 1 --workers 0' "lab property 'managers 1 within 1h'" > a.sh`,
-  );
-  const text = 'swarmlab check a.sh --seeds 1..200';
-  await playground.take({ kind: 'line', machine: 'manager1', text, clicked: false });
-  expect(output()).toContain(text);
-  await playground.take({ kind: 'interrupt', machine: 'manager1' });
-  await type('swarmlab check a.sh --seeds 1..11');
-  expect(output()).toMatch(/\^C.*10 of at most 12 runs.*11 seeds: /s);
-  expect(output()).not.toContain('200 seeds');
-});
+test(
+  'a campaign shows its line at once and stops at Ctrl-C, or else reports its progress',
+  inFullRun,
+  async () => {
+    const { playground, output, type } = await openLesson(scaling);
+    await type(
+      `printf '%s\\n' 'lab cluster --managers 1 --workers 0' "lab property 'managers 1 within 1h'" > a.sh`,
+    );
+    const text = 'swarmlab check a.sh --seeds 1..200';
+    await playground.take({ kind: 'line', machine: 'manager1', text, clicked: false });
+    expect(output()).toContain(text);
+    await playground.take({ kind: 'interrupt', machine: 'manager1' });
+    await type('swarmlab check a.sh --seeds 1..11');
+    expect(output()).toMatch(/\^C.*10 of at most 12 runs.*11 seeds: /s);
+    expect(output()).not.toContain('200 seeds');
+  },
+);
 
 test('the command with which a stack report ends replays its finding', async () => {
   const { type, output, branches } = await openLesson(scaling);

@@ -16,6 +16,7 @@ import { release } from '../../../../src/lab/base/release.ts';
 import type { RequestLeg } from '../../../../src/lab/observe/view-model/view-model.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { firstFramePath, firstFrameText } from '../first-frame.ts';
 import { Visit } from './visit.ts';
 
@@ -189,46 +190,52 @@ test('the past is shown as it was, and a line typed there begins a branch that c
   expect(visitor.tasks()).toEqual(after);
 });
 
-test('requests are followed through the routing mesh, in each of two branches that are compared, and counted', async () => {
-  const visitor = new Visitor();
-  await visitor.tell({ kind: 'begin', world: { kind: 'plan', plan } });
-  await visitor.tell({ kind: 'speed', speed: 1 });
-  await visitor.type('docker service create -d --name web --publish 80:80 nginx');
-  await visitor.wait(8);
-  const [task] = visitor.tasks();
-  const home = task?.split(' ').at(-1) ?? '';
-  const [asked = ''] = ['worker1', 'worker2'].filter((name) => name !== home);
-  const parted = visitor.frame.now ?? 0;
-  await visitor.type(`lab load ${asked}:80 --rate 5 --for 8s`, 'manager2');
-  await visitor.wait(1);
-  const id = [...visitor.machines.values()].flatMap(({ tasks }) => tasks)[0]?.id;
-  const first = visitor.requests.filter(({ request }) => request === visitor.requests[0]?.request);
-  expect(first.map(({ kind, from, to }) => [kind, from, to])).toEqual([
-    ['request', { machine: '', port: 80 }, { machine: asked }],
-    ['request', { machine: asked }, { machine: home, task: id }],
-    ['answer', { machine: home, task: id }, { machine: asked }],
-    ['answer', { machine: asked }, { machine: '' }],
-  ]);
-  await visitor.type(`lab crash ${home}`, 'manager3');
-  await visitor.wait(3);
-  expect(visitor.requests.filter(({ due }) => due === undefined).map(({ to }) => to.machine)).toContain(home);
-  expect(visitor.requests.some(({ kind }) => kind === 'silence')).toBe(true);
-  // The same again, without the crash.
-  await visitor.tell({ kind: 'seek', to: parted + 500_000 });
-  await visitor.type('true', 'manager3');
-  await visitor.tell({ kind: 'beside', branch: 0 });
-  visitor.requests.length = 0;
-  await visitor.wait(8);
-  const lostAt = (legs: readonly RequestLeg[]) =>
-    new Set(legs.filter(({ due }) => due === undefined).map(({ to }) => to.machine));
-  expect(lostAt(visitor.requests)).toEqual(new Set());
-  expect(lostAt(visitor.requestsBeside)).toEqual(new Set([home]));
-  const { rows } = await visitor.ask({ about: 'compare', a: 1, b: 0 });
-  const requests = rows.find(({ what }) => what === 'requests');
-  assert(requests?.what === 'requests');
-  expect(requests.a[0]).toBe(0);
-  expect(requests.b[0]).toBeGreaterThan(5);
-});
+test(
+  'requests are followed through the routing mesh, in each of two branches that are compared, and counted',
+  inFullRun,
+  async () => {
+    const visitor = new Visitor();
+    await visitor.tell({ kind: 'begin', world: { kind: 'plan', plan } });
+    await visitor.tell({ kind: 'speed', speed: 1 });
+    await visitor.type('docker service create -d --name web --publish 80:80 nginx');
+    await visitor.wait(8);
+    const [task] = visitor.tasks();
+    const home = task?.split(' ').at(-1) ?? '';
+    const [asked = ''] = ['worker1', 'worker2'].filter((name) => name !== home);
+    const parted = visitor.frame.now ?? 0;
+    await visitor.type(`lab load ${asked}:80 --rate 5 --for 8s`, 'manager2');
+    await visitor.wait(1);
+    const id = [...visitor.machines.values()].flatMap(({ tasks }) => tasks)[0]?.id;
+    const first = visitor.requests.filter(({ request }) => request === visitor.requests[0]?.request);
+    expect(first.map(({ kind, from, to }) => [kind, from, to])).toEqual([
+      ['request', { machine: '', port: 80 }, { machine: asked }],
+      ['request', { machine: asked }, { machine: home, task: id }],
+      ['answer', { machine: home, task: id }, { machine: asked }],
+      ['answer', { machine: asked }, { machine: '' }],
+    ]);
+    await visitor.type(`lab crash ${home}`, 'manager3');
+    await visitor.wait(3);
+    expect(visitor.requests.filter(({ due }) => due === undefined).map(({ to }) => to.machine)).toContain(
+      home,
+    );
+    expect(visitor.requests.some(({ kind }) => kind === 'silence')).toBe(true);
+    // The same again, without the crash.
+    await visitor.tell({ kind: 'seek', to: parted + 500_000 });
+    await visitor.type('true', 'manager3');
+    await visitor.tell({ kind: 'beside', branch: 0 });
+    visitor.requests.length = 0;
+    await visitor.wait(8);
+    const lostAt = (legs: readonly RequestLeg[]) =>
+      new Set(legs.filter(({ due }) => due === undefined).map(({ to }) => to.machine));
+    expect(lostAt(visitor.requests)).toEqual(new Set());
+    expect(lostAt(visitor.requestsBeside)).toEqual(new Set([home]));
+    const { rows } = await visitor.ask({ about: 'compare', a: 1, b: 0 });
+    const requests = rows.find(({ what }) => what === 'requests');
+    assert(requests?.what === 'requests');
+    expect(requests.a[0]).toBe(0);
+    expect(requests.b[0]).toBeGreaterThan(5);
+  },
+);
 
 test('what-if branches are compared with the shown branch', async () => {
   const visitor = await visit();

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isFullRun } from '../../../support/cases.ts';
 import { runScript } from '../../../support/run-script.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { PROFILES } from './profiles.ts';
 import { generateScript, PROFILE_NAMES, writeScript } from './script.ts';
 
@@ -35,7 +35,7 @@ test('an unknown profile is refused', () => {
 });
 
 // The scripts in generated/ show the same for three profiles in every run.
-test.runIf(isFullRun).each(profiles)('a script of the profile %s runs to its end', async (profile) => {
+test.each(profiles)('a script of the profile %s runs to its end', inFullRun, async (profile) => {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-generated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   let output = '';

@@ -13,7 +13,7 @@ import { second } from '../../../../src/simulation/model/duration.ts';
 import { countTasks } from '../../../../src/simulation/model/service-counts.ts';
 import { isTerminal, TaskState } from '../../../../src/simulation/model/state.ts';
 import { reader } from '../../../../src/simulation/store/store.ts';
-import { caseCount } from '../../../support/cases.ts';
+import { caseCount, inFullRun } from '../../../support/tiers.ts';
 import { checkHeadline, claims } from '../headline-oracle.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];
@@ -220,7 +220,7 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   ],
 ];
 
-test('every card, count and headline is true, at every change of generated runs', async () => {
+test('every card, count and headline is true, at every change of generated runs', inFullRun, async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(
@@ -263,7 +263,7 @@ test('every card, count and headline is true, at every change of generated runs'
       },
     ),
     {
-      numRuns: examples.length + caseCount(8, 60),
+      numRuns: examples.length + caseCount(60),
       endOnFailure: true,
       examples,
     },

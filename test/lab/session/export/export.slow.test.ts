@@ -15,8 +15,8 @@ import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
 import { writePlan } from '../../../../src/tools/run/write-plan.ts';
-import { caseCount } from '../../../support/cases.ts';
 import { runScript } from '../../../support/run-script.ts';
+import { caseCount, inBothTiers } from '../../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -150,7 +150,7 @@ const hostileText = fc
   )
   .map((pieces) => pieces.join(''));
 
-test('any cluster', async () => {
+test('any cluster', inBothTiers, async () => {
   const pairs = fc.dictionary(fc.oneof(fc.constant('zone'), hostileText), hostileText, { maxKeys: 2 });
   const machine = fc.record(
     {
@@ -172,7 +172,7 @@ test('any cluster', async () => {
   );
 });
 
-test('any lines', async () => {
+test('any lines', inBothTiers, async () => {
   const command = fc.constantFrom(
     ...[
       create,
@@ -217,7 +217,7 @@ test('any lines', async () => {
   );
 });
 
-test('a plan recorded from a script keeps the bytes of input, files and arguments', async () => {
+test('a plan recorded from a script keeps the bytes of input, files and arguments', inBothTiers, async () => {
   const texts = [
     'a\r\nb\udcff',
     'a\n^C\n^D\n\tEND\nEND\n',

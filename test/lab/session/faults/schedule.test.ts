@@ -12,11 +12,12 @@ import { checkTest } from '../../../../src/tools/run/check-test.ts';
 import { runScenario } from '../../../../src/tools/run/scenario.ts';
 import { scenarioWorkload } from '../../../../src/tools/run/scenario-workload.ts';
 import type { Workload } from '../../../../src/tools/run/workload.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { script } from '../../../tools/campaign/harness.ts';
 
 const parse = (text: string) => parseSchedule('--faults', text);
 
-test('every schedule is read back from its text', () => {
+test('every schedule is read back from its text', inBothTiers, () => {
   const time = fc.nat(2 * hour);
   const fault = fc
     .record(

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { textOfBytes } from '../../../../src/simulation/model/encoding/bytes.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { runDocker } from './process.ts';
 
 const stack = 'services:\n  w:\n    image: nginx:1.27\n    environment:\n      NAME: Grüße\n';
@@ -49,7 +50,7 @@ describe('a stack file', () => {
     expect(nested(150).code).toBe(0);
   });
 
-  test('is read with 50000 variables', () => {
+  test('is read with 50000 variables', inFullRun, () => {
     const variables = Array.from({ length: 50_000 }, (_, i) => `      V${i}: "${i}"\n`).join('');
     const { out, code } = config(stack + variables);
     expect(code).toBe(0);

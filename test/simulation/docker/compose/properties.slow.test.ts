@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { Value } from '../../../../src/simulation/docker/compose/value.ts';
 import { compareKeys, emitYaml } from '../../../../src/simulation/docker/compose/yaml/emit.ts';
 import { readYaml } from '../../../../src/simulation/docker/compose/yaml/read.ts';
+import { inBothTiers, inFullRun } from '../../../support/tiers.ts';
 import { runDocker } from './process.ts';
 
 /** Arbitrary strings, including ones that are special in YAML. */
@@ -57,7 +58,7 @@ function textsOf(found: Value): readonly string[] {
 }
 
 describe('YAML', () => {
-  test('emitted values round-trip', () => {
+  test('emitted values round-trip', inBothTiers, () => {
     fc.assert(
       fc.property(value, (found) => {
         fc.pre(textsOf(found).every(roundTrips));
@@ -67,7 +68,7 @@ describe('YAML', () => {
     );
   });
 
-  test('the key order is consistent', () => {
+  test('the key order is consistent', inBothTiers, () => {
     fc.assert(
       fc.property(text, text, text, (a, b, c) => {
         expect(Math.sign(compareKeys(a, b))).toBe(-Math.sign(compareKeys(b, a)) + 0);
@@ -111,7 +112,7 @@ describe('docker stack config', () => {
   );
   const file = fc.record({ services: fc.dictionary(name, service) });
 
-  test('is idempotent on its own output', () => {
+  test('is idempotent on its own output', inFullRun, () => {
     fc.assert(
       fc.property(file, (written) => {
         // JSON is YAML.
@@ -125,7 +126,7 @@ describe('docker stack config', () => {
     );
   });
 
-  test('merging a file with itself changes no scalar', () => {
+  test('merging a file with itself changes no scalar', inBothTiers, () => {
     fc.assert(
       fc.property(file, (written) => {
         const scalars = {

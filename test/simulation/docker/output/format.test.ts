@@ -13,6 +13,7 @@ import {
 import { readTimestamp } from '../../../../src/simulation/engine/encoding/timestamp.ts';
 import { hour, humanDuration, minute, second } from '../../../../src/simulation/model/duration.ts';
 import { sha256 } from '../../../../src/simulation/model/encoding/sha256.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 describe('durations', () => {
   test.each([
@@ -82,7 +83,7 @@ test('D-E11 names sort in natural order', () => {
 
 const name = fc.string({ unit: fc.constantFrom('a', 'b', '0', '1', '9', '.'), maxLength: 6 });
 
-test('natural order is a total order', () => {
+test('natural order is a total order', inBothTiers, () => {
   fc.assert(
     fc.property(name, name, name, (a, b, c) => {
       expect(Math.sign(compareNatural(a, b))).toBe(-Math.sign(compareNatural(b, a)) + 0);

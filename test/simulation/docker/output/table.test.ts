@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alignColumns, displayWidth, listStyle } from '../../../../src/simulation/docker/output/table.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 test('a column is as wide as its widest cell plus three spaces, and at least ten', () => {
   expect(alignColumns('ID\tNAME\nabcdefghijk\tx\n', listStyle)).toBe('ID            NAME\nabcdefghijk   x\n');
@@ -25,7 +26,7 @@ test('wide characters take two columns', () => {
 
 const cell = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '-'), maxLength: 15 });
 
-test('every row of a table has its columns at the same offsets', () => {
+test('every row of a table has its columns at the same offsets', inBothTiers, () => {
   fc.assert(
     fc.property(
       fc

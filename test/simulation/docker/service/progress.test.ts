@@ -13,6 +13,7 @@ import {
   type TaskSnapshot,
 } from '../../../../src/simulation/docker/service/task-progress.ts';
 import type { Task } from '../../../../src/simulation/engine/api.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { node, service, task } from './objects.ts';
 
 const pollInterval = 200_000;
@@ -44,7 +45,7 @@ function snapshotOf(tasks: readonly Task[]): TaskSnapshot {
 }
 
 describe('one poll', () => {
-  test('converges when the desired number of slots is running, and reports the count', () => {
+  test('converges when the desired number of slots is running, and reports the count', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(anyTask, { maxLength: 8 }), (tasks) => {
         const { converged, messages } = computeProgress(noProgress, two, two, snapshotOf(tasks));
@@ -81,7 +82,7 @@ describe('one poll', () => {
 });
 
 describe('waiting', () => {
-  test('ends when all tasks have run for the monitoring period, and not before', () => {
+  test('ends when all tasks have run for the monitoring period, and not before', inBothTiers, () => {
     fc.assert(
       fc.property(
         fc.array(fc.boolean(), { maxLength: 40 }),

@@ -17,6 +17,7 @@ import { updatePorts } from '../../../../src/simulation/docker/service/update-po
 import type { PortConfig } from '../../../../src/simulation/engine/api.ts';
 import { integerOf } from '../../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 const port = fc.integer({ min: 1, max: 65_535 });
 const nearbyPort = fc.integer({ min: 80, max: 90 });
@@ -29,7 +30,7 @@ const portConfig: fc.Arbitrary<PortConfig> = fc.record({
 });
 
 describe('flag values', () => {
-  test('a CSV record of quoted fields round-trips', () => {
+  test('a CSV record of quoted fields round-trips', inBothTiers, () => {
     const field = fc.string({ unit: fc.constantFrom('a', ',', '"', '=', ' ', '\n', 'é') });
     fc.assert(
       fc.property(fc.array(field, { minLength: 1 }), (fields) => {
@@ -39,7 +40,7 @@ describe('flag values', () => {
     );
   });
 
-  test('single-quoted words round-trip', () => {
+  test('single-quoted words round-trip', inBothTiers, () => {
     const word = fc.string({ unit: fc.constantFrom('a', '\\', '"', '#', ' ', '\t', 'é', '$') });
     fc.assert(
       fc.property(fc.array(word), (words) => {
@@ -48,7 +49,7 @@ describe('flag values', () => {
     );
   });
 
-  test('any string splits into words or fails with a parse error', () => {
+  test('any string splits into words or fails with a parse error', inBothTiers, () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         try {
@@ -60,7 +61,7 @@ describe('flag values', () => {
     );
   });
 
-  test('CPUs with up to nine decimals are exact', () => {
+  test('CPUs with up to nine decimals are exact', inBothTiers, () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat({ max: 999_999_999 }), (whole, nanos) => {
         const text = `${whole}.${String(nanos).padStart(9, '0')}`;
@@ -70,7 +71,7 @@ describe('flag values', () => {
     );
   });
 
-  test('a ratio is the shortest decimal for its 32-bit float', () => {
+  test('a ratio is the shortest decimal for its 32-bit float', inBothTiers, () => {
     fc.assert(
       fc.property(fc.float({ noNaN: true, noDefaultInfinity: true }), (single) => {
         const ratio = parseRatio(String(single));
@@ -80,7 +81,7 @@ describe('flag values', () => {
     );
   });
 
-  test('absolutePath removes dot segments and is idempotent', () => {
+  test('absolutePath removes dot segments and is idempotent', inBothTiers, () => {
     const step = fc.constantFrom('a', 'b', '.', '..', '');
     fc.assert(
       fc.property(fc.array(step), fc.boolean(), (steps, isAbsolute) => {
@@ -93,7 +94,7 @@ describe('flag values', () => {
 });
 
 describe('ports', () => {
-  test('a port range expands to one entry per port, in ascending order', () => {
+  test('a port range expands to one entry per port, in ascending order', inBothTiers, () => {
     fc.assert(
       fc.property(port, port, fc.nat({ max: 50 }), protocol, (published, target, more, name) => {
         fc.pre(published + more <= 65_535 && target + more <= 65_535);
@@ -110,7 +111,7 @@ describe('ports', () => {
     );
   });
 
-  test('the long syntax is equivalent to the short syntax', () => {
+  test('the long syntax is equivalent to the short syntax', inBothTiers, () => {
     fc.assert(
       fc.property(port, port, protocol, (published, target, name) => {
         const long = `target=${target},published=${published},protocol=${name}`;
@@ -119,7 +120,7 @@ describe('ports', () => {
     );
   });
 
-  test('each published port of the ingress network is in the column, and no other', () => {
+  test('each published port of the ingress network is in the column, and no other', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(portConfig), (ports) => {
         const shown = [...portsColumn(ports).matchAll(/\*:(\d+)(?:-(\d+))?->\S+\/([a-z]+)/g)].flatMap(
@@ -137,7 +138,7 @@ describe('ports', () => {
     );
   });
 
-  test('added ports appear once; removed ports are gone unless they were also added', () => {
+  test('added ports appear once; removed ports are gone unless they were also added', inBothTiers, () => {
     const ports = fc.array(portConfig, { maxLength: 6 });
     fc.assert(
       fc.property(ports, ports, ports, (current, added, removed) => {
@@ -162,7 +163,7 @@ describe('ports', () => {
 describe('container lists', () => {
   const names = fc.array(fc.constantFrom('kill', 'chown', 'CAP_SYS_TIME', 'all', 'reset'), { maxLength: 4 });
 
-  test('no capability is both added and dropped', () => {
+  test('no capability is both added and dropped', inBothTiers, () => {
     fc.assert(
       fc.property(names, names, names, names, (add, drop, added, dropped) => {
         let capabilities = newCapabilities(add, drop);
@@ -188,7 +189,7 @@ describe('container lists', () => {
     expect(updatedCapabilities(once, ['kill'], [])).toEqual({ add: ['CAP_KILL'], drop: [] });
   });
 
-  test('hosts have no duplicate lines, no lines without a name and no removed names', () => {
+  test('hosts have no duplicate lines, no lines without a name and no removed names', inBothTiers, () => {
     const name = fc.constantFrom('a', 'b', 'c');
     const ip = fc.constantFrom('10.0.0.1', '10.0.0.2');
     const line = fc

@@ -6,6 +6,7 @@ import { dockerFunctions } from '../../../../src/simulation/docker/template/func
 import { execute } from '../../../../src/simulation/model/template/evaluate.ts';
 import { parseTemplate, TemplateError } from '../../../../src/simulation/model/template/parse.ts';
 import { fromJson } from '../../../../src/simulation/model/template/value.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 const data = {
   Name: 'web',
@@ -121,7 +122,7 @@ describe('errors match Go', () => {
   });
 });
 
-test('text without actions is printed as it is', () => {
+test('text without actions is printed as it is', inBothTiers, () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       fc.pre(!text.includes('{{'));
@@ -175,7 +176,7 @@ const templateFragments = fc.array(
   { maxLength: 14 },
 );
 
-test('any template either renders or fails with a TemplateError', () => {
+test('any template either renders or fails with a TemplateError', inBothTiers, () => {
   fc.assert(
     fc.property(templateFragments, (parts) => {
       try {

@@ -18,6 +18,7 @@ import {
 } from '../../../../src/simulation/engine/api/schema.ts';
 import { encodeJson, encodeJsonEscapingHtml } from '../../../../src/simulation/engine/encoding/json.ts';
 import { parseJson } from '../../../../src/simulation/engine/encoding/parse.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 test('map keys are sorted, fields keep their order, and undefined is omitted', () => {
   expect(
@@ -40,7 +41,7 @@ test('HTML is escaped only where the daemon escapes it, and large integers are e
   );
 });
 
-test('encoded values round-trip through JSON.parse', () => {
+test('encoded values round-trip through JSON.parse', inBothTiers, () => {
   fc.assert(
     fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
       expect(JSON.parse(encodeJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -54,7 +55,7 @@ function plain(value: ReturnType<typeof parseJson>): unknown {
   return typeof value === 'object' && value !== null && 'number' in value ? Number(value.number) : value;
 }
 
-test('the output of JSON.stringify is parsed', () => {
+test('the output of JSON.stringify is parsed', inBothTiers, () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(plain(parseJson(JSON.stringify(value)))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -62,7 +63,7 @@ test('the output of JSON.stringify is parsed', () => {
   );
 });
 
-test('a text is rejected exactly when JSON.parse rejects it', () => {
+test('a text is rejected exactly when JSON.parse rejects it', inBothTiers, () => {
   const almost = fc
     .tuple(
       fc.jsonValue({ maxDepth: 2 }),

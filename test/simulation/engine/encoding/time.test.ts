@@ -8,6 +8,7 @@ import {
   parseInstant,
   parseUnixTime,
 } from '../../../../src/simulation/engine/encoding/time.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 test.each([
   [0, '1970-01-01T00:00:00Z'],
@@ -20,7 +21,7 @@ test.each([
   expect(parseInstant(text)).toBe(microseconds);
 });
 
-test("every instant round-trips and agrees with JavaScript's Date", () => {
+test("every instant round-trips and agrees with JavaScript's Date", inBothTiers, () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4_102_444_800_000_000 }), (microseconds) => {
       const text = formatInstant(microseconds);

@@ -6,6 +6,7 @@ import { Swarm } from '../../../../src/simulation/cluster/swarm.ts';
 import type * as api from '../../../../src/simulation/engine/api.ts';
 import { createEngine } from '../../../../src/simulation/engine/engine.ts';
 import type { ImageBehaviour } from '../../../../src/simulation/model/images/image-behaviour.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { Client } from '../../cluster/client.ts';
 import { drive, EngineHarness } from '../drive.ts';
 
@@ -39,7 +40,7 @@ function service(name: string, more: Partial<api.ServiceSpec['TaskTemplate']>, p
 
 const overlay = (name: string) => ({ Name: name, Driver: 'overlay' });
 
-test('R-R203: every manager reports each committed change once and in order', () => {
+test('R-R203: every manager reports each committed change once and in order', inBothTiers, () => {
   const deeds = fc.array(
     fc.constantFrom(
       'config',

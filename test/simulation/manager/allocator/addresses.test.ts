@@ -10,6 +10,7 @@ import {
 } from '../../../../src/simulation/manager/allocator/addresses.ts';
 import { formatSubnet, parseSubnet, type Subnet } from '../../../../src/simulation/model/networking/ip.ts';
 import { findSubnet, overlap } from '../../../../src/simulation/model/networking/subnets.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 function subnet(text: string): Subnet {
   const parsed = parseSubnet(text);
@@ -41,7 +42,7 @@ describe('subnets (R-A12)', () => {
     expect(find(pools, 24, ['10.1.0.0/24', '10.2.0.0/24'])).toBeUndefined();
   });
 
-  test('the result is aligned, inside a pool and free, for any taken subnets', () => {
+  test('the result is aligned, inside a pool and free, for any taken subnets', inBothTiers, () => {
     const block = fc
       .tuple(fc.nat(2 ** 16 - 1), fc.integer({ min: 20, max: 30 }))
       .map(([host, prefix]) => subnet(`10.9.${host >>> 8}.${host & 255}/${prefix}`));

@@ -3,9 +3,10 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { applyStep, start, steps, violations } from './steps.ts';
 
-test('no address or port is allocated twice', () => {
+test('no address or port is allocated twice', inBothTiers, () => {
   fc.assert(
     fc.property(steps, (drawn) => {
       const stage = start();

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hour, millisecond, minute, second } from '../../../../src/simulation/model/duration.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { makeCluster, makeNode, makeTask } from '../fixtures.ts';
 import { createDispatcherHarness, type DispatcherHarness, description, status } from './harness.ts';
 
@@ -280,7 +281,7 @@ describe('heartbeats', () => {
     expect(desk.heartbeat('n1', session)).toBeGreaterThan(0);
   });
 
-  it('shows a silent node as ready for 13.5 to 16.6 s and no longer (I-40, I-41)', () => {
+  it('shows a silent node as ready for 13.5 to 16.6 s and no longer (I-40, I-41)', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 4_500 }), { maxLength: 8 }), (pauses) => {
         const desk = oneNode();

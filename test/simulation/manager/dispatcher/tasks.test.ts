@@ -4,6 +4,7 @@ import { containerSpec, taskSpec } from '../../../../src/simulation/model/defaul
 import { millisecond, second } from '../../../../src/simulation/model/duration.ts';
 import type { Assignments } from '../../../../src/simulation/model/messages.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { makeFile, makeNode, makeTask } from '../fixtures.ts';
 import { createDispatcherHarness, type DispatcherHarness, status } from './harness.ts';
 
@@ -201,7 +202,7 @@ describe('assignments', () => {
     expect(sent()[1]?.message).toMatchObject({ removedTasks: ['t1'], removedSecrets: ['s1'], tasks: [] });
   });
 
-  it('eventually match the store, whatever happens (property)', () => {
+  it('eventually match the store, whatever happens (property)', inBothTiers, () => {
     const step = fc.record({
       task: fc.integer({ min: 0, max: 4 }),
       act: fc.constantFrom('create', 'assign', 'report', 'stop', 'remove', 'wait'),

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../../../src/simulation/model/objects.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { makeNode } from '../fixtures.ts';
 import { createScene, type Scene, type SceneOptions, show } from './scene.ts';
 
@@ -287,54 +288,60 @@ describe('whatever happens to a replicated job', () => {
   );
   const condition = fc.constantFrom('any', 'on-failure', 'none');
 
-  it('never exceeds its concurrency, fills each slot once, and completes when failures stop', () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 1, max: 5 }),
-        fc.integer({ min: 1, max: 3 }),
-        condition,
-        fc.array(step, { maxLength: 20 }),
-        (total, concurrent, condition, steps) => {
-          const scene = createScene();
-          const ofNow = () =>
-            scene.tasks().filter(({ jobIteration }) => jobIteration === scene.service().jobStatus?.iteration);
-          const complete = () => ofNow().filter(({ status }) => status.state === TaskState.Complete);
-          const active = () =>
-            ofNow().filter(
-              ({ status, desiredState }) =>
-                status.state !== TaskState.Complete && desiredState <= TaskState.Complete,
-            );
-          const holds = () => {
-            expect(active().length).toBeLessThanOrEqual(concurrent);
-            const taken = [...complete(), ...active()].map(({ slot }) => slot);
-            expect(new Set(taken).size).toBe(taken.length);
-            expect(Math.max(-1, ...taken)).toBeLessThan(total);
-          };
-          scene.create({ ...replicatedJob(total, concurrent), restart: { condition } });
-          holds();
-          for (const action of steps) {
-            if (action.does === 'exit') {
-              const task = active().find(({ slot }) => slot === action.slot);
-              if (task !== undefined) scene.exitTask(action.code, task.id);
-            } else if (action.does === 'update') scene.update({});
-            else if (action.does === 'elect') scene.stage.restart();
-            else scene.advance(action.seconds);
+  it(
+    'never exceeds its concurrency, fills each slot once, and completes when failures stop',
+    inBothTiers,
+    () => {
+      fc.assert(
+        fc.property(
+          fc.integer({ min: 1, max: 5 }),
+          fc.integer({ min: 1, max: 3 }),
+          condition,
+          fc.array(step, { maxLength: 20 }),
+          (total, concurrent, condition, steps) => {
+            const scene = createScene();
+            const ofNow = () =>
+              scene
+                .tasks()
+                .filter(({ jobIteration }) => jobIteration === scene.service().jobStatus?.iteration);
+            const complete = () => ofNow().filter(({ status }) => status.state === TaskState.Complete);
+            const active = () =>
+              ofNow().filter(
+                ({ status, desiredState }) =>
+                  status.state !== TaskState.Complete && desiredState <= TaskState.Complete,
+              );
+            const holds = () => {
+              expect(active().length).toBeLessThanOrEqual(concurrent);
+              const taken = [...complete(), ...active()].map(({ slot }) => slot);
+              expect(new Set(taken).size).toBe(taken.length);
+              expect(Math.max(-1, ...taken)).toBeLessThan(total);
+            };
+            scene.create({ ...replicatedJob(total, concurrent), restart: { condition } });
             holds();
-          }
-          // With no task left to end, a permanently failed one is not recreated (R-O63): it takes another
-          // iteration.
-          if (condition === 'none') scene.update({});
-          for (let round = 0; round < total; round++) {
-            scene.advance(5);
-            for (const { id } of active()) scene.exitTask(0, id);
-            holds();
-          }
-          expect(complete()).toHaveLength(total);
-          expect(active()).toEqual([]);
-        },
-      ),
-    );
-  });
+            for (const action of steps) {
+              if (action.does === 'exit') {
+                const task = active().find(({ slot }) => slot === action.slot);
+                if (task !== undefined) scene.exitTask(action.code, task.id);
+              } else if (action.does === 'update') scene.update({});
+              else if (action.does === 'elect') scene.stage.restart();
+              else scene.advance(action.seconds);
+              holds();
+            }
+            // With no task left to end, a permanently failed one is not recreated (R-O63): it takes another
+            // iteration.
+            if (condition === 'none') scene.update({});
+            for (let round = 0; round < total; round++) {
+              scene.advance(5);
+              for (const { id } of active()) scene.exitTask(0, id);
+              holds();
+            }
+            expect(complete()).toHaveLength(total);
+            expect(active()).toEqual([]);
+          },
+        ),
+      );
+    },
+  );
 });
 
 /** Ends the container of a task. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { second } from '../../../../src/simulation/model/duration.ts';
 import type { Task } from '../../../../src/simulation/model/objects.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { createScene, placeOf, type Scene } from './scene.ts';
 
 const nodeIds = ['n1', 'n2', 'n3'];
@@ -122,7 +123,7 @@ function expectForward(scene: Scene): void {
 }
 
 describe('a replicated service', () => {
-  it('converges to its replica count, whatever happened', () => {
+  it('converges to its replica count, whatever happened', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), times, (steps, duration) => {
         const scene = play(steps, duration);
@@ -140,7 +141,7 @@ describe('a replicated service', () => {
     );
   });
 
-  it('keeps no more history than allowed while one leader lasts', () => {
+  it('keeps no more history than allowed while one leader lasts', inBothTiers, () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -161,7 +162,7 @@ describe('a replicated service', () => {
     );
   });
 
-  it('leaves nothing behind when it is deleted', () => {
+  it('leaves nothing behind when it is deleted', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 15 }), times, (steps, duration) => {
         const scene = play(steps, duration);
@@ -173,7 +174,7 @@ describe('a replicated service', () => {
     );
   });
 
-  it('behaves the same when the orchestrators are saved and loaded at any time', () => {
+  it('behaves the same when the orchestrators are saved and loaded at any time', inBothTiers, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 10 }), times, (steps, duration) => {
         expect(play(steps, duration, true).stage.commits).toEqual(play(steps, duration).stage.commits);
@@ -186,35 +187,39 @@ describe('a replicated service', () => {
 describe('an undisturbed update', () => {
   const spread = fc.array(fc.nat(9), { minLength: 1, maxLength: 7 });
 
-  it('takes down no more slots than its parallelism, or none with start-first, and completes', () => {
-    fc.assert(
-      fc.property(
-        config,
-        fc.integer({ min: 1, max: 7 }),
-        fc.record({ prepare: spread, start: spread, stop: spread }),
-        (update, replicas, lasting) => {
-          // Each slot has its own timings, so that the update workers get out of step.
-          const own = (of: readonly number[]) => (task: Task) => (of[task.slot % of.length] ?? 0) * second;
-          const scene = createScene({
-            prepare: own(lasting.prepare),
-            start: own(lasting.start),
-            stop: own(lasting.stop),
-          });
-          scene.create({ replicas, update });
-          scene.advance(60);
-          scene.update({ image: 'v2' });
-          const allowed =
-            update.order === 'start-first' ? 0 : update.parallelism === 0 ? replicas : update.parallelism;
-          for (let time = 0; time < 600 && scene.service().updateStatus?.state === 'updating'; time++) {
-            expect(replicas - slotsUp(scene).size).toBeLessThanOrEqual(allowed);
-            scene.advance(1);
-          }
-          expect(scene.service().updateStatus?.state).toBe('completed');
-          scene.advance(60);
-          expect(scene.running()).toEqual(Array.from({ length: replicas }, (_, slot) => `${slot + 1}:v2`));
-        },
-      ),
-      { numRuns: 100 },
-    );
-  });
+  it(
+    'takes down no more slots than its parallelism, or none with start-first, and completes',
+    inBothTiers,
+    () => {
+      fc.assert(
+        fc.property(
+          config,
+          fc.integer({ min: 1, max: 7 }),
+          fc.record({ prepare: spread, start: spread, stop: spread }),
+          (update, replicas, lasting) => {
+            // Each slot has its own timings, so that the update workers get out of step.
+            const own = (of: readonly number[]) => (task: Task) => (of[task.slot % of.length] ?? 0) * second;
+            const scene = createScene({
+              prepare: own(lasting.prepare),
+              start: own(lasting.start),
+              stop: own(lasting.stop),
+            });
+            scene.create({ replicas, update });
+            scene.advance(60);
+            scene.update({ image: 'v2' });
+            const allowed =
+              update.order === 'start-first' ? 0 : update.parallelism === 0 ? replicas : update.parallelism;
+            for (let time = 0; time < 600 && scene.service().updateStatus?.state === 'updating'; time++) {
+              expect(replicas - slotsUp(scene).size).toBeLessThanOrEqual(allowed);
+              scene.advance(1);
+            }
+            expect(scene.service().updateStatus?.state).toBe('completed');
+            scene.advance(60);
+            expect(scene.running()).toEqual(Array.from({ length: replicas }, (_, slot) => `${slot + 1}:v2`));
+          },
+        ),
+        { numRuns: 100 },
+      );
+    },
+  );
 });

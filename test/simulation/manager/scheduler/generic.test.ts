@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { claim, deduct, hasEnough, reclaim } from '../../../../src/simulation/manager/scheduler/generic.ts';
 import type { GenericResource } from '../../../../src/simulation/model/spec.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 const gpu = (value: number): GenericResource => ({ kind: 'gpu', value });
 const fpga = (...names: readonly string[]): GenericResource[] =>
@@ -64,7 +65,7 @@ describe('reclaim', () => {
     expect(reclaim([], [gpu(2)], [])).toEqual([]);
   });
 
-  test('undoes a claim, whatever was claimed', () => {
+  test('undoes a claim, whatever was claimed', inBothTiers, () => {
     const offer = fc.tuple(fc.nat(5), fc.nat(3)).map(([amount, names]) => {
       const amounts = amount === 0 ? [] : [gpu(amount)];
       return [...amounts, ...fpga(...['x', 'y', 'z'].slice(0, names))];

@@ -2,9 +2,10 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { plans, run, violations } from './plan.ts';
 
-test('nothing is over-committed, and an explanation counts every node once', () => {
+test('nothing is over-committed, and an explanation counts every node once', inBothTiers, () => {
   fc.assert(
     fc.property(plans, (drawn) => {
       expect(violations(run(drawn))).toEqual([]);
@@ -12,7 +13,7 @@ test('nothing is over-committed, and an explanation counts every node once', () 
   );
 });
 
-test('a new leader rebuilds the state of the old one', () => {
+test('a new leader rebuilds the state of the old one', inBothTiers, () => {
   fc.assert(
     fc.property(plans, (drawn) => {
       const swarm = run(drawn);
@@ -33,7 +34,7 @@ test('a new leader rebuilds the state of the old one', () => {
   );
 });
 
-test('state is plain data', () => {
+test('state is plain data', inBothTiers, () => {
   fc.assert(
     fc.property(plans, (drawn) => {
       const state = run(drawn).state();

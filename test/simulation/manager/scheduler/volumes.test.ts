@@ -6,6 +6,7 @@ import { volumeSpec } from '../../../../src/simulation/model/defaults.ts';
 import type { Labels, Mount, VolumeSpec } from '../../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
 import type { Transaction } from '../../../../src/simulation/store/transaction.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import type { ServiceRequest } from '../../model/specs.ts';
 import { makeTask } from '../fixtures.ts';
 import {
@@ -266,7 +267,7 @@ describe('a preassigned task', () => {
   });
 });
 
-it('no volume ever has more users than its sharing and scope allow (property)', () => {
+it('no volume ever has more users than its sharing and scope allow (property)', inBothTiers, () => {
   const fields = fc.record({
     scope: fc.constantFrom('single' as const, 'multi' as const),
     sharing: fc.constantFrom('none' as const, 'readonly' as const, 'onewriter' as const, 'all' as const),

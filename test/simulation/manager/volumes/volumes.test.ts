@@ -16,6 +16,7 @@ import type { PublishState, Volume } from '../../../../src/simulation/model/obje
 import type { Labels, VolumeSpec } from '../../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
 import type { Transaction } from '../../../../src/simulation/store/transaction.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 import { makeFile, makeTask } from '../fixtures.ts';
 import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
@@ -129,28 +130,32 @@ describe('the volume manager', () => {
     expect(stage.store.get('volume', id)).toBeUndefined();
   });
 
-  it('brings every volume to its desired state, whatever was requested meanwhile (property)', () => {
-    const ask = fc.record({
-      node: fc.constantFrom('n1', 'n2', 'n3'),
-      wait: fc.integer({ min: 0, max: 2_500 }),
-      act: fc.constantFrom('want' as const, 'leave' as const, 'restart' as const),
-    });
-    fc.assert(
-      fc.property(fc.array(ask, { maxLength: 12 }), (asks) => {
-        const { stage, id } = createScene();
-        for (const { node, wait, act } of asks) {
-          const state = volume(stage, id).publish.find(({ nodeId }) => nodeId === node)?.state;
-          if (act === 'restart') stage.restart();
-          if (act === 'want' && state === undefined) publish(stage, id, node, 'pending-publish');
-          if (act === 'leave' && state === 'published') publish(stage, id, node, 'pending-unpublish');
-          stage.advance(wait * millisecond);
-        }
-        stage.advance(minute);
-        expect(volume(stage, id).pluginVolumeId).toBe(`csi-${id}`);
-        expect(volume(stage, id).publish.every(({ state }) => state === 'published')).toBe(true);
-      }),
-    );
-  });
+  it(
+    'brings every volume to its desired state, whatever was requested meanwhile (property)',
+    inBothTiers,
+    () => {
+      const ask = fc.record({
+        node: fc.constantFrom('n1', 'n2', 'n3'),
+        wait: fc.integer({ min: 0, max: 2_500 }),
+        act: fc.constantFrom('want' as const, 'leave' as const, 'restart' as const),
+      });
+      fc.assert(
+        fc.property(fc.array(ask, { maxLength: 12 }), (asks) => {
+          const { stage, id } = createScene();
+          for (const { node, wait, act } of asks) {
+            const state = volume(stage, id).publish.find(({ nodeId }) => nodeId === node)?.state;
+            if (act === 'restart') stage.restart();
+            if (act === 'want' && state === undefined) publish(stage, id, node, 'pending-publish');
+            if (act === 'leave' && state === 'published') publish(stage, id, node, 'pending-unpublish');
+            stage.advance(wait * millisecond);
+          }
+          stage.advance(minute);
+          expect(volume(stage, id).pluginVolumeId).toBe(`csi-${id}`);
+          expect(volume(stage, id).publish.every(({ state }) => state === 'published')).toBe(true);
+        }),
+      );
+    },
+  );
 });
 
 describe('the control API', () => {

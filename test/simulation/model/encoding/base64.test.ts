@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../../../src/simulation/model/encoding/base64.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
-it('matches standard Base64 and round-trips (property)', () => {
+it('matches standard Base64 and round-trips (property)', inBothTiers, () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       const encoded = encodeBase64(text);

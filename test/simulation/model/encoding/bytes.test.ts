@@ -4,8 +4,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../../../src/simulation/model/encoding/base64.ts';
 import { bytesOfText, escapedByte, textOfBytes } from '../../../../src/simulation/model/encoding/bytes.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
-test('all bytes round-trip through a string and through Base64', () => {
+test('all bytes round-trip through a string and through Base64', inBothTiers, () => {
   const near = fc.constantFrom(0x41, 0x80, 0xbf, 0xc2, 0xe0, 0xa0, 0xed, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xff);
   const bytes = fc.oneof(
     fc.uint8Array(),
@@ -21,7 +22,7 @@ test('all bytes round-trip through a string and through Base64', () => {
   );
 });
 
-test('valid UTF-8 decodes to plain text, including its byte order mark', () => {
+test('valid UTF-8 decodes to plain text, including its byte order mark', inBothTiers, () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(textOfBytes(new TextEncoder().encode(`\ufeff${text}`))).toBe(`\ufeff${text}`);

@@ -7,6 +7,7 @@ import {
   parseImage,
   withDefaultTag,
 } from '../../../../src/simulation/model/images/image.ts';
+import { inBothTiers } from '../../../support/tiers.ts';
 
 const sha = `sha256:${'0123456789abcdef'.repeat(4)}`;
 
@@ -60,7 +61,7 @@ test('the tag latest is added only if there is neither a tag nor a digest', () =
   expect(familiarImage(withDefaultTag(parseImage(`nginx@${sha}`)))).toBe(`nginx@${sha}`);
 });
 
-test('both forms of a reference mean the same image', () => {
+test('both forms of a reference mean the same image', inBothTiers, () => {
   const name = fc.stringMatching(/^[a-z0-9]{1,6}$/);
   const domain = fc.constantFrom('', 'docker.io/', 'quay.io/', 'localhost:5000/', 'docker.io/library/');
   const tag = fc.constantFrom('', ':1', ':latest');

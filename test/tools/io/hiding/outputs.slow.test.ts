@@ -7,12 +7,14 @@ import { inspect } from 'node:util';
 import { gunzipSync, inflateSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
-import { assertScenario, holds, type Lab, plans } from '../../../../src/testing.ts';
+import { type Lab, plans } from '../../../../src/testing.ts';
 import { forgetValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { inProcess } from '../../../apps/cli/in-process.ts';
 import { cliDefinition } from '../../../released/names.ts';
+import { assertScenario, holds } from '../../../support/brief-library.ts';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { folderWith } from '../../project/folders.ts';
 
 const mark = 'Qz7mark';
@@ -143,7 +145,7 @@ describe.each(definitions.filter(({ name }) => name in argumentsOf))(
   },
 );
 
-test.each(workloads)('the playground file of %s has no planted value', (...args) => {
+test.each(tierItems(workloads))('the playground file of %s has no planted value', inBothTiers, (...args) => {
   // It is packed from the build of 'vite.web.config.ts'.
   const folder = folderWith(files);
   execFileSync(process.execPath, [cli, 'play', ...args, '--html', 'page.html'], {
@@ -157,7 +159,7 @@ test.each(workloads)('the playground file of %s has no planted value', (...args)
   expect(leaksIn(recording).filter((leak) => leak.includes(mark))).toEqual([]);
 });
 
-test('a child process passes on the values that only its runs have used', () => {
+test('a child process passes on the values that only its runs have used', inFullRun, () => {
   const script = `lab cluster --managers 1 --workers 1
 docker service create -q --name web --constraint node.hostname==worker1 nginx
 lab faults begin; sleep 100

@@ -17,6 +17,7 @@ import { scenarioHash } from '../../../../src/tools/run/workload-file.ts';
 import { runSelfTestJob } from '../../../../src/tools/self-test/strategy.ts';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { defaults, noFiles } from '../../campaign/harness.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
@@ -74,7 +75,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     return { outcomes: outcomes.sort(bySeed), said, trouble };
   }
 
-  test('a self-test and a campaign at once have the outcomes of local ones', async () => {
+  test('a self-test and a campaign at once have the outcomes of local ones', inFullRun, async () => {
     const one = drawn(1, 2);
     const selfTest = { ...defaults, project: undefined };
     const other = drawn(6, 9);
@@ -110,21 +111,25 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(trouble).toContain('is not below the folder in which a worker or merge runs');
   });
 
-  test('the shard of a worker that is killed is taken up by another, and counts once', async () => {
-    const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
-    await events.waitUntilReady();
-    const begun = new Promise((resolve) => events.once('active', resolve));
-    const victim = await startWorker(redis.address);
-    const seeds = drawn(1, 3);
-    const running = run(seeds);
-    await begun;
-    await kill(victim);
-    await events.close();
-    await startWorker(redis.address);
-    expect(await running).toEqual({ outcomes: await locally(seeds), said: [], trouble: undefined });
-  });
+  test(
+    'the shard of a worker that is killed is taken up by another, and counts once',
+    inFullRun,
+    async () => {
+      const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
+      await events.waitUntilReady();
+      const begun = new Promise((resolve) => events.once('active', resolve));
+      const victim = await startWorker(redis.address);
+      const seeds = drawn(1, 3);
+      const running = run(seeds);
+      await begun;
+      await kill(victim);
+      await events.close();
+      await startWorker(redis.address);
+      expect(await running).toEqual({ outcomes: await locally(seeds), said: [], trouble: undefined });
+    },
+  );
 
-  test('Redis may come back, even if it has forgotten everything', async () => {
+  test('Redis may come back, even if it has forgotten everything', inFullRun, async () => {
     await startWorker(redis.address);
     const seeds = drawn(1, 6);
     let isHit = false;

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { holds, plans, tolerance } from 'swarmlab/testing';
+import { plans } from 'swarmlab/testing';
 import { campaignCommand } from '../../../../src/apps/cli/campaign/campaign.ts';
 import { mergeCommand } from '../../../../src/apps/cli/campaign/merge.ts';
 import { runCommand } from '../../../../src/apps/cli/run/run.ts';
@@ -16,6 +16,8 @@ import { checkStack } from '../../../../src/tools/stack-check/check.ts';
 import { verdictOf } from '../../../../src/tools/stack-check/result.ts';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
 import { captured } from '../../../apps/cli/captured.ts';
+import { holds, tolerance } from '../../../support/brief-library.ts';
+import { withSteps } from '../../../support/report-steps.ts';
 import type { System } from './system.ts';
 
 /** What narrows the faults. Default options have none of it. */
@@ -70,7 +72,9 @@ export async function failsWith(
   faults: string,
   seed: string,
 ): Promise<boolean> {
-  const { err } = await captured(() => runCommand(scriptIn(project), { project, faults, seed, quiet: true }));
+  const { err } = await captured(() =>
+    runCommand(scriptIn(project), { ...withSteps(), project, faults, seed, quiet: true }),
+  );
   return err.includes(symptom);
 }
 
@@ -101,7 +105,7 @@ async function campaign(project: string, { narrowing, seeds, shards }: Options):
     ...(kinds && { faultKinds: kinds }),
     ...(duration && { faultDuration: duration }),
   };
-  const flags = { ...faults, project, seeds, workers: 1, json: true };
+  const flags = { ...withSteps(), ...faults, project, seeds, workers: 1, json: true };
   const outputs = [];
   for (let number = 1; number <= shards; number++)
     outputs.push(
@@ -110,7 +114,8 @@ async function campaign(project: string, { narrowing, seeds, shards }: Options):
   const file = join(project, 'shards.json');
   writeFileSync(file, outputs.map(({ out }) => out).join(''));
   const { out, err } =
-    (shards === 1 && outputs[0]) || (await captured(() => mergeCommand([file], { json: true })));
+    (shards === 1 && outputs[0]) ||
+    (await captured(() => mergeCommand([file], { ...withSteps(), json: true })));
   const { verdict, caveats = [] } = JSON.parse(out.trim().split('\n').at(-1) ?? '');
   return { frontEnd: 'campaign', verdict, caveats, text: `${err}${out.match(/"broken":\{.*?\}/g) ?? ''}` };
 }
@@ -163,7 +168,13 @@ function answerOf({ properties, files }: Report, isMet: boolean): Answer {
 }
 
 async function searchCommand(project: string, system: System, options: Options): Promise<Answer> {
-  const flags = { ...searchOptions(project, system, options), require: 1, workers: 1, json: true };
+  const flags = {
+    ...withSteps(),
+    ...searchOptions(project, system, options),
+    require: 1,
+    workers: 1,
+    json: true,
+  };
   const { code, out } = await captured(() => toleranceCommand([scriptIn(project)], flags));
   return answerOf(JSON.parse(out), code === 0);
 }

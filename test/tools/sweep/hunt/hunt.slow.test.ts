@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
-import { caseCount, firstSeed } from '../../../support/cases.ts';
+import { caseCount, firstSeed, inFullRun } from '../../../support/tiers.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, failsWith, someOptions } from './front-ends.ts';
@@ -39,20 +39,24 @@ function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: st
 }
 
 // A sound system takes longest, because no violation ends its search.
-test.each(cases.slice(0, caseCount(1, 4)))('$i: a sound system passes', async ({ i, sound, options }) => {
-  const isDefault = Object.keys(options.narrowing).length === 0;
-  for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
-    const context = JSON.stringify({ answer, options, sound });
-    // Narrowed faults may miss a property, which is then rightly not tested.
-    expect.soft(isDefault ? ['held'] : ['held', 'not tested'], context).toContain(answer.verdict);
-    // The database's file server is a simplification of its own.
-    const limit = 'db' in sound.services ? 3 : 2;
-    if (isDefault && sound.managers === 3)
-      expect.soft(answer.caveats.length, context).toBeLessThanOrEqual(limit);
-  }
-});
+test.each(cases.slice(0, caseCount(4)))(
+  '$i: a sound system passes',
+  inFullRun,
+  async ({ i, sound, options }) => {
+    const isDefault = Object.keys(options.narrowing).length === 0;
+    for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
+      const context = JSON.stringify({ answer, options, sound });
+      // Narrowed faults may miss a property, which is then rightly not tested.
+      expect.soft(isDefault ? ['held'] : ['held', 'not tested'], context).toContain(answer.verdict);
+      // The database's file server is a simplification of its own.
+      const limit = 'db' in sound.services ? 3 : 2;
+      if (isDefault && sound.managers === 3)
+        expect.soft(answer.caveats.length, context).toBeLessThanOrEqual(limit);
+    }
+  },
+);
 
-test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, options, flaw }) => {
+test.each(cases)('$i: $name does not pass in silence', inFullRun, async ({ i, sound, options, flaw }) => {
   const { property, witnesses, costsQuorum, other, skipsCheck, skipsSearch } = flaw;
   const { symptom = `${JSON.stringify(property)} is violated` } = flaw;
   const flawed = { ...flaw.plant(sound), properties: [property] };

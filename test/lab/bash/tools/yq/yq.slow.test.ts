@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { fromPlain, toPlain } from '../../../../../src/lab/bash/tools/yq/values.ts';
 import { editedText, parseYaml } from '../../../../../src/lab/bash/tools/yq/yaml-documents.ts';
+import { inBothTiers } from '../../../../support/tiers.ts';
 import { runWith } from '../../../shell/run.ts';
 import { files } from './files.ts';
 
@@ -83,7 +84,7 @@ test('an edited stack file deploys', async () => {
   expect(out).toBe('2\n1\n');
 });
 
-test('an edited document has the value that it was given', () => {
+test('an edited document has the value that it was given', inBothTiers, () => {
   const key = fc.constantFrom('a', 'b', 'c', '1', 'no');
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof(
