@@ -120,7 +120,7 @@ export const mayDoIo: readonly string[] = [
   'src/tools/campaign/regressions.ts', // keeps counterexamples in a file
   'src/apps/testing/progress.ts', // tells how long a test has run
   'src/tools/campaign/setup.ts', // hashes the files of a campaign
-  'src/cli.ts', // parses the command line and sets the exit code
+  'src/cli.ts', // passes on the command line
   'src/apps/cli/', // the commands: streams, signals, the wall clock
   'src/apps/client/environment.ts', // writes the Docker configuration of a user's program
   'src/apps/client/host-process.ts', // starts and ends that program

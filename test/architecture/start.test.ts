@@ -32,6 +32,7 @@ test('the command line is read without the lab', () => {
     'src/apps/cli/help.ts',
     'src/apps/cli/options.ts',
     'src/apps/cli/output-option.ts',
+    'src/apps/cli/program.ts',
     'src/cli.ts',
     'src/lab/base/exit-codes.ts',
     'src/lab/base/json-text.ts',

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Project } from '../docs/project.ts';
 import { needs } from '../support/installed.ts';
+import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
 const { released, folder, shell, swarmlab } = filesOf('0.4.0');
@@ -51,7 +52,7 @@ test('a baseline accepts its finding', async () => {
   });
 });
 
-test('the program works', ({ onTestFinished }) => {
+test('the program works', inFullRun, ({ onTestFinished }) => {
   needs('posix');
   const project = new Project();
   onTestFinished(() => project.remove());

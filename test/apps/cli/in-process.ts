@@ -4,12 +4,20 @@
 import process from 'node:process';
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
+import { type ReportStep, withSteps } from '../../support/report-steps.ts';
 import { captured } from './captured.ts';
 
-const entry = new URL('../../../src/cli.ts', import.meta.url);
+const entry = new URL('../../../src/apps/cli/program.ts', import.meta.url);
 let runs = 0;
 
-export async function inProcess(args: readonly string[], folder = process.cwd(), input = '') {
+/** @param kept the costly steps of a report that the tests are about */
+export function inProcessWith(...kept: readonly ReportStep[]) {
+  return (args: readonly string[], folder = process.cwd(), input = '') => run(args, folder, input, kept);
+}
+
+export const inProcess = inProcessWith();
+
+async function run(args: readonly string[], folder: string, input: string, kept: readonly ReportStep[]) {
   const [argv, cwd] = [process.argv, process.cwd()];
   // The command would leave a listener that ends this process.
   const listening = vi.spyOn(process.stdout, 'on').mockReturnThis();
@@ -19,9 +27,10 @@ export async function inProcess(args: readonly string[], folder = process.cwd(),
   process.chdir(folder);
   try {
     return await captured(async () => {
-      // The module runs the command when it is loaded, and each URL is loaded once.
+      // A program runs one command line, and each URL is loaded once.
       runs += 1;
-      await import(`${entry}?${runs}`);
+      const { runProgram } = await import(`${entry}?${runs}`);
+      await runProgram(args, withSteps(...kept));
       return Number(process.exitCode);
     });
   } finally {

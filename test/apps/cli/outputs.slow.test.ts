@@ -51,44 +51,50 @@ async function allCommands() {
   );
 }
 
-test('every flag that names a file is a known input, or an output that refuses the inputs of its run', async () => {
-  const inputs = ['envFile', 'composeFile', 'swarm', 'project', 'from', 'load'];
-  const tried = [];
-  for (const { words, options, takesFiles } of await allCommands())
-    for (const option of options) {
-      const name = option.attributeName();
-      if (!/<(file|path)>/.test(option.flags) || inputs.includes(name)) continue;
-      expect(options.some((each) => each instanceof OutputOption && each.attributeName() === name)).toBe(
-        true,
-      );
-      // An empty file is of no kind, so only its being an input protects it.
-      let runs = [['stack.yml'], ['deploy.sh']];
-      if (name === 'fixed')
-        runs = [
-          ['swarmlab.yml', '.'],
-          ['empty.env', 'stack.yml', '--dotenv', 'empty.env'],
-        ];
-      else if (takesFiles)
-        runs = [
-          ['stack.yml', '.'],
-          ['deploy.sh', 'deploy.sh'],
-          ['./empty.env', 'empty.env'],
-        ];
-      for (const rest of runs) {
-        const args = [...words, `${option.long}`, ...rest];
-        const { code, out, err } = await inProcess(args, folder);
-        expect({ args, out, err, failed: code > 0, files: contents() }).toEqual({
-          args,
-          out: '',
-          err: expect.stringMatching(/^--\S+ \S+: that file is (not|an input).*\n$/),
-          failed: true,
-          files,
-        });
+test(
+  'every flag that names a file is a known input, or an output that refuses the inputs of its run',
+  inFullRun,
+  async () => {
+    const inputs = ['envFile', 'composeFile', 'swarm', 'project', 'from', 'load'];
+    const tried = [];
+    for (const { words, options, takesFiles } of await allCommands())
+      for (const option of options) {
+        const name = option.attributeName();
+        if (!/<(file|path)>/.test(option.flags) || inputs.includes(name)) continue;
+        expect(options.some((each) => each instanceof OutputOption && each.attributeName() === name)).toBe(
+          true,
+        );
+        // An empty file is of no kind, so only its being an input protects it.
+        let runs = [['stack.yml'], ['deploy.sh']];
+        if (name === 'fixed')
+          runs = [
+            ['swarmlab.yml', '.'],
+            ['empty.env', 'stack.yml', '--dotenv', 'empty.env'],
+          ];
+        else if (takesFiles)
+          runs = [
+            ['stack.yml', '.'],
+            ['deploy.sh', 'deploy.sh'],
+            ['./empty.env', 'empty.env'],
+          ];
+        for (const rest of runs) {
+          const args = [...words, `${option.long}`, ...rest];
+          const { code, out, err } = await inProcess(args, folder);
+          expect({ args, out, err, failed: code > 0, files: contents() }).toEqual({
+            args,
+            out: '',
+            err: expect.stringMatching(/^--\S+ \S+: that file is (not|an input).*\n$/),
+            failed: true,
+            files,
+          });
+        }
+        tried.push([...words, option.long].join(' '));
       }
-      tried.push([...words, option.long].join(' '));
-    }
-  expect(tried).toEqual(expect.arrayContaining(['shell --save', 'check --mended', 'tolerance merge --html']));
-});
+    expect(tried).toEqual(
+      expect.arrayContaining(['shell --save', 'check --mended', 'tolerance merge --html']),
+    );
+  },
+);
 
 test('one refused flag keeps the others from writing', async () => {
   const args = ['check', 'stack.yml', '--junit', 'old.xml', '--html', 'out', '--sarif', './out', '--json'];
@@ -152,14 +158,14 @@ test('a campaign whose pipe is closed leaves no earlier report', inFullRun, () =
   expect(read('old.xml')).toContain('has not finished');
 });
 
-test('standard output and a pipe get each report once', () => {
+test('standard output and a pipe get each report once', inFullRun, () => {
   bash('swarmlab check stack.yml --junit /dev/stdout --sarif >(cat >piped) >printed; wait $!');
   expect(read('printed').match(/<testsuites>/g)).toHaveLength(1);
   expect(read('printed')).not.toMatch(/^<\?xml/);
   expect(JSON.parse(read('piped')).runs[0].invocations).toEqual([{ executionSuccessful: true }]);
 });
 
-test('the shell saves over the session that it has loaded, and over no other file', () => {
+test('the shell saves over the session that it has loaded, and over no other file', inFullRun, () => {
   const { stdout, stderr } = bash(`
     echo 'lab save stack.yml; lab plan deploy.sh; lab save s.json' | swarmlab shell --managers 1 --workers 0
     echo | swarmlab shell --load s.json --save s.json`);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { hasTerminals, RealTerminal } from '../../lab/shell/real-terminal.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -81,7 +82,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     );
   });
 
-  test('the history can be recalled, also in another shell', async () => {
+  test('the history can be recalled, also in another shell', inFullRun, async () => {
     const env = { XDG_STATE_HOME: join(folder, 'state') };
     const first = new RealTerminal(small, { env });
     await first.run('echo the first');
@@ -107,7 +108,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     await second.until(({ row }) => row.startsWith("(failed reverse-i-search)`secret':"));
   });
 
-  test('a saved world outlives the shell', async () => {
+  test('a saved world outlives the shell', inFullRun, async () => {
     const first = new RealTerminal(`${small} --save left.json`, { cwd: folder });
     await first.run('docker service create -d --name web nginx');
     await first.run('lab save mine.json');
@@ -152,7 +153,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     expect(existsSync(join(folder, 'a.txt'))).toBe(false);
   });
 
-  test('closing the terminal saves the session', async () => {
+  test('closing the terminal saves the session', inFullRun, async () => {
     const terminal = new RealTerminal(`${small} --save closed.json`, { cwd: folder });
     await terminal.prompt();
     terminal.hangUp('SIGTERM');

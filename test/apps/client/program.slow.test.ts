@@ -12,7 +12,7 @@ import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/campai
 import { holds } from '../../support/brief-library.ts';
 import { cli } from '../../support/built.ts';
 import { isInstalled, needs } from '../../support/installed.ts';
-import { inBothTiers, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { captured } from '../cli/captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));
@@ -120,7 +120,7 @@ test.each<[Partial<ProgramFlags>, number, string]>([
   expect(result.code).toBe(code);
 });
 
-test('the final state is checked after a program that keeps running, too', async () => {
+test('the final state is checked after a program that keeps running, too', inFullRun, async () => {
   const flags = { faults: 'none', duration: '2s', verify: ['false'] };
   const { out } = await campaign(daemon, flags);
   expect(out).toContain('it has run for its duration, but "false" fails: exit status 1');

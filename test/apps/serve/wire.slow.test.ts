@@ -5,6 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { maxUnreadBytes, writeOrCutOff } from '../../../src/apps/serve/output.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { openServer } from './instant-runner.ts';
 import { serve } from './served.ts';
 
@@ -85,34 +86,38 @@ test.each([
   expect((await request('POST', '/swarm/init', body)).status).toBe(status);
 });
 
-test('the server closes the socket of a client that left a silent stream, or in the middle of its request', async () => {
-  const { server, port, close } = await openServer();
-  const url = `http://127.0.0.1:${port}`;
-  await (await fetch(`${url}/images/create?fromImage=alpine&tag=latest`, { method: 'POST' })).text();
-  const create = {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: '{"Image":"alpine"}',
-  };
-  await fetch(`${url}/containers/create?name=box`, create);
-  const attach = 'POST /containers/box/attach?stream=1&stdout=1';
-  for (const [line, length] of [
-    [attach, 0],
-    [attach, 10],
-    ['GET /events', 0],
-  ]) {
-    const client = connect(port, '127.0.0.1');
-    const [socket]: Socket[] = await once(server, 'connection');
-    const closed = new Promise((resolve) => socket?.on('close', () => resolve('closed')));
-    client.write(
-      `${line} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${length}\r\n\r\n`,
-    );
-    await (length === 0 ? once(client, 'data') : once(server, 'upgrade'));
-    client.destroy();
-    expect(await closed).toBe('closed');
-  }
-  await close();
-});
+test(
+  'the server closes the socket of a client that left a silent stream, or in the middle of its request',
+  inFullRun,
+  async () => {
+    const { server, port, close } = await openServer();
+    const url = `http://127.0.0.1:${port}`;
+    await (await fetch(`${url}/images/create?fromImage=alpine&tag=latest`, { method: 'POST' })).text();
+    const create = {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: '{"Image":"alpine"}',
+    };
+    await fetch(`${url}/containers/create?name=box`, create);
+    const attach = 'POST /containers/box/attach?stream=1&stdout=1';
+    for (const [line, length] of [
+      [attach, 0],
+      [attach, 10],
+      ['GET /events', 0],
+    ]) {
+      const client = connect(port, '127.0.0.1');
+      const [socket]: Socket[] = await once(server, 'connection');
+      const closed = new Promise((resolve) => socket?.on('close', () => resolve('closed')));
+      client.write(
+        `${line} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${length}\r\n\r\n`,
+      );
+      await (length === 0 ? once(client, 'data') : once(server, 'upgrade'));
+      client.destroy();
+      expect(await closed).toBe('closed');
+    }
+    await close();
+  },
+);
 
 test('a reader is cut off only once it is more than the limit behind', () => {
   const stalled = new Writable({ write: () => {} });

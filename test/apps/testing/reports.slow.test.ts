@@ -7,7 +7,7 @@ import { type Lab, type LabProperty, type PlanOptions, planOf, plans, toleranceT
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
 import { runScript } from '../../support/run-script.ts';
-import { inBothTiers, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const writer = 'docker service create --name writer --constraint node.role==worker writer:1';
@@ -53,7 +53,7 @@ test.each<[string, PlanOptions]>(
   },
 );
 
-test('a smaller swarm gets no faults beyond a minority of its managers', async () => {
+test('a smaller swarm gets no faults beyond a minority of its managers', inFullRun, async () => {
   const run = reportOf({
     name: 'at most one is off',
     when: 'always',

@@ -7,7 +7,7 @@ import { type Lab, type PlanOptions, plans, type SystemOptions, type TestPlan } 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { libraryWith } from '../../support/brief-library.ts';
-import { inBothTiers, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const { assertScenario, holds, tolerance } = libraryWith('odds');
@@ -43,10 +43,16 @@ describe('a plan', () => {
     expect(property.verdict).toBe('violated');
   });
 
-  test.each<[string, string[], (plan: TestPlan) => TestPlan]>([
-    ['a copy', [pinned], (plan) => JSON.parse(JSON.stringify(plan))],
-    ['a line that is added', [], (plan) => ({ ...plan, lines: [{ at: '0s', type: pinned }, ...plan.lines] })],
-  ])('meets the obligations of %s', async (_, setup, change) => {
+  test.each<[string, string[], (plan: TestPlan) => TestPlan]>(
+    tierItems<[string, string[], (plan: TestPlan) => TestPlan]>([
+      ['a copy', [pinned], (plan) => JSON.parse(JSON.stringify(plan))],
+      [
+        'a line that is added',
+        [],
+        (plan) => ({ ...plan, lines: [{ at: '0s', type: pinned }, ...plan.lines] }),
+      ],
+    ]),
+  )('meets the obligations of %s', inBothTiers, async (_, setup, change) => {
     const swarms = plans({ managers: [1], workers: [5], setup, faults: { concurrent: 1 } }).map(change);
     await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow('after the loss');
   });
@@ -214,7 +220,7 @@ test('a cluster that is not used is said', async () => {
   await expect(tolerance('own.sh', { cluster })).rejects.toThrow('a swarm of its own');
 });
 
-test('a failure names the guessed size of the machines', async () => {
+test('a failure names the guessed size of the machines', inFullRun, async () => {
   const properties = ['eventually large_db.running = 0'];
   await expect(assertScenario('large.yml', { properties })).rejects.toThrow(/assumed .*machine/);
 });

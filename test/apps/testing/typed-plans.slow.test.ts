@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
 import { holds, tolerance } from '../../support/brief-library.ts';
-import { inBothTiers, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const create = 'docker service create --name web --replicas 3 nginx';
@@ -44,7 +44,7 @@ test('a function is a setup', async () => {
   expect(property.verdict).toBe('held');
 });
 
-test('a comment does not replace the default property, and a property does', async () => {
+test('a comment does not replace the default property, and a property does', inFullRun, async () => {
   expect(await reportOf(holds().assert(plans({ ...small, file: 'pending.sh' }), few))).toMatch(
     /all converged: violated/,
   );
@@ -90,12 +90,14 @@ test('the replay of a script has its generated swarm, whatever its comments say'
   );
 });
 
-test.each<[PlanOptions, number]>([
-  [{ file: 'web.mjs' }, 2],
-  [{ file: 'web.mjs', managers: [5], workers: [6] }, 11],
-  [{ scenario }, 2],
-  [{ scenario, workers: [4] }, 5],
-])('%j has %i nodes', async (options, count) => {
+test.each<[PlanOptions, number]>(
+  tierItems<[PlanOptions, number]>([
+    [{ file: 'web.mjs' }, 2],
+    [{ file: 'web.mjs', managers: [5], workers: [6] }, 11],
+    [{ scenario }, 2],
+    [{ scenario, workers: [4] }, 5],
+  ]),
+)('%j has %i nodes', inBothTiers, async (options, count) => {
   const property = holds({ name: 'size', when: 'eventually', holds: (lab) => lab.nodes().length === count });
   await property.assert(plans({ ...options, faults: { kinds: ['crash'], concurrent: 1 } }), { numRuns: 1 });
   expect(property.verdict).toBe('held');
@@ -132,8 +134,9 @@ test('the error of a setup is the cause of its report', inBothTiers, async () =>
   });
 });
 
-test.each([scenario, 'own.sh'])(
+test.each(tierItems([scenario, 'own.sh']))(
   'a search of %j takes a condition in TypeScript, and its replay fails',
+  inBothTiers,
   async (target) => {
     const onWorker: LabProperty = {
       name: 'worker1 works',

@@ -84,10 +84,12 @@ describe('the obligations', () => {
     expect(await under({ concurrent: 1 })).toMatchObject({ verdict: 'held', caveats: [] });
   });
 
-  test.each([
-    ['a restart delay', '--restart-delay 2m', '5s'],
-    ['the heartbeat', '', '1m'],
-  ])('outlast %s', async (_, flags, heartbeat) => {
+  test.each(
+    tierItems([
+      ['a restart delay', '--restart-delay 2m', '5s'],
+      ['the heartbeat', '', '1m'],
+    ]),
+  )('outlast %s', inBothTiers, async (_, flags, heartbeat) => {
     const setup = (lab: Lab): void => {
       lab.swarm.setDispatcherHeartbeat(heartbeat);
       lab.wait('10s');
@@ -167,7 +169,7 @@ describe('under fc.asyncProperty, the predicate', () => {
     return fc.check(fc.asyncProperty(swarms, predicate), { seed: 1, numRuns: 2 });
   };
 
-  test('meets the obligations', async () => {
+  test('meets the obligations', inFullRun, async () => {
     expect(String((await check('--restart-max-attempts 5')).errorInstance)).toContain('violated');
     expect((await check('')).errorInstance).toBeNull();
   });

@@ -6,7 +6,7 @@ import type { Condition, Operator } from '../../../src/lab/properties/conditions
 import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { caseCount, inBothTiers, tierItems } from '../../support/tiers.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 
@@ -112,9 +112,9 @@ const needingContainers: Partial<Record<Operator, RegExp>> = {
 
 const seen = new Set<string>();
 
-test.each(tierItems(Object.entries(conditions), { inGate: (_, i) => i === 7 }))(
+test.each(Object.entries(conditions))(
   'the verdicts of `%s` equal those of a naive evaluator',
-  inBothTiers,
+  inFullRun,
   async (kind, forms) => {
     const check = fc.asyncProperty(
       plans,
@@ -194,7 +194,7 @@ test.each(tierItems(Object.entries(conditions), { inGate: (_, i) => i === 7 }))(
   },
 );
 
-test('each operator has both held and failed', () => {
+test('each operator has both held and failed', inFullRun, () => {
   expect(seen.size).toBe(8);
 });
 

@@ -2,6 +2,7 @@
 // suite compares whole distributions but is too slow to run with every change.
 
 import { expect, test } from 'vitest';
+import { inFullRun } from '../../support/tiers.ts';
 import { runWith } from './run.ts';
 
 /** The output of a script with each of the first seeds. */
@@ -45,20 +46,24 @@ test('R-R235: a call that is forwarded on a stalled connection arrives when that
   expect(all).toEqual(['3']);
 });
 
-test('R-R241: a manager rejects two tasks on an overlay as it starts, unless its agent picks its own manager', async () => {
-  const all = await outputs(
-    9,
-    `lab cluster --managers 3 --workers 0
+test(
+  'R-R241: a manager rejects two tasks on an overlay as it starts, unless its agent picks its own manager',
+  inFullRun,
+  async () => {
+    const all = await outputs(
+      9,
+      `lab cluster --managers 3 --workers 0
     docker network create -d overlay edge >/dev/null
     for net in edge host; do docker service create -q --name $net --network $net --constraint node.hostname==manager3 nginx >/dev/null; done
     ssh manager3 systemctl stop docker; sleep 30; ssh manager3 systemctl start docker; sleep 30
     for name in edge host; do docker service ps --no-trunc $name | grep -c 'swarm is not active'; done | xargs`,
-  );
-  expect(new Set(all)).toEqual(new Set(['2 0', '0 0']));
-});
+    );
+    expect(new Set(all)).toEqual(new Set(['2 0', '0 0']));
+  },
+);
 
 // On real engines, 6 of 40 were (test/conformance/real-swarm/returns/short-cuts.1.txt).
-test('R-R240: a cut of 10 s marks some of the workers as down', async () => {
+test('R-R240: a cut of 10 s marks some of the workers as down', inFullRun, async () => {
   const all = await outputs(
     8,
     `lab cluster --managers 1 --workers 20; sleep 400; from=$(date +%s)

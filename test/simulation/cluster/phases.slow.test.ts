@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
-import { caseSeeds, inBothTiers } from '../../support/tiers.ts';
+import { caseSeeds, inBothTiers, tierItems } from '../../support/tiers.ts';
 
 const seeds = caseSeeds(100, 1000).map((seed) => seed + 1);
 
@@ -42,7 +42,7 @@ const reactions: Record<string, (lab: CreatedLab) => number> = {
 
 describe.each(Object.entries(reactions))('%s', (_, reaction) => {
   // A random pause meets every timer in any phase by itself. Only the ticks of the managers need their own phases.
-  test.each([0, 2])('after %i s as soon as after a long random pause', inBothTiers, (pause) => {
+  test.each(tierItems([0, 2]))('after %i s as soon as after a long random pause', inBothTiers, (pause) => {
     const sample = (first: number, wait: (lab: CreatedLab) => number) =>
       seeds.map((seed) => {
         const lab = createLab({ managers: 3, workers: 1, seed: first + seed });

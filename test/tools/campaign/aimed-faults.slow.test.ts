@@ -5,6 +5,7 @@ import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { TestScenario } from '../../../src/lab/api/scenario.ts';
 import { scenarioWorkload } from '../../../src/tools/run/scenario-workload.ts';
 import type { FaultOptions } from '../../../src/tools/search/fault-options.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { casesOf } from './harness.ts';
 
 type Cluster = NonNullable<TestScenario['cluster']>;
@@ -71,7 +72,7 @@ test('a request loses the machine that it names', async () => {
   expect([await through('worker2'), await through('worker1')]).toEqual([true, false]);
 });
 
-test('a condition in TypeScript loses the room for its replicas', async () => {
+test('a condition in TypeScript loses the room for its replicas', inFullRun, async () => {
   const found = (count: number) =>
     isFound(
       workers(4, only('worker1', 'worker2', 'worker3')),

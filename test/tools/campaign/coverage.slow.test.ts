@@ -49,7 +49,7 @@ describe('the search', () => {
     }
   });
 
-  test('a machine that is spared is a hole, and is not lost by any case', async () => {
+  test('a machine that is spared is a hole, and is not lost by any case', inFullRun, async () => {
     const { out } = await campaign(small, 4, {
       property,
       spare: ['worker1'],
@@ -82,7 +82,7 @@ describe('the search', () => {
   });
 });
 
-test('a stack file is deployed, and its replay command names the stack', async () => {
+test('a stack file is deployed, and its replay command names the stack', inFullRun, async () => {
   const file = write(
     'shop.yml',
     'services: {db: {image: nginx, deploy: {placement: {constraints: [node.hostname == worker2]}}}}',

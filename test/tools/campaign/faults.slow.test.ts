@@ -10,6 +10,7 @@ import { evidenceText } from '../../../src/tools/sweep/evidence-text.ts';
 import { judge } from '../../../src/tools/sweep/judge.ts';
 import { openObligations } from '../../../src/tools/sweep/obligations.ts';
 import { outcomeOf } from '../../../src/tools/sweep/outcome.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { script } from './harness.ts';
 
 /** Only the random runs. coverage.slow.test.ts tests the cases. */
@@ -40,13 +41,17 @@ const limit = 'db.running >= 1 within 10m';
 const zones = `lab cluster --managers 3 --workers 3 ${['manager1:a', 'manager2:a', 'manager3:b', 'worker1:b', 'worker2:c', 'worker3:c'].map((pair) => `--label ${pair.replace(':', ':zone=')}`).join(' ')}`;
 
 describe('by default', () => {
-  test('faults range from a blip to longer than the limit, and aim at the machines of the service', async () => {
-    const { all, failed, gaps } = await campaign(pinned, 16, {}, limit);
-    expect(Math.min(...all.flatMap(({ duration }) => duration ?? []))).toBeLessThan(5 * second);
-    expect(gaps.longestFault).toBeGreaterThan(600 * second);
-    expect(all.filter(({ targets }) => targets.includes('worker7')).length).toBeGreaterThan(all.length / 5);
-    expect([failed > 0, gaps.neverHit.includes('manager1')]).toEqual([true, true]);
-  });
+  test(
+    'faults range from a blip to longer than the limit, and aim at the machines of the service',
+    inFullRun,
+    async () => {
+      const { all, failed, gaps } = await campaign(pinned, 16, {}, limit);
+      expect(Math.min(...all.flatMap(({ duration }) => duration ?? []))).toBeLessThan(5 * second);
+      expect(gaps.longestFault).toBeGreaterThan(600 * second);
+      expect(all.filter(({ targets }) => targets.includes('worker7')).length).toBeGreaterThan(all.length / 5);
+      expect([failed > 0, gaps.neverHit.includes('manager1')]).toEqual([true, true]);
+    },
+  );
 
   test('the swarm keeps its quorum, and loses only the zones that it can spare', async () => {
     const { all, gaps, failed, runs, evidence } = await campaign(zones, 25, {}, 'has quorum');

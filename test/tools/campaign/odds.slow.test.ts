@@ -12,6 +12,7 @@ import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scenarioWorkload } from '../../../src/tools/run/scenario-workload.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import type { Workload } from '../../../src/tools/run/workload.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const create = (name: string, flags: string): string =>
   `docker service create -q --name ${name} --constraint node.role==worker ${flags}`;
@@ -48,7 +49,7 @@ const onEachWorker = (schedule: string): readonly string[] =>
 const certain = { failed: 10, seeds: 10 };
 
 describe('in every seed, the fault hits', () => {
-  test('the database that the failed service needs', async () => {
+  test('the database that the failed service needs', inFullRun, async () => {
     const workload = script(
       3,
       'lab image db:1 --listens-after 45s',
@@ -78,7 +79,7 @@ describe('in every seed, the fault hits', () => {
     expect(odds.situation?.tasks).toEqual([{ service: 'shop', version: 'old', count: 1 }]);
   });
 
-  test('the new task of an update', async () => {
+  test('the new task of an update', inFullRun, async () => {
     const workload = script(
       3,
       create(
@@ -143,7 +144,7 @@ describe('a failure', () => {
     expect(odds.row).toContain('; 10 more fail in another way');
   });
 
-  test('in a later outage is counted apart', async () => {
+  test('in a later outage is counted apart', inFullRun, async () => {
     const workload = bySeed((lab, isOdd) => {
       lab.docker(create('web', '--restart-delay 1m nginx'));
       lab.faults.begin();

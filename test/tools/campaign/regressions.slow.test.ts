@@ -8,6 +8,7 @@ import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { withSteps } from '../../support/report-steps.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { folder, write } = temporaryFolder();
@@ -38,22 +39,28 @@ const entry = { file: 'db.sh', property, seed: '7', faults: 'crash worker2 at 0s
 /** Faults that cannot find the flaw. */
 const harmless = { faultKinds: ['restart'] };
 
-test('a counterexample is saved once, fails a later campaign, and passes after the fix', async () => {
-  const file = workload('db.sh', 'node.hostname==worker2');
-  const path = join(folder, 'new.json');
-  expect((await campaign(file, path)).err).toContain(`Saved 1 counterexample in ${path}.`);
-  const text = readFileSync(path, 'utf8');
-  expect(JSON.parse(text)).toEqual(
-    JSON.parse(saved({ ...entry, seed: '1', hit: { worker2: 'db' }, faults: 'crash worker2 at 0s for 1m' })),
-  );
-  const again = await campaign(file, path, harmless);
-  expect(again.code).toBe(1);
-  expect(again.out).toContain('Saved counterexamples, run first: 0 passed, 1 failed');
-  expect(readFileSync(path, 'utf8')).toBe(text);
-  const fixed = await campaign(workload('db.sh', 'node.role==worker'), path);
-  expect(fixed.code).toBe(0);
-  expect(fixed.out).toContain('Saved counterexamples, run first: 1 passed, 0 failed');
-});
+test(
+  'a counterexample is saved once, fails a later campaign, and passes after the fix',
+  inFullRun,
+  async () => {
+    const file = workload('db.sh', 'node.hostname==worker2');
+    const path = join(folder, 'new.json');
+    expect((await campaign(file, path)).err).toContain(`Saved 1 counterexample in ${path}.`);
+    const text = readFileSync(path, 'utf8');
+    expect(JSON.parse(text)).toEqual(
+      JSON.parse(
+        saved({ ...entry, seed: '1', hit: { worker2: 'db' }, faults: 'crash worker2 at 0s for 1m' }),
+      ),
+    );
+    const again = await campaign(file, path, harmless);
+    expect(again.code).toBe(1);
+    expect(again.out).toContain('Saved counterexamples, run first: 0 passed, 1 failed');
+    expect(readFileSync(path, 'utf8')).toBe(text);
+    const fixed = await campaign(workload('db.sh', 'node.role==worker'), path);
+    expect(fixed.code).toBe(0);
+    expect(fixed.out).toContain('Saved counterexamples, run first: 1 passed, 0 failed');
+  },
+);
 
 test.each([
   ['as it is written', saved(entry)],

@@ -5,6 +5,7 @@ import { plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import { holds, tolerance } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
 const { campaign, run, search, write } = commandsOnScripts();
@@ -26,16 +27,20 @@ async function saving(lines: readonly string[], flags: Partial<CampaignFlags> = 
   return { ...(await again(lines)), regressions, again };
 }
 
-test('a campaign names and saves the whole zone, and the saved loss follows the labels', async () => {
-  const { text, regressions, again } = await saving(swarm('baaa'));
-  expect(text).toMatch(/crash of room=a for \w+: manager2, manager3, worker1\n/);
-  expect(text).toContain("--faults 'crash manager2,manager3,worker1 at");
-  expect(entriesOf(regressions)).toMatchObject([{ faults: expect.stringMatching(/^crash room=a at/) }]);
+test(
+  'a campaign names and saves the whole zone, and the saved loss follows the labels',
+  inFullRun,
+  async () => {
+    const { text, regressions, again } = await saving(swarm('baaa'));
+    expect(text).toMatch(/crash of room=a for \w+: manager2, manager3, worker1\n/);
+    expect(text).toContain("--faults 'crash manager2,manager3,worker1 at");
+    expect(entriesOf(regressions)).toMatchObject([{ faults: expect.stringMatching(/^crash room=a at/) }]);
 
-  const repaired = await again(swarm('baca'));
-  expect([repaired.code, repaired.text]).toEqual([0, expect.not.stringContaining('stale')]);
-  expect((await again(swarm('bcde'))).text).toMatch(/stale, because no\s+machine\s+matches\s+room=a/);
-});
+    const repaired = await again(swarm('baca'));
+    expect([repaired.code, repaired.text]).toEqual([0, expect.not.stringContaining('stale')]);
+    expect((await again(swarm('bcde'))).text).toMatch(/stale, because no\s+machine\s+matches\s+room=a/);
+  },
+);
 
 test('a fault that spares a machine is only a part of its zone, also in a replay', async () => {
   const { text, again } = await saving(swarm('baaa'), { spare: ['manager1', 'worker1'] });
@@ -43,14 +48,14 @@ test('a fault that spares a machine is only a part of its zone, also in a replay
   expect((await again(swarm('aacc'))).code).toBe(0);
 });
 
-test('a saved fault hits only machines that its targets still select', async () => {
+test('a saved fault hits only machines that its targets still select', inFullRun, async () => {
   const regressions = write('saved.json', '');
   const { by: _, ...flags } = { ...byRoom, regressions, targets: ['room=a'], concurrent: 2 };
   expect((await campaign(swarm('baab'), flags)).code).toBe(1);
   expect((await campaign(swarm('babb'), flags)).code).toBe(0);
 });
 
-test('a saved zone follows its service', async () => {
+test('a saved zone follows its service', inFullRun, async () => {
   const pinned = (room: string) => [
     ...swarm('abcd'),
     `docker service create -q --name db --constraint node.labels.room==${room} nginx`,
@@ -94,7 +99,7 @@ test('the option `replay` of a tolerance search follows the labels', async () =>
   await expect(tolerance(labelled('abcd'), replaying)).rejects.toThrow('selects only spared machines');
 });
 
-test('`holds` names and saves the zone', async () => {
+test('`holds` names and saves the zone', inFullRun, async () => {
   const regressions = write('saved.json', '');
   const faults = { by: 'room', kinds: ['crash'], rounds: 1 } as const;
   const assert = (rooms: string) =>

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { write } = temporaryFolder();
@@ -96,7 +97,7 @@ test('the page of a pass has the chapters as text, no password, and a lane for t
   expect(page).not.toMatch(/<b>part|kx7Qw9zz41|down to 0|(?:src|href)="http/);
 });
 
-test("a campaign's chart goes on until the violation shows", async () => {
+test("a campaign's chart goes on until the violation shows", inFullRun, async () => {
   const lines = [cluster, `${create} nginx`, "lab property 'shop.running >= 2'"];
   const { code, page } = await pageOf(
     'campaign',

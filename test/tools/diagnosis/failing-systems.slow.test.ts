@@ -15,10 +15,11 @@ import { endOf, type FaultSchedule, parseSchedule } from '../../../src/lab/sessi
 import type { Session } from '../../../src/lab/session/session.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
+const inProcess = inProcessWith('odds');
 const folder = fileURLToPath(new URL('failing-systems/', import.meta.url));
 const lateRepair = 10 * minute;
 

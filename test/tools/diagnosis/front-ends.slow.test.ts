@@ -3,12 +3,13 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/index.ts';
 import { plans } from '../../../src/testing.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
+const inProcess = inProcessWith('fix');
 const { assertScenario, holds } = libraryWith('fix');
 
 const reportOf = (script: (lab: Lab) => void, options = {}) =>

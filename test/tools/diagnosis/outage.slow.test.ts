@@ -3,12 +3,13 @@
 import { inspect } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { plans } from '../../../src/testing.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
+const inProcess = inProcessWith('odds');
 const { assertScenario, holds, tolerance } = libraryWith('odds');
 
 const small = 'lab cluster --managers 1 --workers 2';

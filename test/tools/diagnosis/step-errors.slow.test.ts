@@ -8,11 +8,12 @@ import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { plans } from '../../../src/testing.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 
+const inProcess = inProcessWith('fix');
 const { assertScenario, holds } = libraryWith('fix');
 
 const create = 'docker service create -q --name web --constraint node.hostname==worker1 nginx';

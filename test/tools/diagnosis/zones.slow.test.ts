@@ -1,13 +1,14 @@
 // Fixes for the loss of a zone. Each is made in the script from its words, and the same command must then pass.
 
 import { expect, test } from 'vitest';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
+const inProcess = inProcessWith('fix');
 const { assertScenario } = libraryWith('fix');
 
 const { search } = commandsOnScripts('fix');

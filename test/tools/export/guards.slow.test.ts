@@ -8,32 +8,39 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { auditScript } from '../../../src/tools/export/guards.ts';
 import { needs } from '../../support/installed.ts';
-import { caseCount, inBothTiers } from '../../support/tiers.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { Folder } from './harness.ts';
 import { MockSwarm, solo } from './mock-swarm.ts';
 
-test('refuses a `cd` that can fail here, and with the flag lists it and still spares the current folder', async () => {
-  const [folder, swarm] = [new Folder(), new MockSwarm()];
-  const text = `${solo}ssh manager1 mkdir -p ${swarm.root}/missing\ncd ${swarm.root}/missing\nrm -f *.txt\n`;
-  const keep = folder.write('keep.txt', 'intact');
-  const refused = await folder.export('a.sh', text);
-  expect(refused).toMatchObject({ code: 2, script: undefined });
-  expect(refused.err).toMatch(/a\.sh: line 3: cd .*\n.*`ssh manager1 \.\.\.`\n.*--allow-unsafe/);
-  const { script } = await folder.export('a.sh', text, { allowUnsafe: true });
-  expect(swarm.run(script, folder.path, []).output).toMatch(
-    /UNSAFE.*\n {2}a\.sh: line 3: cd .*\n.*pass --yes/,
-  );
-  expect(swarm.run(script, folder.path).status).toBe(0);
-  expect(readFileSync(keep, 'utf8')).toBe('intact');
-});
+test(
+  'refuses a `cd` that can fail here, and with the flag lists it and still spares the current folder',
+  inFullRun,
+  async () => {
+    const [folder, swarm] = [new Folder(), new MockSwarm()];
+    const text = `${solo}ssh manager1 mkdir -p ${swarm.root}/missing\ncd ${swarm.root}/missing\nrm -f *.txt\n`;
+    const keep = folder.write('keep.txt', 'intact');
+    const refused = await folder.export('a.sh', text);
+    expect(refused).toMatchObject({ code: 2, script: undefined });
+    expect(refused.err).toMatch(/a\.sh: line 3: cd .*\n.*`ssh manager1 \.\.\.`\n.*--allow-unsafe/);
+    const { script } = await folder.export('a.sh', text, { allowUnsafe: true });
+    expect(swarm.run(script, folder.path, []).output).toMatch(
+      /UNSAFE.*\n {2}a\.sh: line 3: cd .*\n.*pass --yes/,
+    );
+    expect(swarm.run(script, folder.path).status).toBe(0);
+    expect(readFileSync(keep, 'utf8')).toBe('intact');
+  },
+);
 
-test('the workload has copies of its files, a home and a docker configuration, and leaves nothing behind', async () => {
-  needs('symlinks');
-  const [folder, swarm] = [new Folder(), new MockSwarm()];
-  const keep = folder.write('keep.txt', 'intact');
-  symlinkSync(keep, join(folder.path, 'link'));
-  folder.write('.env', '\ufeff\nTAG=sécret\n');
-  const text = `${solo}. ./.env; set -e; echo "read $(cat link) $TAG"; echo x >link; rm keep.txt
+test(
+  'the workload has copies of its files, a home and a docker configuration, and leaves nothing behind',
+  inFullRun,
+  async () => {
+    needs('symlinks');
+    const [folder, swarm] = [new Folder(), new MockSwarm()];
+    const keep = folder.write('keep.txt', 'intact');
+    symlinkSync(keep, join(folder.path, 'link'));
+    folder.write('.env', '\ufeff\nTAG=sécret\n');
+    const text = `${solo}. ./.env; set -e; echo "read $(cat link) $TAG"; echo x >link; rm keep.txt
 mkdir -p ~/.docker; echo {} >~/.docker/config.json; docker login -u a -p b || true
 docker cp web:/a copied || true; echo x >copied
 for i in 1; do sudo docker node update --label-add a=b manager$i; done
@@ -41,21 +48,25 @@ curl -sLo /dev/null localhost:81/a || true
 ssh "$(hostname -I | cut -d' ' -f1)" echo "$(hostname)"
 lab wait until 'docker node ls' --timeout 1m30s
 (trap '' TERM; while sleep 0.01; do : >"late$RANDOM"; done) &\n`;
-  const { script } = await folder.export('a.sh', text);
-  const { output } = swarm.run(script, folder.path);
-  expect(script).not.toContain('sécret');
-  expect(output).toMatch(/read intact sécret\n.*\nConfirmed/s);
-  expect(swarm.read('calls')).toMatch(
-    /mock node update --label-add a=b solo\ncurl -q --max-redirs 0 -sLo \/dev\/null solo:81\/a\nssh root@solo echo solo\n/,
-  );
-  expect([readFileSync(keep, 'utf8'), swarm.read('home/.docker/config.json')]).toEqual(['intact', 'intact']);
-  expect(readdirSync(join(swarm.root, 'tmp'))).toEqual([]);
-  folder.write('.env', 'TAG=2\n');
-  expect(swarm.run(script, folder.path)).toEqual({
-    status: 2,
-    output: expect.stringContaining('.env has changed'),
-  });
-});
+    const { script } = await folder.export('a.sh', text);
+    const { output } = swarm.run(script, folder.path);
+    expect(script).not.toContain('sécret');
+    expect(output).toMatch(/read intact sécret\n.*\nConfirmed/s);
+    expect(swarm.read('calls')).toMatch(
+      /mock node update --label-add a=b solo\ncurl -q --max-redirs 0 -sLo \/dev\/null solo:81\/a\nssh root@solo echo solo\n/,
+    );
+    expect([readFileSync(keep, 'utf8'), swarm.read('home/.docker/config.json')]).toEqual([
+      'intact',
+      'intact',
+    ]);
+    expect(readdirSync(join(swarm.root, 'tmp'))).toEqual([]);
+    folder.write('.env', 'TAG=2\n');
+    expect(swarm.run(script, folder.path)).toEqual({
+      status: 2,
+      output: expect.stringContaining('.env has changed'),
+    });
+  },
+);
 
 test('a sourced file from Windows has the values that were checked', async () => {
   const [folder, swarm] = [new Folder(), new MockSwarm()];
@@ -102,7 +113,7 @@ test('a change of PATH is refused, and with the flag does not switch the guards 
   expect(swarm.read('calls')).toBe('ssh root@solo hostname\n');
 });
 
-test('stops what only the run shows', async () => {
+test('stops what only the run shows', inFullRun, async () => {
   const [folder, swarm] = [new Folder(), new MockSwarm()];
   swarm.write('marker', 'intact');
   swarm.write('bin/mktemp', `#!/bin/sh\n[ "$1" = -d ] && mkdir "$TMPDIR/a" && echo "$TMPDIR/a"\n`);

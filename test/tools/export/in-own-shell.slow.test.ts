@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
-import { caseSeeds, cases, inBothTiers, inFullRun } from '../../support/tiers.ts';
+import { caseSeeds, cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';
@@ -21,15 +21,17 @@ describe('for generated tests, the verdicts equal those of the original run', in
   });
 });
 
-test.each([
-  ['kill db on leader', /fault: kill manager1 db\.1\./],
-  [
-    'lead manager2 at 0s; daemon-restart manager2 at 20s',
-    /target: (\w+) \(1 manager, the leader.*restart_docker \1/s,
-  ],
-  ['pause leader for 5s; registry at 1s for 2s', /repair: registry_up\n.*repair: resume manager1/s],
-  ['partition leader for 5s', /fault: block manager3 manager1.*repair: unblock manager3 manager1/s],
-])('plays %s', async (faults, played) => {
+test.each(
+  tierItems([
+    ['kill db on leader', /fault: kill manager1 db\.1\./],
+    [
+      'lead manager2 at 0s; daemon-restart manager2 at 20s',
+      /target: (\w+) \(1 manager, the leader.*restart_docker \1/s,
+    ],
+    ['pause leader for 5s; registry at 1s for 2s', /repair: registry_up\n.*repair: resume manager1/s],
+    ['partition leader for 5s', /fault: block manager3 manager1.*repair: unblock manager3 manager1/s],
+  ]),
+)('plays %s', inBothTiers, async (faults, played) => {
   const folder = new Folder();
   const managers = 'lab cluster --managers 3 --workers 0\n';
   const text = `${managers}docker service create -q --name db --constraint node.hostname==$(docker info -f '{{.Name}}') postgres\n`;
@@ -69,26 +71,30 @@ lab wait node edge ready; ${confirm}`);
   },
 );
 
-test('hits the machine that runs the service, and says when that is not like the simulated one', async () => {
-  const folder = new Folder();
-  const text = `${cluster}docker service create -d --name db postgres\nlab wait converged\n`;
-  const { script = '' } = await folder.export('a.sh', text, {
-    faults: 'kill db',
-    property: ['db.running >= 1 within 2s'],
-  });
-  const host = /target (\w+) 'runs db'/.exec(script)?.[1];
-  const other = host === 'manager1' ? 'worker1' : 'manager1';
-  // Another service on each of the other machines sends db to this one.
-  const ballast = ['manager1', 'worker1', 'worker2']
-    .filter((name) => name !== other)
-    .map((name) => `docker service create -q --name on-${name} --constraint node.hostname==${name} nginx`);
-  const { output } = await folder.simulate(
-    `${cluster}${ballast.join('\n')}\n${confirm} --allow-other-services`,
-  );
-  expect(output).toContain(`fault: kill ${other} db.1.`);
-  expect(output).toContain(`Difference: a fault hit ${other}`);
-  expect(verdictsIn(output)['db.running >= 1 within 2s']).toBe('violated');
-});
+test(
+  'hits the machine that runs the service, and says when that is not like the simulated one',
+  inFullRun,
+  async () => {
+    const folder = new Folder();
+    const text = `${cluster}docker service create -d --name db postgres\nlab wait converged\n`;
+    const { script = '' } = await folder.export('a.sh', text, {
+      faults: 'kill db',
+      property: ['db.running >= 1 within 2s'],
+    });
+    const host = /target (\w+) 'runs db'/.exec(script)?.[1];
+    const other = host === 'manager1' ? 'worker1' : 'manager1';
+    // Another service on each of the other machines sends db to this one.
+    const ballast = ['manager1', 'worker1', 'worker2']
+      .filter((name) => name !== other)
+      .map((name) => `docker service create -q --name on-${name} --constraint node.hostname==${name} nginx`);
+    const { output } = await folder.simulate(
+      `${cluster}${ballast.join('\n')}\n${confirm} --allow-other-services`,
+    );
+    expect(output).toContain(`fault: kill ${other} db.1.`);
+    expect(output).toContain(`Difference: a fault hit ${other}`);
+    expect(verdictsIn(output)['db.running >= 1 within 2s']).toBe('violated');
+  },
+);
 
 test('does not refute a finding with a fault that has missed the service', inFullRun, async () => {
   const folder = new Folder();
@@ -123,7 +129,7 @@ lab expect db.running = 7\n`;
   expect([code, exitCode]).toEqual([1, 1]);
 });
 
-test('does not pass what it has not measured', async () => {
+test('does not pass what it has not measured', inFullRun, async () => {
   const folder = new Folder();
   const text = `${db}lab expect tasks db 1\nlab clock worker1 --percent 101\n`;
   const { code } = await folder.export('a.sh', text, { property: ['db keeps its data', limit] });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { fence, lessonText, open } from './lessons.ts';
 
 const first = readLesson('docs/lessons/01-first-service/en.md');
@@ -109,7 +110,7 @@ test('lab explain answers in the language of the lesson', async () => {
   expect(player.state.grade?.moments[0]?.text).toContain('命令');
 });
 
-test('a lesson can run a campaign, and replay its counterexample', async () => {
+test('a lesson can run a campaign, and replay its counterexample', inFullRun, async () => {
   const { player, session, type, output } = await open(
     parseLesson('a.md', readFileSync('test/tools/lessons/campaign.md', 'utf8')),
   );

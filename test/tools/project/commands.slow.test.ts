@@ -98,7 +98,7 @@ test('a new tag of a slow image is slow in a script and a scenario, and the gues
   ).rejects.toThrow('is violated');
 });
 
-test('plans takes a folder, whose default properties include the data', async () => {
+test('plans takes a folder, whose default properties include the data', inFullRun, async () => {
   const file = folderWith(site);
   await expect(
     holds().assert(plans({ file, faults: { kinds: ['crash'] } }), { seed: 1, numRuns: 10 }),
@@ -199,7 +199,7 @@ test.each([
   expect([code, err.includes('no longer exists')]).toEqual([exitCode, exitCode === 1]);
 });
 
-test('a pin comes with the fix for the client that it would keep down', async () => {
+test('a pin comes with the fix for the client that it would keep down', inFullRun, async () => {
   const { findings } = await checkAndFix(
     fileOf(`services:
   db: { ${postgres}, ${volume}, deploy: { placement: { constraints: [node.role == manager] } } }

@@ -344,7 +344,7 @@ test('a global proxy that is also on workers fails without a fault, although tho
   expect(addressRows(addresses, '')[1]?.[1]).toBe('fails without a fault (edge)');
 });
 
-test('the check and a search blame the proxy for the loss of the only manager', async () => {
+test('the check and a search blame the proxy for the loss of the only manager', inFullRun, async () => {
   const text = stack(traefik, web(labels, '', 'placement: { constraints: [node.role == worker] }'));
   const { addresses } = await check(text, ['machine lost'], { workers: 2 });
   const blame = 'down with manager1 (edge)';

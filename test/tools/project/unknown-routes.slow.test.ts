@@ -11,7 +11,7 @@ import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { fixesFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { tolerance } from '../../support/brief-library.ts';
-import { caseCount, inBothTiers } from '../../support/tiers.ts';
+import { caseCount, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 import { check, load, oneMachine, onManagers, rowOf, socket } from './sites.ts';
@@ -80,36 +80,42 @@ test.each([
   expect(graded(await check(stacks, 'deploy', { engine }))).toEqual([]);
 });
 
-test.each([
-  [
-    'gate',
-    { edge, web: site(uses, 'middlewares.m.forwardauth.address=http://gate:4181'), gate: pinned() },
-    '',
-  ],
-  [
-    'blog',
-    {
-      edge,
-      web: site(uses),
-      blog: pinned('middlewares.m.compress=true', 'services.b.loadbalancer.server.port=80'),
-    },
-    '',
-  ],
-  ['web', { edge: nginx, web: pinned() }, nginxText('proxy_set_header Key hunter2;')],
-  ['web', { edge: front('caddy', '/etc/caddy/Caddyfile'), web: pinned() }, ':80\nreverse_proxy web:80'],
-  [
-    'web',
-    { edge: front('haproxy', '/etc/haproxy/haproxy.cfg'), web: pinned() },
-    'server a web:80\nstats auth hunter2:1',
-  ],
-])('an address is down with %s (%#), and no secret is loaded', async (hop, services, settings) => {
-  const stacks = load(services, { settings });
-  expect(JSON.stringify(stacks)).not.toContain('hunter2');
-  const result = await check(stacks, 'machine lost', { managers: 3, workers: 1 });
-  expect(stackReport(result, { file: 'shop.yml' }).addresses?.short[1]).toContain(
-    `down with worker1 (${hop})`,
-  );
-});
+test.each(
+  tierItems([
+    [
+      'gate',
+      { edge, web: site(uses, 'middlewares.m.forwardauth.address=http://gate:4181'), gate: pinned() },
+      '',
+    ],
+    [
+      'blog',
+      {
+        edge,
+        web: site(uses),
+        blog: pinned('middlewares.m.compress=true', 'services.b.loadbalancer.server.port=80'),
+      },
+      '',
+    ],
+    ['web', { edge: nginx, web: pinned() }, nginxText('proxy_set_header Key hunter2;')],
+    ['web', { edge: front('caddy', '/etc/caddy/Caddyfile'), web: pinned() }, ':80\nreverse_proxy web:80'],
+    [
+      'web',
+      { edge: front('haproxy', '/etc/haproxy/haproxy.cfg'), web: pinned() },
+      'server a web:80\nstats auth hunter2:1',
+    ],
+  ]),
+)(
+  'an address is down with %s (%#), and no secret is loaded',
+  inBothTiers,
+  async (hop, services, settings) => {
+    const stacks = load(services, { settings });
+    expect(JSON.stringify(stacks)).not.toContain('hunter2');
+    const result = await check(stacks, 'machine lost', { managers: 3, workers: 1 });
+    expect(stackReport(result, { file: 'shop.yml' }).addresses?.short[1]).toContain(
+      `down with worker1 (${hop})`,
+    );
+  },
+);
 
 test('an address is down with the machine that holds the data of its authorization service', async () => {
   const stacks = load({

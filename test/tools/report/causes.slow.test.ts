@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { toleranceText } from '../../../src/testing.ts';
 import { namedTogether } from '../../../src/tools/report/property-names.ts';
 import { tolerance } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { reportWriter } from './reports.ts';
 
 const { file, check, tolerance: search } = reportWriter();
@@ -15,18 +16,22 @@ const databases = file(
   `${small}${create('a', on('worker1'))}${create('b', on('worker1'))}${create('c', on('worker2'))}sleep 20\n`,
 );
 
-test('identical services get one answer, whichever of them the seed puts on two managers', async () => {
-  const services = ['a', 'b', 'c'].map((name) => create(name, '--replicas 2')).join('');
-  const report = await tolerance(file('twins.sh', `lab cluster --managers 3 --workers 3\n${services}`), {
-    seeds: [1],
-    upTo: 2,
-    spare: ['workers'],
-  });
-  expect(report.properties.map(({ tolerates }) => tolerates)).toEqual([1, 1, 1, 1]);
-  expect(toleranceText(report, { verbose: true })).toMatch(
-    /\{a, b, c\}\.running >= 1 within 2m +tolerates any 1 machine/,
-  );
-});
+test(
+  'identical services get one answer, whichever of them the seed puts on two managers',
+  inFullRun,
+  async () => {
+    const services = ['a', 'b', 'c'].map((name) => create(name, '--replicas 2')).join('');
+    const report = await tolerance(file('twins.sh', `lab cluster --managers 3 --workers 3\n${services}`), {
+      seeds: [1],
+      upTo: 2,
+      spare: ['workers'],
+    });
+    expect(report.properties.map(({ tolerates }) => tolerates)).toEqual([1, 1, 1, 1]);
+    expect(toleranceText(report, { verbose: true })).toMatch(
+      /\{a, b, c\}\.running >= 1 within 2m +tolerates any 1 machine/,
+    );
+  },
+);
 
 test('a search has one entry for each cause, and no "no outage" beside a lasting one', async () => {
   const flags = {

@@ -16,6 +16,7 @@ import { underSchedule } from '../../../src/tools/report/rerun.ts';
 import { filesBeside, readWorkload } from '../../../src/tools/run/workload-file.ts';
 import { binsOf } from '../../../src/tools/sweep/distribution.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { gridsOf, pinned, reportWriter, textOf } from './reports.ts';
 
 const second = 1_000_000;
@@ -156,39 +157,43 @@ test('a histogram counts every time once, and reaches to a limit that is near', 
   expect(binsOf({ times, limit: 600 * second }).counts).toEqual([2, 1, 0, 0, 1]);
 });
 
-test('10,000 seeds on 100 machines give a small file, whose grid has the machine that fails', async () => {
-  const machines = Array.from({ length: 100 }, (_, i) => `worker${i + 1}`);
-  const outcomes = Array.from({ length: 10_000 }, (_, i) => {
-    const targets = [machines[i % 100], machines[Math.floor(i / 100)]];
-    const observation = {
-      property: 'has quorum',
-      operator: 'always',
-      within: 60 * second,
-      wasTrue: true,
-      sawFault: true,
-    } as const;
-    return {
-      ...{
-        seed: String(i),
-        passed: !targets.includes('worker99'),
-        time: 0,
-        events: 0,
-        digest: '',
-        marks: [],
-      },
-      schedule: `crash ${targets.join()} at 0s for 1s`,
-      run: String(i),
-      workload: held,
-      properties: [{ ...observation, ...held, outages: [i * 1_000] }],
-    };
-  });
-  const inventory = { machines, managers: [], domains: [] };
-  const run = { file: 'large.sh', test: { properties: [], invariants: false, inventory } };
-  const summary = summaryOf({ outcomes, problems: [], run });
-  const markup = await campaignHtml(campaignReport(summary, [], { replayOf: () => undefined }), summary);
-  expect(markup.length).toBeLessThan(50_000);
-  expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
-  expect(textOf(markup)).toMatch(
-    /4950 of 4950 pairs had faults together, 99 in a run that failed.*30 of 100 machines/,
-  );
-});
+test(
+  '10,000 seeds on 100 machines give a small file, whose grid has the machine that fails',
+  inFullRun,
+  async () => {
+    const machines = Array.from({ length: 100 }, (_, i) => `worker${i + 1}`);
+    const outcomes = Array.from({ length: 10_000 }, (_, i) => {
+      const targets = [machines[i % 100], machines[Math.floor(i / 100)]];
+      const observation = {
+        property: 'has quorum',
+        operator: 'always',
+        within: 60 * second,
+        wasTrue: true,
+        sawFault: true,
+      } as const;
+      return {
+        ...{
+          seed: String(i),
+          passed: !targets.includes('worker99'),
+          time: 0,
+          events: 0,
+          digest: '',
+          marks: [],
+        },
+        schedule: `crash ${targets.join()} at 0s for 1s`,
+        run: String(i),
+        workload: held,
+        properties: [{ ...observation, ...held, outages: [i * 1_000] }],
+      };
+    });
+    const inventory = { machines, managers: [], domains: [] };
+    const run = { file: 'large.sh', test: { properties: [], invariants: false, inventory } };
+    const summary = summaryOf({ outcomes, problems: [], run });
+    const markup = await campaignHtml(campaignReport(summary, [], { replayOf: () => undefined }), summary);
+    expect(markup.length).toBeLessThan(50_000);
+    expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
+    expect(textOf(markup)).toMatch(
+      /4950 of 4950 pairs had faults together, 99 in a run that failed.*30 of 100 machines/,
+    );
+  },
+);

@@ -8,6 +8,7 @@ import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { withSteps } from '../../support/report-steps.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { gridsOf, pinned, reportWriter } from './reports.ts';
 
 const { file, report, check, tolerance } = reportWriter('odds');
@@ -66,7 +67,7 @@ describe('a campaign', () => {
 });
 
 describe('a tolerance search', () => {
-  test('shows the outcome of each pair, and a timeline for each cause', async () => {
+  test('shows the outcome of each pair, and a timeline for each cause', inFullRun, async () => {
     const { text, markup } = await tolerance([script], {
       property: ['has quorum', 'db.running >= 1 within 20s'],
       require: 1,

@@ -261,14 +261,18 @@ test('seeds that fail with one cause are one entry', async () => {
   expect(text.match(/swarmlab run/g)).toHaveLength(1);
 });
 
-test('a search folds the machines that fail in one way, and fails only with --require', async () => {
-  const lines = [small, create(pinned), create(pinned).replace('web', 'db').replace('worker1', 'worker2')];
-  const flags = { spare: ['manager1'], verbose: false };
-  const { out } = await search(lines, flags);
-  expect(unwrapped(out)).toMatch(/^RESULT .* db runs 0 of 1 .* likewise worker1 violates: web\.running/);
-  expect(out.match(/swarmlab run/g)).toHaveLength(1);
-  expect((await search(lines, { ...flags, require: 1 })).out).toMatch(/^FAILED/);
-});
+test(
+  'a search folds the machines that fail in one way, and fails only with --require',
+  inFullRun,
+  async () => {
+    const lines = [small, create(pinned), create(pinned).replace('web', 'db').replace('worker1', 'worker2')];
+    const flags = { spare: ['manager1'], verbose: false };
+    const { out } = await search(lines, flags);
+    expect(unwrapped(out)).toMatch(/^RESULT .* db runs 0 of 1 .* likewise worker1 violates: web\.running/);
+    expect(out.match(/swarmlab run/g)).toHaveLength(1);
+    expect((await search(lines, { ...flags, require: 1 })).out).toMatch(/^FAILED/);
+  },
+);
 
 test('a pass is short, and says what it has left out', async () => {
   const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'], verbose: false };

@@ -7,6 +7,7 @@ import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 
 const web = 'service create -q --name web -p 8080:80 --constraint node.role==worker nginx';
@@ -73,7 +74,7 @@ test.each([
   expect(err).toContain(`the page does not replay the run: ${difference}`);
 });
 
-test('the link and the JSON of a campaign say that they lack the check of a script', async () => {
+test('the link and the JSON of a campaign say that they lack the check of a script', inFullRun, async () => {
   const folder = folderWith({ 'a.sh': script('lab faults begin; sleep 2; curl -fs -m 2 worker1:8080') });
   const args = [
     'campaign',

@@ -14,7 +14,7 @@ import { CaseRunner } from '../../../src/tools/search/runner.ts';
 import { blocksOf, shareOf } from '../../../src/tools/tolerance/blocks.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { withSteps } from '../../support/report-steps.ts';
-import { caseCount, firstSeed, inBothTiers, inFullRun } from '../../support/tiers.ts';
+import { caseCount, cases, firstSeed, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { casesOf, script } from '../campaign/harness.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -77,7 +77,7 @@ const partlyCached = {
   seed: 3,
 };
 
-test.each([partlyCached, ...sample(systems, caseCount(8))])(
+test.each(cases([partlyCached], sample(systems, caseCount(8))))(
   'the search finds what brute force finds: %j',
   inBothTiers,
   async (system) => {
@@ -162,7 +162,7 @@ test('each run of a large tolerance search belongs to one shard, which overlaps 
   for (const share of shares) expect(share.filter((block) => block.includes(true)).length).toBeLessThan(6);
 });
 
-test("a script's own crash of the leader is not reported as injected", async () => {
+test("a script's own crash of the leader is not reported as injected", inFullRun, async () => {
   const lines = [
     'lab cluster --managers 3 --workers 1',
     `${create} web --replicas 4 nginx`,

@@ -137,7 +137,7 @@ test('a property that fails only on the harmful side tolerates nothing', async (
   expect(out).toContain('race extra-slot always');
 });
 
-test('a tolerance search combines the harmful side with each loss', async () => {
+test('a tolerance search combines the harmful side with each loss', inFullRun, async () => {
   const lines = [
     'lab cluster --managers 1 --workers 3',
     'lab image app:2 --unhealthy',

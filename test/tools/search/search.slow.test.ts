@@ -111,7 +111,7 @@ describe('a campaign that passes', () => {
     expect([code, Number(made) <= Number(announced)], text).toEqual([0, true]);
   });
 
-  test('has its cases spread over shards, whose merge has them all', async () => {
+  test('has its cases spread over shards, whose merge has them all', inFullRun, async () => {
     const json = { faultKinds, json: true };
     const shards: string[] = [];
     for (const number of [1, 2])
@@ -214,7 +214,7 @@ describe("the loss of the script's own machine", () => {
   ];
   const flags = { seeds: ['1'], faultKinds: ['crash'] };
 
-  test('fails no run, and is counted', async () => {
+  test('fails no run, and is counted', inFullRun, async () => {
     const { code, text } = await campaign(update('has quorum within 2m'), flags);
     expect([code, text]).toEqual([0, expect.stringMatching(/in \d+ runs?, a command failed only because/)]);
   });

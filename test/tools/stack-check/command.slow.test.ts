@@ -50,51 +50,55 @@ function validSarif(path: string) {
   return log.runs[0];
 }
 
-test('several files are merged, and each finding and fix names the file that causes it', async () => {
-  needs('posix');
-  const at = repository({
-    'base.yml': `services:
+test(
+  'several files are merged, and each finding and fix names the file that causes it',
+  inFullRun,
+  async () => {
+    needs('posix');
+    const at = repository({
+      'base.yml': `services:
   db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }
   mailer: { image: example/mailer, deploy: { replicas: 2 } }
   shop: { image: example/shop, build: { context: shop, dockerfile: Prod }, ports: ['80:80'] }
 volumes: { rows: {} }
 `,
-    'prod.yml': `services:
+      'prod.yml': `services:
   shop: { deploy: { replicas: 3 } }
   db:
     deploy:
       update_config: { order: start-first }
 `,
-    'shop/Prod': 'FROM nginx\nHEALTHCHECK CMD true\n',
-    'swarmlab.yml': `${oneMachine}accept:\n  - { finding: one-machine, service: shop, reason: old }\n`,
-  });
-  const flags = { sarif: at('out.sarif'), junit: at('out.xml'), annotations: true, diff: true };
-  const { code, out, err } = await run([at('base.yml'), at('prod.yml')], flags);
-  expect(code).toBe(1);
-  expect(out).toMatch(
-    /^error 1 {2}[^\n]*prod\.yml:5: [^\n]*\(two-writers\)\n.*merge into .*prod\.yml,.*\nwarning 2 {2}[^\n]*base\.yml:3: .*merge into .*base\.yml,.*\nRoles:.*\nAssumed /ms,
-  );
-  expect(out.match(/^\+\+\+ .*|^::\w+ .*?::/gm)?.map((line) => line.replace(at(''), ''))).toEqual([
-    '::error file=/prod.yml,line=5,title=swarmlab%3A two-writers::',
-    '::warning file=/base.yml,line=3,title=swarmlab%3A bad-image-spreads::',
-    '::warning file=/swarmlab.yml,line=5,title=swarmlab%3A unused-acceptance::',
-    expect.stringContaining('/base.yml'),
-    expect.stringContaining('/prod.yml'),
-  ]);
-  expect(err).toContain(
-    'warning: the entry for one-machine of shop under accept: in swarmlab.yml matches nothing',
-  );
-  expect(readFileSync(at('out.xml'), 'utf8')).toMatch(/prod\.yml:5: error: .*base\.yml:3: warning: /s);
-  const location = {
-    artifactLocation: { uri: expect.stringMatching(/my%20shop%20\w+\/prod\.yml$/) },
-    region: { startLine: 5 },
-  };
-  expect(validSarif(at('out.sarif')).results).toMatchObject([
-    { ruleId: 'two-writers', level: 'error', locations: [{ physicalLocation: location }] },
-    { ruleId: 'bad-image-spreads', level: 'warning' },
-    { ruleId: 'unused-acceptance' },
-  ]);
-});
+      'shop/Prod': 'FROM nginx\nHEALTHCHECK CMD true\n',
+      'swarmlab.yml': `${oneMachine}accept:\n  - { finding: one-machine, service: shop, reason: old }\n`,
+    });
+    const flags = { sarif: at('out.sarif'), junit: at('out.xml'), annotations: true, diff: true };
+    const { code, out, err } = await run([at('base.yml'), at('prod.yml')], flags);
+    expect(code).toBe(1);
+    expect(out).toMatch(
+      /^error 1 {2}[^\n]*prod\.yml:5: [^\n]*\(two-writers\)\n.*merge into .*prod\.yml,.*\nwarning 2 {2}[^\n]*base\.yml:3: .*merge into .*base\.yml,.*\nRoles:.*\nAssumed /ms,
+    );
+    expect(out.match(/^\+\+\+ .*|^::\w+ .*?::/gm)?.map((line) => line.replace(at(''), ''))).toEqual([
+      '::error file=/prod.yml,line=5,title=swarmlab%3A two-writers::',
+      '::warning file=/base.yml,line=3,title=swarmlab%3A bad-image-spreads::',
+      '::warning file=/swarmlab.yml,line=5,title=swarmlab%3A unused-acceptance::',
+      expect.stringContaining('/base.yml'),
+      expect.stringContaining('/prod.yml'),
+    ]);
+    expect(err).toContain(
+      'warning: the entry for one-machine of shop under accept: in swarmlab.yml matches nothing',
+    );
+    expect(readFileSync(at('out.xml'), 'utf8')).toMatch(/prod\.yml:5: error: .*base\.yml:3: warning: /s);
+    const location = {
+      artifactLocation: { uri: expect.stringMatching(/my%20shop%20\w+\/prod\.yml$/) },
+      region: { startLine: 5 },
+    };
+    expect(validSarif(at('out.sarif')).results).toMatchObject([
+      { ruleId: 'two-writers', level: 'error', locations: [{ physicalLocation: location }] },
+      { ruleId: 'bad-image-spreads', level: 'warning' },
+      { ruleId: 'unused-acceptance' },
+    ]);
+  },
+);
 
 describe('a baseline', () => {
   test('accepts the current findings, and no later one', async () => {
@@ -111,7 +115,7 @@ describe('a baseline', () => {
     ]);
   });
 
-  test('does not cover the error that a warning has become', async () => {
+  test('does not cover the error that a warning has become', inFullRun, async () => {
     const stack = (deploy: string) =>
       `services:\n  db: { ${postgres}, volumes: ['rows:/var/lib/postgresql/data']${deploy} }\nvolumes: { rows: {} }`;
     const at = repository({

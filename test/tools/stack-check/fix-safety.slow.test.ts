@@ -12,12 +12,12 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { isInstalled } from '../../support/installed.ts';
-import { caseCount, firstSeed, inBothTiers } from '../../support/tiers.ts';
+import { caseCount, firstSeed, inFullRun } from '../../support/tiers.ts';
 import { checkAndFix } from './checks.ts';
 import { reportText } from './report-text.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
-const numRuns = caseCount(1, 8);
+const numRuns = caseCount(8);
 const seed = firstSeed;
 /** A small swarm keeps the test quick. */
 const settings = { managers: 3, workers: 1 };
@@ -110,7 +110,7 @@ async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<numbe
   return fixed.length;
 }
 
-test('fixes are valid, safe and effective', inBothTiers, async () => {
+test('fixes are valid, safe and effective', inFullRun, async () => {
   let fixes = 0;
   const property = fc.asyncProperty(stackFiles, async (stack) => {
     fixes += await expectSafeFixes(stack);

@@ -19,6 +19,7 @@ import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { runWith } from '../../lab/shell/run.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { check, fileOf, graded, postgres } from './checks.ts';
 
 const rows = ({ addresses }: StackResult) => addressRows(addresses, '').slice(1);
@@ -50,37 +51,43 @@ const shop = (labels: string[], image = 'example/shop:1', more = '') => `service
 networks: { public: { external: true } }
 volumes: { rows: {} }`;
 
-test.each([
-  ['http', site],
-  [
-    'https',
+test.each(
+  tierItems([
+    ['http', site],
     [
-      ...site,
-      `${router}.entrypoints=websecure`,
-      `${router}.middlewares=auth@file,gzip`,
-      `${router}.tls.options=modern@file`,
+      'https',
+      [
+        ...site,
+        `${router}.entrypoints=websecure`,
+        `${router}.middlewares=auth@file,gzip`,
+        `${router}.tls.options=modern@file`,
+      ],
     ],
-  ],
-  [
-    'https',
-    [...site, `${router}.tls=true`, `${router}.middlewares=gzip@docker`, 'traefik.docker.network=public'],
-  ],
-  ['http', ['traefik.frontend.rule=Host:shop.example', 'traefik.port=3000']],
-  ['https', ['caddy=shop.example', 'caddy.reverse_proxy={{upstreams 3000}}']],
-])('labels get the proxy that they belong to, which is never blamed (%#)', async (scheme, labels) => {
-  const result = await check(shop(labels), ['machine lost', 'new image'], { workers: 1 });
-  expect(rows(result)).toEqual([
     [
-      `${scheme}://shop.example`,
-      expect.stringContaining('with store1 (db)'),
-      expect.stringMatching(/^fails for .*\d s$/),
-      expect.anything(),
+      'https',
+      [...site, `${router}.tls=true`, `${router}.middlewares=gzip@docker`, 'traefik.docker.network=public'],
     ],
-  ]);
-  expect(graded(result)).toEqual([]);
-  expect(textOf(result)).toMatch(/your proxy is assumed to be .* on public/);
-  expect(textOf(result)).not.toContain('assumed-proxy');
-});
+    ['http', ['traefik.frontend.rule=Host:shop.example', 'traefik.port=3000']],
+    ['https', ['caddy=shop.example', 'caddy.reverse_proxy={{upstreams 3000}}']],
+  ]),
+)(
+  'labels get the proxy that they belong to, which is never blamed (%#)',
+  inBothTiers,
+  async (scheme, labels) => {
+    const result = await check(shop(labels), ['machine lost', 'new image'], { workers: 1 });
+    expect(rows(result)).toEqual([
+      [
+        `${scheme}://shop.example`,
+        expect.stringContaining('with store1 (db)'),
+        expect.stringMatching(/^fails for .*\d s$/),
+        expect.anything(),
+      ],
+    ]);
+    expect(graded(result)).toEqual([]);
+    expect(textOf(result)).toMatch(/your proxy is assumed to be .* on public/);
+    expect(textOf(result)).not.toContain('assumed-proxy');
+  },
+);
 
 test('an address in the settings may lead through the assumed proxy', async () => {
   const result = await check(shop(site), ['power cut'], { addresses: { 'https://shop.example': 'web' } });
@@ -129,7 +136,7 @@ test('conditions about files that were left out come last', async () => {
   expect(textOf({ ...result, caveats })).toMatch(/only if +shared-volume-driver/);
 });
 
-test('a failure that rests on a guess stands beside the other answers', async () => {
+test('a failure that rests on a guess stands beside the other answers', inFullRun, async () => {
   const traefik = `edge: { image: 'traefik:v3.6', command: [--providers.swarm, --providers.swarm.network=public], ports: ['80:80'], networks: [public], volumes: ['/var/run/docker.sock:/var/run/docker.sock'], deploy: { mode: global } }`;
   const [[, lost, deploy] = []] = rows(
     await unsized(shop(site, 'example/shop:1', traefik), 'machine lost', 'new image'),

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { countWork } from '../../bench/count-work.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
+const inProcess = inProcessWith('odds');
 const { tolerance } = libraryWith('odds');
 
 const { folder, write } = temporaryFolder();
@@ -50,7 +51,7 @@ test('the first failure in the order of the plan counts, whichever outcome arriv
   expect([sweep.outcomes.map(({ run }) => run), [...names], sweep.hasMore]).toEqual([['a', 'b'], [], false]);
 });
 
-test('a campaign plans no further seed, and each format says what was not tried', async () => {
+test('a campaign plans no further seed, and each format says what was not tried', inFullRun, async () => {
   let lines: unknown[] = [];
   const { runs } = await countWork(async () => {
     lines = jsonLines((await swarmlab('campaign pinned.sh --bail --json --junit a.xml --html a.html')).out);
@@ -79,7 +80,10 @@ test('a campaign plans no further seed, and each format says what was not tried'
 });
 
 test('the runs that were left out do not count against a fix', inFullRun, async () => {
-  const { out } = await swarmlab('campaign pinned.sh --bail --seeds 1 --fault-kinds crash --rounds 1');
+  const { out } = await inProcessWith('fix')(
+    'campaign pinned.sh --bail --seeds 1 --fault-kinds crash --rounds 1'.split(' '),
+    folder,
+  );
   expect(out.replace(/\s+/g, ' ')).toContain('Tested in the same campaign.');
 });
 

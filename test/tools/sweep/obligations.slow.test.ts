@@ -66,7 +66,7 @@ describe('a campaign', () => {
     expect(text).toMatch(/loss of all machines with zone=a or zone=b/);
   });
 
-  test('restarts the engine under a service that restarts only on failure', async () => {
+  test('restarts the engine under a service that restarts only on failure', inFullRun, async () => {
     const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'] };
     expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /lab daemon-restart worker/));
     // In a reboot the node is marked down, and its task is replaced.

@@ -79,12 +79,16 @@ describe('an assertion before the faults', () => {
       '"id":"unchecked-fault"',
     );
 
-  test('is a caveat, unless a property is about the same thing or it is marked as setup', async () => {
-    expect(await isNamed([])).toBe(true);
-    expect(await isNamed(["lab property 'eventually converged web'"])).toBe(true);
-    expect(await isNamed(["lab property 'eventually web responds'"])).toBe(false);
-    expect(await isNamed(['lab faults begin'])).toBe(false);
-  });
+  test(
+    'is a caveat, unless a property is about the same thing or it is marked as setup',
+    inFullRun,
+    async () => {
+      expect(await isNamed([])).toBe(true);
+      expect(await isNamed(["lab property 'eventually converged web'"])).toBe(true);
+      expect(await isNamed(["lab property 'eventually web responds'"])).toBe(false);
+      expect(await isNamed(['lab faults begin'])).toBe(false);
+    },
+  );
 
   test('is a caveat of a search', async () => {
     const { out } = await commands.search(lines, { json: true, spare: ['managers'] });
@@ -119,7 +123,7 @@ describe('a machine that differs in a way that the scheduler does not see', () =
   const slowStart = (lab: Lab) => lab.image('nginx', { start: '3m' }, { on: 'worker4' });
   const runs = 'web.running >= 1 within 1m';
 
-  test('gets a task', async () => {
+  test('gets a task', inFullRun, async () => {
     expect(await answerOf({ cluster: four, setup: elsewhere(slowStart) }, runs)).toBe('failed');
     const harmless = (lab: Lab) => lab.image('nginx', { start: '3s' }, { on: 'worker4' });
     expect(await answerOf({ cluster: four, setup: elsewhere(harmless) }, runs)).toEqual([]);

@@ -9,7 +9,7 @@ import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
 import type { ToleranceReport } from '../../../src/testing.ts';
 import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { nodeFlags } from '../../support/node-flags.ts';
@@ -98,8 +98,9 @@ test(
   },
 );
 
-test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash'])(
+test.each(tierItems(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash']))(
   'the command of the slowest run of %s repeats its outage, and can be exported',
+  inBothTiers,
   async (command) => {
     write('web.sh', 'lab cluster --managers 3 --workers 0', 'docker service create -q --name web nginx');
     const { out } = await swarmlab(`${command} web.sh --verbose --property 'web.running >= 1 within 3m'`);
@@ -131,7 +132,7 @@ test('a real swarm is searched and replayed without a file', async () => {
   );
 });
 
-test('files are compared, and --require decides the exit code', async () => {
+test('files are compared, and --require decides the exit code', inFullRun, async () => {
   const both = await swarmlab('tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
   expect(both.out).toMatch(/^ +has quorum within 1m +1 +0$/m);
   expect(both.err).toMatch(/^three\.sh: up to 232 runs \(16 for 10 sets.*--require 1 is not met/s);
@@ -144,7 +145,8 @@ const search = 'three.sh --seeds 1..2';
 describe('the answer of one process', () => {
   let whole: ToleranceReport;
   beforeAll(async () => {
-    whole = await reportOf(`${search} --workers 1`);
+    const args = splitCommandLine(`tolerance ${search} --workers 1 --json`);
+    whole = JSON.parse((await inProcessWith('odds')(args, folder)).out);
   });
 
   test('is that of two', () => {
@@ -169,7 +171,7 @@ describe('the answer of one process', () => {
     expect((await swarmlab('tolerance merge edited.json')).err).toContain('is not a complete result');
   });
 
-  test('is that of its shards if only a slow overlay join breaks a limit', async () => {
+  test('is that of its shards if only a slow overlay join breaks a limit', inFullRun, async () => {
     write(
       'slow-join.sh',
       'lab cluster --managers 1 --workers 2',

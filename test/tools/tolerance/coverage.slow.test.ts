@@ -58,7 +58,7 @@ describe('who leads', () => {
   });
 });
 
-test('a set near its limit gets more seeds, which can break it', async () => {
+test('a set near its limit gets more seeds, which can break it', inFullRun, async () => {
   const lines = (limit: string) => [
     'lab cluster --managers 1 --workers 2',
     `${web} --replicas 2 --constraint node.role==worker nginx`,

@@ -9,7 +9,7 @@ import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
 import { libraryWith } from '../../support/brief-library.ts';
-import { inFullRun } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { temporaryFolder } from './files.ts';
 import { withoutOutages } from './without-outages.ts';
 
@@ -22,23 +22,27 @@ const pinned = 'docker service create -d --name db --constraint node.hostname==w
 const web = 'docker service create -q --name web --constraint node.role==worker nginx:1.26';
 const once = { seeds: ['1'], upTo: 1 };
 
-test('by default, the quorum and each long-running service are judged, once they are up', async () => {
-  const file = write(
-    'defaults.sh',
-    small,
-    'lab image postgres:17 --start 3m',
-    'lab image migrate --exit 0 --after 1s',
-    'docker service create -d --name once --restart-condition none migrate',
-    'docker service create -d --name idle --replicas 0 nginx',
-    pinned,
-  );
-  const report = await tolerance(file, once);
-  expect(report.properties.map(({ property, minimalFailures }) => [property, minimalFailures])).toEqual([
-    ['has quorum within 1m', [['manager1']]],
-    ['db.running >= 1 within 2m', [['worker2']]],
-  ]);
-  expect(report.properties[1]?.counterexamples[0]?.cause).toMatch(/^0 of db run: .*no suitable node/);
-});
+test(
+  'by default, the quorum and each long-running service are judged, once they are up',
+  inFullRun,
+  async () => {
+    const file = write(
+      'defaults.sh',
+      small,
+      'lab image postgres:17 --start 3m',
+      'lab image migrate --exit 0 --after 1s',
+      'docker service create -d --name once --restart-condition none migrate',
+      'docker service create -d --name idle --replicas 0 nginx',
+      pinned,
+    );
+    const report = await tolerance(file, once);
+    expect(report.properties.map(({ property, minimalFailures }) => [property, minimalFailures])).toEqual([
+      ['has quorum within 1m', [['manager1']]],
+      ['db.running >= 1 within 2m', [['worker2']]],
+    ]);
+    expect(report.properties[1]?.counterexamples[0]?.cause).toMatch(/^0 of db run: .*no suitable node/);
+  },
+);
 
 test("the file's own properties count, but not those that have ended", async () => {
   const lines = [
@@ -59,11 +63,13 @@ test('an `eventually` property must come true while the machines stay lost', asy
   expect(report.minimalFailures).toEqual([['worker2']]);
 });
 
-test.each([
-  ['db.running >= 2', 'violated', []],
-  ['bd.running >= 1', 'not tested', []],
-  ['db.running >= 1', 'not tested', ['sleep 20', 'docker service rm db']],
-])('%s, which is %s without faults, tolerates nothing', async (property, verdict, more) => {
+test.each(
+  tierItems([
+    ['db.running >= 2', 'violated', []],
+    ['bd.running >= 1', 'not tested', []],
+    ['db.running >= 1', 'not tested', ['sleep 20', 'docker service rm db']],
+  ]),
+)('%s, which is %s without faults, tolerates nothing', inBothTiers, async (property, verdict, more) => {
   const file = write('a.sh', small, pinned, ...more);
   const report = await tolerance(file, { ...once, properties: [property, 'has quorum'] });
   expect(report.tolerates).toBe(-1);
@@ -133,7 +139,7 @@ describe('after `lab faults begin`', () => {
     );
   });
 
-  test('a fault may break a property only later', async () => {
+  test('a fault may break a property only later', inFullRun, async () => {
     const file = write(
       'later.sh',
       small,
@@ -171,25 +177,29 @@ describe('after `lab faults begin`', () => {
   });
 });
 
-test('the answer claims nothing for runs that are missing, and ignores supersets that were run', async () => {
-  const file = write('a.sh', 'lab cluster --managers 3 --workers 1');
-  const prepared = await prepareSearch(file, { seeds: [1, 2] });
-  const sweep = new Sweep(new EverySet(prepared));
-  // All are handed out before the first outcome, as on a queue.
-  for (const name of [...sweep.handOut()]) sweep.add(await sweep.strategy.run(name));
-  const [{ plan }, { outcomes }] = [prepared, sweep];
-  expect(outcomes).toHaveLength(40);
-  expect([answerOf(plan, outcomes.toReversed())]).toEqual(
-    withoutOutages((await tolerance(file, { seeds: ['1', '2'] })).files),
-  );
-  expect(answerOf(plan, [])).toMatchObject({ tolerates: 0, minimalFailures: [], complete: false });
-  expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });
-  const singles = answerOf(plan, outcomes.slice(0, 14));
-  expect(singles).toMatchObject({ tolerates: 1, minimalFailures: [], complete: false });
-  expect(toleranceText({ ...singles, files: [singles] }, { verbose: true })).toMatch(
-    /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/ms,
-  );
-});
+test(
+  'the answer claims nothing for runs that are missing, and ignores supersets that were run',
+  inFullRun,
+  async () => {
+    const file = write('a.sh', 'lab cluster --managers 3 --workers 1');
+    const prepared = await prepareSearch(file, { seeds: [1, 2] });
+    const sweep = new Sweep(new EverySet(prepared));
+    // All are handed out before the first outcome, as on a queue.
+    for (const name of [...sweep.handOut()]) sweep.add(await sweep.strategy.run(name));
+    const [{ plan }, { outcomes }] = [prepared, sweep];
+    expect(outcomes).toHaveLength(40);
+    expect([answerOf(plan, outcomes.toReversed())]).toEqual(
+      withoutOutages((await tolerance(file, { seeds: ['1', '2'] })).files),
+    );
+    expect(answerOf(plan, [])).toMatchObject({ tolerates: 0, minimalFailures: [], complete: false });
+    expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });
+    const singles = answerOf(plan, outcomes.slice(0, 14));
+    expect(singles).toMatchObject({ tolerates: 1, minimalFailures: [], complete: false });
+    expect(toleranceText({ ...singles, files: [singles] }, { verbose: true })).toMatch(
+      /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/ms,
+    );
+  },
+);
 
 test.each([
   [[...setsOf([...'abc'], 2)], ['any 2 of a, b, c']],

@@ -88,7 +88,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
   });
 });
 
-test('the explanation is about the fault, not about a repair that came too late', async () => {
+test('the explanation is about the fault, not about a repair that came too late', inFullRun, async () => {
   const { out } = await swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
   expect(out).toMatch(
     /lab restart worker1\n.*says at .*, if the run goes on.*worker1 loses power.*\[fault\]/s,
@@ -109,31 +109,35 @@ test('an assertion counts with every seed', async () => {
   expect(await failedOf('check')).toEqual(failed);
 });
 
-test('a scenario that fails because of a fault is reported with its line, and replays', async () => {
-  const scenario = file(
-    'deploy.mjs',
-    `export default { title: 'deploy', cluster: { managers: 1 }, script(lab) {
+test(
+  'a scenario that fails because of a fault is reported with its line, and replays',
+  inFullRun,
+  async () => {
+    const scenario = file(
+      'deploy.mjs',
+      `export default { title: 'deploy', cluster: { managers: 1 }, script(lab) {
   lab.faults.begin();
   lab.wait('10s');
   lab.service.create('web', { image: 'nginx' });
 } };`,
-  );
-  const { out } = await swarmlab(
-    'check',
-    scenario,
-    '--seeds',
-    '1..6',
-    '--fault-kinds',
-    'crash',
-    '--targets',
-    'manager1',
-  );
-  expect(out).toMatch(/^FAILED .*\n\n.*\n +error +deploy\.mjs:4:\d+ fails because of a fault: /);
-  expect(replay(out)).toMatchObject({
-    code: 1,
-    err: expect.stringMatching(/^deploy\.mjs:4:\d+: .*Cannot connect/),
-  });
-});
+    );
+    const { out } = await swarmlab(
+      'check',
+      scenario,
+      '--seeds',
+      '1..6',
+      '--fault-kinds',
+      'crash',
+      '--targets',
+      'manager1',
+    );
+    expect(out).toMatch(/^FAILED .*\n\n.*\n +error +deploy\.mjs:4:\d+ fails because of a fault: /);
+    expect(replay(out)).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/^deploy\.mjs:4:\d+: .*Cannot connect/),
+    });
+  },
+);
 
 test('`sometimes` needs one seed, and a property needs a fault', async () => {
   const reach = (...flags: string[]) =>

@@ -93,41 +93,49 @@ test('a campaign warns about stack flags, and takes --promise mixed with --prope
   expect([code, seedsOf(out)]).toEqual([1, [expect.stringContaining('web.running >= 5')]]);
 });
 
-test('a stack check warns about campaign flags, takes the old flag names, and prints the new ones', async () => {
-  const stack = join(folder, 'one.yml');
-  const fixed = join(folder, 'fixed.yml');
-  writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
-  const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
-  const { err, out } = await check(
-    stack,
-    ...properties,
-    '--mended',
-    fixed,
-    '--seeds',
-    '1..2',
-    '--workers',
-    '5',
-    '--verbose',
-  );
-  expect(err.match(/^warning: .*/gm)).toEqual([
-    'warning: --workers is ignored: to set the size of the swarm, write "workers: 5" in swarmlab.yml',
-    'warning: --seeds applies only to campaigns and is ignored',
-  ]);
-  expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
-  expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
-});
+test(
+  'a stack check warns about campaign flags, takes the old flag names, and prints the new ones',
+  inFullRun,
+  async () => {
+    const stack = join(folder, 'one.yml');
+    const fixed = join(folder, 'fixed.yml');
+    writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
+    const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
+    const { err, out } = await check(
+      stack,
+      ...properties,
+      '--mended',
+      fixed,
+      '--seeds',
+      '1..2',
+      '--workers',
+      '5',
+      '--verbose',
+    );
+    expect(err.match(/^warning: .*/gm)).toEqual([
+      'warning: --workers is ignored: to set the size of the swarm, write "workers: 5" in swarmlab.yml',
+      'warning: --seeds applies only to campaigns and is ignored',
+    ]);
+    expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
+    expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
+  },
+);
 
-test('a stack check takes its name and variables from flags, and quotes them in the command it prints', async () => {
-  const [stack, env] = [join(folder, 'my shop.yml'), join(folder, 'shop.env')];
-  writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
-  writeFileSync(env, 'TAG=16\n');
-  const { out } = await check(stack, '--name', 'live', '--env-file', env, '--verbose');
-  expect(out).toMatch(/^FAILED {2}live: 1 error\n/);
-  expect(out).toContain('postgres:16');
-  expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);
-});
+test(
+  'a stack check takes its name and variables from flags, and quotes them in the command it prints',
+  inFullRun,
+  async () => {
+    const [stack, env] = [join(folder, 'my shop.yml'), join(folder, 'shop.env')];
+    writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
+    writeFileSync(env, 'TAG=16\n');
+    const { out } = await check(stack, '--name', 'live', '--env-file', env, '--verbose');
+    expect(out).toMatch(/^FAILED {2}live: 1 error\n/);
+    expect(out).toContain('postgres:16');
+    expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);
+  },
+);
 
-test('stack files come from -c and from standard input, in order', () => {
+test('stack files come from -c and from standard input, in order', inFullRun, () => {
   const base = join(folder, 'base.yml');
   writeFileSync(base, 'services:\n  web: { image: nginx }\n');
   const input = 'services:\n  web:\n    replicas: 2\n';
@@ -146,20 +154,26 @@ test('stack files come from -c and from standard input, in order', () => {
   }
 });
 
-test('the workflow of the guide fails with a warning about data, annotates it and leaves a SARIF file', () => {
-  const [, workflow = ''] =
-    /^```yaml test=.*\n([^`]*)```/m.exec(readFileSync('docs/guides/checking.md', 'utf8')) ?? [];
-  const { steps } = parse(workflow).jobs.check;
-  const [, , , ...args] = steps.at(-2).run.split(' ');
-  const cwd = mkdtempSync(join(folder, 'repository-'));
-  writeFileSync(join(cwd, 'swarmlab.yml'), 'managers: 1\nworkers: 0\n');
-  writeFileSync(join(cwd, 'shop.yml'), 'services:\n  web: { image: nginx }\n');
-  writeFileSync(join(cwd, 'production.yml'), 'services:\n  queue: { image: rabbitmq }\n');
-  const env = { ...process.env, GITHUB_WORKSPACE: cwd };
-  const { status, stdout } = spawnSync(process.execPath, [cli, ...args], { cwd, env, encoding: 'utf8' });
-  expect([status, stdout]).toEqual([1, expect.stringContaining('\n::warning file=production.yml,line=2,')]);
-  expect(readFileSync(join(cwd, steps.at(-1).with.sarif_file), 'utf8')).toContain('"uri": "production.yml"');
-});
+test(
+  'the workflow of the guide fails with a warning about data, annotates it and leaves a SARIF file',
+  inFullRun,
+  () => {
+    const [, workflow = ''] =
+      /^```yaml test=.*\n([^`]*)```/m.exec(readFileSync('docs/guides/checking.md', 'utf8')) ?? [];
+    const { steps } = parse(workflow).jobs.check;
+    const [, , , ...args] = steps.at(-2).run.split(' ');
+    const cwd = mkdtempSync(join(folder, 'repository-'));
+    writeFileSync(join(cwd, 'swarmlab.yml'), 'managers: 1\nworkers: 0\n');
+    writeFileSync(join(cwd, 'shop.yml'), 'services:\n  web: { image: nginx }\n');
+    writeFileSync(join(cwd, 'production.yml'), 'services:\n  queue: { image: rabbitmq }\n');
+    const env = { ...process.env, GITHUB_WORKSPACE: cwd };
+    const { status, stdout } = spawnSync(process.execPath, [cli, ...args], { cwd, env, encoding: 'utf8' });
+    expect([status, stdout]).toEqual([1, expect.stringContaining('\n::warning file=production.yml,line=2,')]);
+    expect(readFileSync(join(cwd, steps.at(-1).with.sarif_file), 'utf8')).toContain(
+      '"uri": "production.yml"',
+    );
+  },
+);
 
 test('a stack that cannot be checked is an error in JSON and JUnit, not a finding', async () => {
   const junit = join(folder, 'error.xml');

@@ -89,7 +89,7 @@ test('the check names the file and the line, and fails', () => {
   expect(status).toBe(1);
 });
 
-test('an exercise hides its setup, and shows its cause and solution at the end', () => {
+test('an exercise hides its setup, and shows its cause and solution at the end', inFullRun, () => {
   const { stdout } = learn(
     ['e1', '--seed', '2'],
     ['lab story', 'docker node update --label-add disk=ssd worker3', ''],

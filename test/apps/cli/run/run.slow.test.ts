@@ -1,4 +1,4 @@
-// `swarmlab run`: its output streams and exit codes. It never prints a stack trace.
+// `swarmlab run` as a process: its output streams and exit codes. It never prints a stack trace.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,8 +8,6 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
-import { inFullRun } from '../../../support/tiers.ts';
-import { inProcess } from '../in-process.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const command = [process.execPath, cli] as const;
@@ -34,7 +32,7 @@ function start(program: string, args: readonly string[], env: NodeJS.ProcessEnv 
   });
 }
 
-const swarmlab = (...args: readonly string[]) => inProcess(args, root);
+const swarmlab = (...args: readonly string[]) => start(command[0], [...command.slice(1), ...args]);
 
 /** The command line, quoted for a shell. */
 const commandLine = command.map((word) => `'${word}'`).join(' ');
@@ -52,7 +50,7 @@ const script = (body: string, cluster = '{ managers: 1 }') =>
 const stack = /^\s+at /m;
 
 describe.concurrent('swarmlab run', () => {
-  test('prints the story of a scenario and its outcome', inFullRun, async () => {
+  test('prints the story of a scenario and its outcome', async () => {
     const file = write('good.ts', script("lab.say('Hello.'); lab.expect('all is well', true);"));
     const { code, out, err } = await swarmlab('run', file);
     expect(code).toBe(0);
@@ -72,14 +70,14 @@ describe.concurrent('swarmlab run', () => {
     expect(await swarmlab('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
   });
 
-  test('without a command runs the tour', inFullRun, async () => {
+  test('without a command runs the tour', async () => {
     const { code, out } = await swarmlab();
     expect(code).toBe(0);
     expect(out).toMatch(/^The tour: .*\n/);
     expect(out).toMatch(/^The tour passed/m);
   });
 
-  test('prints lines of JSON with --json, the outcome last', inFullRun, async () => {
+  test('prints lines of JSON with --json, the outcome last', async () => {
     const file = write('json.ts', script("lab.say('Hello.');"));
     const { code, out } = await swarmlab('run', file, '--json');
     expect(code).toBe(0);
@@ -98,34 +96,30 @@ describe.concurrent('swarmlab run', () => {
     });
   });
 
-  test(
-    'writes every event as a line of JSON with --trace, and the outcome alone with --quiet',
-    inFullRun,
-    async () => {
-      const file = write('traced.ts', script("lab.wait('1s');"));
-      const trace = join(folder, 'trace.jsonl');
-      const { code, out } = await swarmlab('run', file, '--quiet', '--trace', trace, '--seed', 'x');
-      expect(code).toBe(0);
-      const text = readFileSync(trace, 'utf8');
-      expect(text.endsWith('\n')).toBe(true);
-      const events = text
-        .trimEnd()
-        .split('\n')
-        .map((line) => JSON.parse(line));
-      expect(out).toMatch(/^traced\.ts: passed, 0 checks held \(seed x, .*\)\n$/);
-      const handled = events.filter(({ kind }) => kind !== 'note');
-      expect(out).toContain(` ${handled.length} events`);
-      for (const event of events) {
-        expect(Object.keys(event)).toEqual(['at', 'seq', 'cause', 'kind', 'to', 'from', 'body']);
-      }
-      const nowhere = await swarmlab('run', file, '--trace', join(folder, 'no', 'trace'));
-      expect(nowhere.code).toBe(1);
-      expect(nowhere.err).toMatch(/^--trace .*: there is no folder .* to write to/);
-      expect(nowhere.err).not.toMatch(stack);
-    },
-  );
+  test('writes every event as a line of JSON with --trace, and the outcome alone with --quiet', async () => {
+    const file = write('traced.ts', script("lab.wait('1s');"));
+    const trace = join(folder, 'trace.jsonl');
+    const { code, out } = await swarmlab('run', file, '--quiet', '--trace', trace, '--seed', 'x');
+    expect(code).toBe(0);
+    const text = readFileSync(trace, 'utf8');
+    expect(text.endsWith('\n')).toBe(true);
+    const events = text
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    expect(out).toMatch(/^traced\.ts: passed, 0 checks held \(seed x, .*\)\n$/);
+    const handled = events.filter(({ kind }) => kind !== 'note');
+    expect(out).toContain(` ${handled.length} events`);
+    for (const event of events) {
+      expect(Object.keys(event)).toEqual(['at', 'seq', 'cause', 'kind', 'to', 'from', 'body']);
+    }
+    const nowhere = await swarmlab('run', file, '--trace', join(folder, 'no', 'trace'));
+    expect(nowhere.code).toBe(1);
+    expect(nowhere.err).toMatch(/^--trace .*: there is no folder .* to write to/);
+    expect(nowhere.err).not.toMatch(stack);
+  });
 
-  test('runs several scenarios of a file one after the other', inFullRun, async () => {
+  test('runs several scenarios of a file one after the other', async () => {
     const file = write(
       'several.ts',
       `export default [1, 2].map((n) => ({ title: 'Of ' + n, cluster: { managers: n }, script(lab: any) {\n` +
@@ -138,7 +132,7 @@ describe.concurrent('swarmlab run', () => {
     expect(err.endsWith(': expected that it is the first\n')).toBe(true);
   });
 
-  test('runs many seeds, and prints a replay command for each cause', inFullRun, async () => {
+  test('runs many seeds, and prints a replay command for each cause', async () => {
     const file = write('seeds.ts', script("lab.expect('the time is whole', lab.random('luck', 2) === 0);"));
     const { code, out, err } = await swarmlab('run', file, '--seeds', '1..8');
     expect(code).toBe(1);
@@ -153,7 +147,7 @@ describe.concurrent('swarmlab run', () => {
     expect(json.failed).toHaveLength(Number(failed));
   });
 
-  test('a failure is one message with its location, on stderr', inFullRun, async () => {
+  test('a failure is one message with its location, on stderr', async () => {
     const file = write('fails.ts', script("lab.wait('1s');\n    lab.expectEqual('one', 1, 2);"));
     const { code, out, err } = await swarmlab('run', file, '--quiet');
     expect(code).toBe(1);
@@ -161,14 +155,14 @@ describe.concurrent('swarmlab run', () => {
     expect(err).toBe(`${file}:6:9: at 00:03.005: one: expected 2, found 1\n`);
   });
 
-  test('runs a script whatever its name, and prints the outcome on its own line', inFullRun, async () => {
+  test('runs a script whatever its name, and prints the outcome on its own line', async () => {
     const file = write('deploy', "#!/usr/bin/env bash\ndocker node ls -q | wc -l; printf 'no line break'\n");
     const { code, out, err } = await swarmlab('run', file);
     expect([code, out]).toEqual([0, '6\nno line break']);
     expect(err).toMatch(/^\ndeploy: passed, 0 checks held \(.*\)\n$/);
   });
 
-  test('a missing file is an error', inFullRun, async () => {
+  test('a missing file is an error', async () => {
     const missing = await swarmlab('run', join(folder, 'missing.ts'));
     expect(missing).toEqual({
       code: 1,
@@ -199,14 +193,14 @@ describe.concurrent('swarmlab run', () => {
     expect(err).not.toMatch(stack);
   });
 
-  test('a closed pipe is not an error', inFullRun, async () => {
+  test('a closed pipe is not an error', async () => {
     needs('posix');
     const { out, err } = await start('bash', ['-c', `${commandLine} run sim-scenarios/tour.ts | head -n 1`]);
     expect(out).toMatch(/^The tour: .*\n$/);
     expect(err).toBe('');
   });
 
-  test('uses color only on a terminal, and respects NO_COLOR', inFullRun, async () => {
+  test('uses color only on a terminal, and respects NO_COLOR', async () => {
     needs('script');
     const file = write('colour.ts', script("lab.expect('all is well', true);"));
     // script(1) gives a command a terminal.

@@ -239,5 +239,5 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     },
   );
 
-  describe('when something is wrong', () => testFailures(open, folder));
+  describe('when something is wrong', inFullRun, () => testFailures(open, folder));
 });

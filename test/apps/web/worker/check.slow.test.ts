@@ -145,24 +145,28 @@ test(
   },
 );
 
-test('the fix for a lost quorum changes swarmlab.yml, and a violated property is stated with full names', async () => {
-  const { grid, report } = await inPage({
-    'swarmlab.yml': 'managers: 2 # for now\nworkers: 2\nproperties: [web.running >= 1]\n',
-    'stack.yml': `services: { web: { image: nginx, ${onWorkers} } }\n`,
-  });
-  expect(report.findings.find(({ name }) => name === 'no-majority')?.fix?.files).toEqual([
-    { name: 'swarmlab.yml', text: 'managers: 3 # for now\nworkers: 1\nproperties: [web.running >= 1]\n' },
-  ]);
-  expect(cellsOf(grid.byMachine, 'web', 'machine lost').slice(0, 2)).toMatchObject(
-    Array(2).fill({ state: 'not tested', reason: 'the managers lost their quorum' }),
-  );
-  const violated = cellsOf(grid.byMachine, '', 'machine lost').filter(({ severity }) => severity);
-  expect(violated.map(({ replay }) => replay?.properties)).toEqual([
-    ['has quorum within 1m'],
-    ['has quorum within 1m'],
-    ['site_web.running >= 1'],
-  ]);
-});
+test(
+  'the fix for a lost quorum changes swarmlab.yml, and a violated property is stated with full names',
+  inFullRun,
+  async () => {
+    const { grid, report } = await inPage({
+      'swarmlab.yml': 'managers: 2 # for now\nworkers: 2\nproperties: [web.running >= 1]\n',
+      'stack.yml': `services: { web: { image: nginx, ${onWorkers} } }\n`,
+    });
+    expect(report.findings.find(({ name }) => name === 'no-majority')?.fix?.files).toEqual([
+      { name: 'swarmlab.yml', text: 'managers: 3 # for now\nworkers: 1\nproperties: [web.running >= 1]\n' },
+    ]);
+    expect(cellsOf(grid.byMachine, 'web', 'machine lost').slice(0, 2)).toMatchObject(
+      Array(2).fill({ state: 'not tested', reason: 'the managers lost their quorum' }),
+    );
+    const violated = cellsOf(grid.byMachine, '', 'machine lost').filter(({ severity }) => severity);
+    expect(violated.map(({ replay }) => replay?.properties)).toEqual([
+      ['has quorum within 1m'],
+      ['has quorum within 1m'],
+      ['site_web.running >= 1'],
+    ]);
+  },
+);
 
 test('answers are written to swarmlab.yml, and the name and the variables reach the stack', async () => {
   const files = {

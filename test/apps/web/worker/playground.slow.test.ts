@@ -135,60 +135,68 @@ async function visit(most?: number): Promise<Visitor> {
   return visitor;
 }
 
-test('a service starts, and a crashed machine is shown with its real state and the managers’ view', async () => {
-  const visitor = await visit();
-  expect(visitor.tasks().filter((task) => task.includes('running'))).toHaveLength(4);
-  expect(visitor.frame.picture?.services).toMatchObject([{ name: 'web', running: 4, wanted: 4 }]);
-  expect(visitor.screens.get('manager1')).toMatch(/manager1:~\$ docker service create -d .*\n\w{25}\n/);
-  await visitor.type('lab crash manager1');
-  await visitor.wait(2);
-  const manager1 = visitor.machines.get(0);
-  expect(manager1).toMatchObject({ truth: 'off', belief: 'ready', leads: false });
-  expect(visitor.frame.picture?.managers[0]).toMatchObject({ state: 'off' });
-  expect(visitor.frame.picture?.leader).toBeUndefined();
-  await visitor.wait(25);
-  const marks = visitor.frame.marks;
-  expect(marks?.terms).toHaveLength(2);
-  expect(marks?.timelineEvents.map(({ what }) => what)).toEqual([
-    'line',
-    'created',
-    'whole',
-    'line',
-    'power-lost',
-    'tasks-lost',
-    'no-leader',
-    'asks',
-    'leads',
-  ]);
-});
+test(
+  'a service starts, and a crashed machine is shown with its real state and the managers’ view',
+  inFullRun,
+  async () => {
+    const visitor = await visit();
+    expect(visitor.tasks().filter((task) => task.includes('running'))).toHaveLength(4);
+    expect(visitor.frame.picture?.services).toMatchObject([{ name: 'web', running: 4, wanted: 4 }]);
+    expect(visitor.screens.get('manager1')).toMatch(/manager1:~\$ docker service create -d .*\n\w{25}\n/);
+    await visitor.type('lab crash manager1');
+    await visitor.wait(2);
+    const manager1 = visitor.machines.get(0);
+    expect(manager1).toMatchObject({ truth: 'off', belief: 'ready', leads: false });
+    expect(visitor.frame.picture?.managers[0]).toMatchObject({ state: 'off' });
+    expect(visitor.frame.picture?.leader).toBeUndefined();
+    await visitor.wait(25);
+    const marks = visitor.frame.marks;
+    expect(marks?.terms).toHaveLength(2);
+    expect(marks?.timelineEvents.map(({ what }) => what)).toEqual([
+      'line',
+      'created',
+      'whole',
+      'line',
+      'power-lost',
+      'tasks-lost',
+      'no-leader',
+      'asks',
+      'leads',
+    ]);
+  },
+);
 
-test('the past is shown as it was, and a line typed there begins a branch that can be compared', async () => {
-  const visitor = await visit();
-  const before = visitor.tasks();
-  // The moment before the line.
-  const at = (visitor.frame.now ?? 0) - 1;
-  await visitor.type('lab crash worker1');
-  await visitor.wait(40);
-  const after = visitor.tasks();
-  expect(after).not.toEqual(before);
-  await visitor.tell({ kind: 'seek', to: at });
-  expect(visitor.frame.now).toBe(at);
-  expect(visitor.tasks()).toEqual(before);
-  await visitor.type('lab crash worker2');
-  expect(visitor.branches).toMatchObject({
-    shown: 1,
-    branches: [{ name: 'main' }, { parted: { from: 0, at } }],
-  });
-  await visitor.wait(40);
-  const comparison: Comparison = await visitor.ask({ about: 'compare', a: 0, b: 1 });
-  expect(comparison).toMatchObject({ parted: at, lines: ['lab crash worker1', 'lab crash worker2'] });
-  const moved = comparison.rows.find(({ what }) => what === 'moved');
-  const lost = (machine: string): readonly string[] =>
-    before.flatMap((task) => (task.endsWith(` on ${machine}`) ? [task.split(' ')[0] ?? ''] : []));
-  expect(moved).toMatchObject({ a: lost('worker1'), b: lost('worker2') });
-  await visitor.tell({ kind: 'branch', branch: 0 });
-  expect(visitor.tasks()).toEqual(after);
-});
+test(
+  'the past is shown as it was, and a line typed there begins a branch that can be compared',
+  inFullRun,
+  async () => {
+    const visitor = await visit();
+    const before = visitor.tasks();
+    // The moment before the line.
+    const at = (visitor.frame.now ?? 0) - 1;
+    await visitor.type('lab crash worker1');
+    await visitor.wait(40);
+    const after = visitor.tasks();
+    expect(after).not.toEqual(before);
+    await visitor.tell({ kind: 'seek', to: at });
+    expect(visitor.frame.now).toBe(at);
+    expect(visitor.tasks()).toEqual(before);
+    await visitor.type('lab crash worker2');
+    expect(visitor.branches).toMatchObject({
+      shown: 1,
+      branches: [{ name: 'main' }, { parted: { from: 0, at } }],
+    });
+    await visitor.wait(40);
+    const comparison: Comparison = await visitor.ask({ about: 'compare', a: 0, b: 1 });
+    expect(comparison).toMatchObject({ parted: at, lines: ['lab crash worker1', 'lab crash worker2'] });
+    const moved = comparison.rows.find(({ what }) => what === 'moved');
+    const lost = (machine: string): readonly string[] =>
+      before.flatMap((task) => (task.endsWith(` on ${machine}`) ? [task.split(' ')[0] ?? ''] : []));
+    expect(moved).toMatchObject({ a: lost('worker1'), b: lost('worker2') });
+    await visitor.tell({ kind: 'branch', branch: 0 });
+    expect(visitor.tasks()).toEqual(after);
+  },
+);
 
 test(
   'requests are followed through the routing mesh, in each of two branches that are compared, and counted',
@@ -237,7 +245,7 @@ test(
   },
 );
 
-test('what-if branches are compared with the shown branch', async () => {
+test('what-if branches are compared with the shown branch', inFullRun, async () => {
   const visitor = await visit();
   const at = visitor.frame.now ?? 0;
   const before = visitor.tasks();

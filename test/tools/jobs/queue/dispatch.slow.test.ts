@@ -92,24 +92,28 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(first?.said.join()).toMatch(/^no worker waits at redis:.* yet: start some with /);
   });
 
-  test('a worker runs a scenario only from its own folder, and only the same version', async () => {
-    await startWorker(redis.address);
-    const file = 'sim-scenarios/leader-election.ts';
-    const spec = (file: string, hash: string): CampaignSpec => ({
-      ...defaults,
-      workload: { kind: 'scenario', file, hash },
-    });
-    const own = spec(file, scenarioHash(file));
-    expect((await run(['1'], { jobOf: jobOf(own) })).outcomes).toEqual(await locally(['1'], own));
-    expect((await run(['1'], { jobOf: jobOf(spec(file, 'other')) })).trouble).toContain(
-      `a worker has another version of ${file}`,
-    );
-    const outside = join(mkdtempSync(join(tmpdir(), 'swarmlab-outside-')), 'scenario.ts');
-    copyFileSync(file, outside);
-    const { trouble } = await run(['1'], { jobOf: jobOf(spec(outside, scenarioHash(outside))) });
-    rmSync(dirname(outside), { recursive: true });
-    expect(trouble).toContain('is not below the folder in which a worker or merge runs');
-  });
+  test(
+    'a worker runs a scenario only from its own folder, and only the same version',
+    inFullRun,
+    async () => {
+      await startWorker(redis.address);
+      const file = 'sim-scenarios/leader-election.ts';
+      const spec = (file: string, hash: string): CampaignSpec => ({
+        ...defaults,
+        workload: { kind: 'scenario', file, hash },
+      });
+      const own = spec(file, scenarioHash(file));
+      expect((await run(['1'], { jobOf: jobOf(own) })).outcomes).toEqual(await locally(['1'], own));
+      expect((await run(['1'], { jobOf: jobOf(spec(file, 'other')) })).trouble).toContain(
+        `a worker has another version of ${file}`,
+      );
+      const outside = join(mkdtempSync(join(tmpdir(), 'swarmlab-outside-')), 'scenario.ts');
+      copyFileSync(file, outside);
+      const { trouble } = await run(['1'], { jobOf: jobOf(spec(outside, scenarioHash(outside))) });
+      rmSync(dirname(outside), { recursive: true });
+      expect(trouble).toContain('is not below the folder in which a worker or merge runs');
+    },
+  );
 
   test(
     'the shard of a worker that is killed is taken up by another, and counts once',
@@ -144,7 +148,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(said).toEqual([expect.stringContaining('does not answer'), expect.stringMatching(/ is back$/)]);
   });
 
-  test('what was found before Redis went for good is not lost', async () => {
+  test('what was found before Redis went for good is not lost', inFullRun, async () => {
     await startWorker(redis.address);
     const { outcomes, trouble } = await run(drawn(1, 20), {
       onOutcome: () => void redis.stop(),
@@ -157,7 +161,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     );
   });
 
-  test('a stopped campaign removes the shards that no worker has started', async () => {
+  test('a stopped campaign removes the shards that no worker has started', inFullRun, async () => {
     await startWorker(redis.address);
     const stop = new AbortController();
     const { outcomes, trouble } = await run(drawn(1, 40), {
