@@ -42,6 +42,7 @@ export type {
   TaskEvent,
   UpdateEvent,
 } from './lab/observe/events/lab-event.ts';
+export type { OutagePhases, Phase, PhaseKind } from './lab/observe/outages/phases.ts';
 export type { LogEntryView } from './lab/observe/raft/log.ts';
 export type { RaftStateView } from './lab/observe/raft/raft-state.ts';
 export type { StoryKind, StoryLine } from './lab/observe/story/story.ts';

@@ -30,7 +30,7 @@ export class LabErrors {
     session.properties.onFailure = (failure, probed) => {
       if (failure.verdict !== 'not tested')
         this.#report ??= this.#reportWith(
-          causeRows(session, probed, (known) => causes.add(failure, known, session)),
+          causeRows(session, probed, (known) => causes.add(failure, known, session), failure),
         );
     };
     // The caller has caught the violations of the former world.

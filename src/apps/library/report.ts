@@ -1,5 +1,5 @@
-// The report in the error of a created lab: the cause, the faults in force and the last steps. It reads only the present
-// world and its journal, because fast-check provokes hundreds of failures while it shrinks.
+// The report in the error of a created lab: the cause, the faults in force and the last steps. It simulates no future,
+// because fast-check provokes hundreds of failures while it shrinks. So an outage has only its phases so far.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
@@ -9,11 +9,15 @@ import { english } from '../../lab/explain/catalogue/english.ts';
 import { msg, render } from '../../lab/explain/catalogue/message.ts';
 import { causeText } from '../../lab/explain/cause-text.ts';
 import { stillInForce } from '../../lab/explain/origins/faults-in-force.ts';
+import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
+import { replayPhases } from '../../lab/explain/replay.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { currentQuestion } from '../../lab/properties/question.ts';
 import type { ProbedCondition } from '../../lab/properties/stated-property.ts';
 import { harmText, racesMetIn } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -25,7 +29,7 @@ import { masked } from '../../tools/io/hiding/masks.ts';
 import { atMost, listRows, type Row, row } from '../../tools/report/report.ts';
 import { entryText } from '../../tools/report/text.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
-import { violationCause } from '../../tools/run/violation-causes.ts';
+import { openOutageOf, violationCause } from '../../tools/run/violation-causes.ts';
 
 const maxFaults = 6;
 const maxSteps = 3;
@@ -63,17 +67,22 @@ export function quorumRows(swarm: Swarm): readonly Row[] {
 /**
  * @param probed the condition that was not met, if it is known
  * @param causeOfCondition default: its present cause
+ * @param failure the violation, if it is that of a property
  */
 export function causeRows(
   session: Session,
   probed: ProbedCondition | undefined,
   causeOfCondition = (known: ProbedCondition): Cause | undefined => violationCause({}, known, session),
+  failure?: PropertyFailure,
 ): readonly Row[] {
   const { swarm } = session;
   try {
     const reads = probed === undefined ? namesRead(swarm.world) : (probed.probe.reads?.() ?? []);
     const cause = probed?.condition === undefined ? causeOfReads(swarm, reads) : causeOfCondition(probed);
-    if (cause !== undefined && cause.kind !== 'unknown') return row('why', sentencesOf(cause));
+    if (cause !== undefined && cause.kind !== 'unknown') {
+      const outage = failure && probed ? outageLines(session, failure, probed) : [];
+      return [...row('why', sentencesOf(cause, outage.length > 0)), ...listRows('outage', outage)];
+    }
     // Nothing ties the state of a service to the failure, so it is not given as the reason.
     const services =
       swarm
@@ -87,6 +96,18 @@ export function causeRows(
   } catch (error) {
     return row('note', stepErrorText('explain the failure', error));
   }
+}
+
+function outageLines(
+  session: Session,
+  failure: PropertyFailure,
+  { probe }: ProbedCondition,
+): readonly string[] {
+  const from = openOutageOf(session, failure)?.from;
+  const result = session.properties.results.findLast(({ text }) => text === failure.property);
+  const question = result && currentQuestion({ result, probe }, session);
+  const outage = question && from !== undefined && replayPhases(session.swarm.world, question, from);
+  return outage ? [`${secondsText(outage.seconds)} so far`, ...phaseLines(outage.phases)] : [];
 }
 
 /** A function does not say whether it has an upper bound. While a service has extra containers, they are the cause. */
@@ -108,8 +129,8 @@ function placementText(swarm: Swarm, service: string): string {
   return `${service} runs ${count(containers.length, 'container')}${where}.${history}`;
 }
 
-function sentencesOf(cause: Cause): string {
-  const { line, details } = causeText(cause);
+function sentencesOf(cause: Cause, hasPhases = false): string {
+  const { line, details } = causeText(cause, hasPhases);
   return render(msg('sentences', [line, ...details]), english);
 }
 

@@ -4,8 +4,9 @@
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
+import { timeText } from '../../lab/base/time.ts';
 import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
-import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
+import { parseFaultKind } from '../../lab/session/faults/schedule.ts';
 import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';

@@ -1,9 +1,9 @@
 // The data that the worker sends to the page about properties: conditions, such as `web responds`, that are
 // monitored over time. Times are virtual, in microseconds.
 
+import type { Outage } from '../../lab/observe/outages/recorder.ts';
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
-import type { Outage } from '../../lab/properties/result.ts';
 import type { ReportedCause } from '../../tools/run/cause.ts';
 
 /** The whole history of a property in one world, so that any past moment needs no replay. */

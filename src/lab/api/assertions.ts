@@ -190,5 +190,8 @@ function live(meter: Meter): Measurement {
     get wasTrue() {
       return meter.read().wasTrue;
     },
+    get firstTrueAfter() {
+      return meter.read().firstTrueAfter;
+    },
   };
 }

@@ -4,8 +4,10 @@ import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { groupsOf } from '../base/groups.ts';
 import { formatTime } from '../base/time.ts';
 import { findMeters, measure } from '../operations/measure.ts';
+import type { Meter } from '../properties/meter.ts';
 import type { LabCommand } from './command.ts';
 
 export const measureCommand = {
@@ -31,7 +33,7 @@ export const outages = {
   run: ({ args, flags, session, terminal }) => {
     const meters = findMeters(session, args);
     const values = (['longest', 'total'] as const).filter((name) => flags.on(name));
-    const chosen = args.length > 0 || values.length > 0 ? meters.slice(-1) : meters;
+    const chosen = args.length > 0 || values.length > 0 ? meters.slice(-1) : distinct(meters);
     const measurements = chosen.map((meter) => meter.read());
     if (values.length > 0) {
       const seconds = measurements.flatMap((each) => values.map((name) => Math.ceil(each[name])));
@@ -47,3 +49,8 @@ export const outages = {
     terminal.out(alignColumns(`START\tSECONDS\tOVER\tCONDITION\n${rows.join('')}`, listStyle));
   },
 } as const satisfies LabCommand;
+
+/** A measurement continues in each new world, so the first one of a condition has the outages of all later ones. */
+function distinct(meters: readonly Meter[]): readonly Meter[] {
+  return groupsOf(meters, ({ stated }) => stated.property.text).map(([first]) => first);
+}

@@ -28,6 +28,7 @@ import type {
   Typo,
   WaitingCommand,
 } from '../observe/cause/cause.ts';
+import { isBlocked } from '../observe/cause/cause-of.ts';
 import type { NoRollback } from '../observe/cause/no-rollback.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
@@ -45,7 +46,11 @@ export interface CauseText {
 
 type Parts = readonly [clause: Message, ...details: Message[]];
 
-export function causeText(cause: Cause): CauseText {
+/**
+ * @param hasPhases whether the phases of an outage say what the service has waited for. The line then says what went
+ * wrong first, unless a wait never ends
+ */
+export function causeText(cause: Cause, hasPhases = false): CauseText {
   if (cause.kind === 'no quorum') {
     const [clause, ...details] = quorumParts(cause);
     return { line: msg('because', msg('noQuorum'), clause), clause, details };
@@ -55,7 +60,7 @@ export function causeText(cause: Cause): CauseText {
   // Omit the task count while an update stops a container: that container still counts as running.
   const isStopping = cause.kind === 'shortfall' && cause.loss?.kind === 'update' && running >= wanted;
   const summary = isJob(mode) || isStopping ? name : msg('serviceSummary', name, running, wanted);
-  const [clause, ...details] = serviceParts(cause);
+  const [clause, ...details] = serviceParts(cause, hasPhases);
   return {
     line: fitLine(msg('because', summary, clause), msg('because', name, clause)),
     clause,
@@ -120,12 +125,15 @@ function quorumParts({ votes, locked, absent, hasNoManager }: QuorumCause): Part
   ];
 }
 
-function serviceParts(cause: ServiceCause): Parts {
+function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
   const { spec, updateStatus } = cause.service;
   switch (cause.kind) {
     case 'shortfall':
       return [
-        ...shortfallParts(cause),
+        ...((hasPhases && firstLossParts(cause)) || shortfallParts(cause)),
+        ...(updateStatus?.state === 'paused' && cause.obstacle.kind === 'no node'
+          ? [msg('updateIsPausedToo')]
+          : []),
         ...otherLossDetails(cause),
         ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
       ];
@@ -152,6 +160,7 @@ function serviceParts(cause: ServiceCause): Parts {
       if (cause.typo !== undefined) return typoParts(cause.typo);
       return [
         cause.outages.length > 0 ? outagesClause(cause.outages) : msg('noFurtherNode'),
+        ...placementDetails(spec, cause.allowed ?? []),
         msg('ruleGlobalService'),
       ];
     case 'updating': {
@@ -169,9 +178,18 @@ function serviceParts(cause: ServiceCause): Parts {
     }
     case 'update stopped': {
       const what = msg('updateHasStopped', updateStatus?.state ?? 'paused');
-      if (cause.loss === undefined) return [what];
-      const image = shortImage(cause.loss.task.spec.container.image);
-      return [msg('asClause', what, lossClause(cause.loss, image)), ...lossDetails(cause.loss, cause)];
+      const { loss, failure } = cause;
+      if (loss === undefined) return [what];
+      const image = shortImage(loss.task.spec.container.image);
+      // A release that fails by itself would exceed any sensible ratio.
+      if (loss.kind !== 'machine' && loss.kind !== 'given up')
+        return [msg('asClause', what, lossClause(loss, image)), ...lossDetails(loss, cause)];
+      return [
+        msg('asClause', what, lossClause(loss, msg('newTaskOf', image))),
+        ...(failure
+          ? [msg('ratioExceeded', failure.failedTasks, failure.slots, failure.maxFailureRatio)]
+          : []),
+      ];
     }
     case 'not serving':
       return [msg('notServing', cause.how)];
@@ -192,6 +210,20 @@ function serviceParts(cause: ServiceCause): Parts {
   }
 }
 
+/** Undefined if the slots have had no task before, or if their wait never ends. */
+function firstLossParts(cause: Shortfall & ServiceCount): Parts | undefined {
+  const { names, loss, obstacle, hasHealthCheck } = cause;
+  if (loss === undefined || isBlocked({ obstacle })) return undefined;
+  const details = lossDetails(loss, cause);
+  const isUnchecked = obstacle.kind === 'program starts' && !hasHealthCheck;
+  const isSaid = details.some(({ id }) => id === 'readyWithoutCheck');
+  return [
+    lossClause(loss, names[0] ?? ''),
+    ...details,
+    ...(isUnchecked && !isSaid ? [msg('readyWithoutCheck')] : []),
+  ];
+}
+
 /**
  * Describes slots without a serving task. If the replacement is merely taking its usual time, the main clause
  * says why the old task ended (the loss). Otherwise it says what holds up the new task (the obstacle).
@@ -205,12 +237,17 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const whyLost = loss && lossClause(loss, first);
   const obstacleFirst = (clause: Message, ...details: Message[]): Parts => [
     clause,
-    ...(whyLost && loss.kind !== 'update' ? [msg('earlier', whyLost)] : []),
+    ...(whyLost && loss.kind !== 'update' ? [msg('previousEnded', whyLost)] : []),
     ...details,
   ];
   const lossFirst = (clause: Message, ...details: Message[]): Parts =>
     loss && whyLost
-      ? [whyLost, ...lossDetails(loss, cause), ...(loss.times > 1 ? [] : [msg('now', clause)]), ...details]
+      ? [
+          whyLost,
+          ...lossDetails(loss, cause),
+          ...(loss.times > 1 ? [] : [msg('successorWaits', clause)]),
+          ...details,
+        ]
       : [clause, ...details];
   switch (obstacle.kind) {
     case 'no node':
@@ -249,6 +286,8 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       return [msg('waitsForAddress', first, obstacle.address)];
     case 'health check': {
       if (obstacle.mistake) return [msg('testMistake', obstacle.mistake), msg('testForms')];
+      if (obstacle.interval !== undefined)
+        return obstacleFirst(msg('awaitsProbe', first, formatDuration(obstacle.interval)));
       const clause = msg(
         'healthCheckOpen',
         first,
@@ -256,6 +295,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
         obstacle.isFailing && loss?.kind !== 'update',
       );
       if (loss?.kind === 'update') return [clause, ...updateDetails(cause)];
+      if (loss?.kind === 'new leader') return lossFirst(clause);
       // A failing check is the whole cause. Lead with a pending check, unless the loss has repeated.
       return obstacle.isFailing
         ? [clause]
@@ -274,7 +314,8 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       if (obstacle.step === 'old task') return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));
       const image = shortImage(cause.tasks[0].spec.container.image);
       const clause = obstacle.step === 'pull' ? msg('pullsImage', first, image) : msg('startsSlowly', first);
-      return loss.kind === 'update' || loss.times > 1 ? lossFirst(clause) : obstacleFirst(clause);
+      const isBrief = obstacle.step === 'container start';
+      return loss.kind === 'update' || loss.times > 1 || isBrief ? lossFirst(clause) : obstacleFirst(clause);
     }
   }
 }
@@ -298,18 +339,17 @@ export function crowdingText({ places, descriptor = '', why }: Crowding): Messag
 }
 
 function noNodeParts(
-  { error, allowed, outages, typo, isBesideOldTask }: NoNode,
+  { error, lacks, allowed, outages, typo, isBesideOldTask }: NoNode,
   waits: Message,
   spec: ServiceSpec,
 ): Parts {
   if (typo !== undefined) return typoParts(typo);
-  const { constraints } = spec.task.placement;
+  const platforms = spec.task.placement.platforms.map(({ os, architecture }) => `${os}/${architecture}`);
   // If a machine that meets the constraints is available, it must lack room for the task.
   const hasAvailableMachine = outages.flatMap(({ machines }) => machines).length < allowed.length;
   const details = [
-    ...(constraints.length > 0
-      ? [msg('placementAllows', constraints.join(', '), allowed.length > 0 ? list(allowed) : '')]
-      : []),
+    ...placementDetails(spec, allowed),
+    ...(lacks === 'platform' ? [msg('runsOnlyOn', list(platforms))] : []),
     ...(hasAvailableMachine ? demandsOf(spec) : []),
     ...(hasAvailableMachine && (isBesideOldTask || outages.length > 0)
       ? [msg('schedulerSays', quote(error))]
@@ -318,6 +358,12 @@ function noNodeParts(
   if (isBesideOldTask && hasAvailableMachine) return [msg('noRoomBesideOld'), ...details];
   if (outages.length > 0) return [msg('asClause', waits, outagesClause(outages)), ...details];
   return [msg('schedulerFinds', quote(error)), ...details];
+}
+
+function placementDetails({ task }: ServiceSpec, allowed: readonly string[]): readonly Message[] {
+  const { constraints } = task.placement;
+  if (constraints.length === 0) return [];
+  return [msg('placementAllows', constraints.join(', '), allowed.length > 0 ? list(allowed) : '')];
 }
 
 /** Describes the settings that limit how many tasks fit on a machine. */
@@ -359,7 +405,13 @@ export function lossClause(loss: Loss, who: string | Message): Message {
     case 'update':
       return msg('updateStops', who);
     case 'given up':
-      return msg('managersGaveUp', who, loss.machine);
+      return loss.why
+        ? msg('lostWithMachine', who, loss.machine, loss.why)
+        : msg('managersGaveUp', who, loss.machine);
+    case 'new leader':
+      return msg('newLeaderStops', loss.leader, who);
+    case 'dependency':
+      return msg('lacksDependency', who, loss.times > 1, loss.address);
     case 'unhealthy':
       if (loss.mistake) return msg('testMistake', loss.mistake);
       return msg('healthCheckOpen', who, loss.command === '' ? '' : quote(loss.command), true);
@@ -377,6 +429,7 @@ export function lossClause(loss: Loss, who: string | Message): Message {
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return updateDetails(cause);
+  if (loss.kind === 'new leader') return [msg('keepsOnlyNewTask')];
   if (loss.kind === 'error' && loss.unpushed) return [msg('pushElsewhere')];
   if (loss.kind === 'unhealthy') return [msg(loss.mistake ? 'testForms' : 'unhealthyIsStopped')];
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];

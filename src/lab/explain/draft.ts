@@ -41,6 +41,7 @@ export function localize(draft: Draft, catalogue: Catalogue): Explanation {
     subject,
     line: text(line),
     chain: chain.map(link),
+    ...(draft.outage && { outage: draft.outage }),
     ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),
     ...(draft.picture && { picture: text(draft.picture) }),

@@ -34,6 +34,7 @@ import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
 import { isExternal, type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
+import { latestOutage } from './services/outages.ts';
 import { explainResource } from './services/resources.ts';
 import { explainRemoved, explainService } from './services/service.ts';
 import { explainStandalone, findStandalone } from './tasks/container.ts';
@@ -80,7 +81,10 @@ export function draftExplanation(record: RunRecord, subject: string, catalogue: 
   const found = (showsNoProblem ? explainRemark(record, subject.trim(), direct) : undefined) ?? direct;
   if (found !== undefined)
     return withRulePage(
-      withUnsimulatedCommands(record, withFaultsAndForecast(record, subject.trim(), found)),
+      withUnsimulatedCommands(
+        record,
+        withFaultsAndForecast(record, subject.trim(), withOutage(record, found)),
+      ),
     );
   const definition = explainTerm(subject.trim());
   if (definition !== undefined) return definition;
@@ -107,6 +111,12 @@ function withFaultsAndForecast(record: RunRecord, subject: string, found: Draft)
   return focus === undefined || isPast
     ? withFaultsInForce(record, undefined, found)
     : withForecast(record, focus, withFaultsInForce(record, focus, found));
+}
+
+function withOutage(record: RunRecord, found: Draft): Draft {
+  const service = record.state()?.findByName('service', found.subject);
+  const outage = service && latestOutage(record, service);
+  return { ...found, ...(outage && { outage }) };
 }
 
 function withRulePage(explanation: Draft): Draft {

@@ -4,6 +4,7 @@
 
 import { equalData } from '../../simulation/model/equal.ts';
 import { quoted } from '../base/shell-words.ts';
+import type { OutagePhases } from '../observe/outages/phases.ts';
 
 /**
  * A cause from outside the swarm. A chain starts at a `command`, a `fault` or the behaviour of an `image`.
@@ -114,6 +115,8 @@ export interface Explanation<Text = string> {
   readonly waits?: Text;
   /** At most six links, oldest first. The first is something that the user did or configured, if that is known. */
   readonly chain: readonly ExplanationLink<Text>[];
+  /** For a service: its current or last outage, a time in which no task served. Absent if it was shorter than 3 s. */
+  readonly outage?: OutagePhases;
   /** Active faults on the chain's machines that the chain does not mention. Absent if there are none. */
   readonly faults?: readonly ExplanationLink<Text>[];
   /** The event that relative times are measured from, such as `the crash`. */

@@ -20,11 +20,11 @@ import type { StoreEvent } from '../../simulation/store/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
 import { type Commit, watchCommits } from '../observe/events/change-feed.ts';
+import { ServiceOutages } from '../observe/outages/service-outages.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
 import type { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 import type { SplitVote } from '../observe/view-model/view-model.ts';
 import { type ReplayableRun, replay, replayBefore, replayModified, replayRequests } from './replay.ts';
-import { OutageHistory } from './services/outage-history.ts';
 import { ContainerHistory } from './tasks/container-history.ts';
 
 export type Event = SimEvent<SwarmTypes>;
@@ -87,6 +87,8 @@ export interface RecordedUpdate {
 export type ContainerState = Pick<Container, 'behaviour' | 'lacks' | 'signalled'>;
 
 export class RunRecord implements Watcher<SwarmTypes> {
+  /** The original, for further replays. */
+  readonly run: ReplayableRun;
   readonly world: SwarmWorld;
   /** When the record begins, if another release ran the world until then. */
   readonly since: number | undefined;
@@ -104,7 +106,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly containers = new Map<number, ContainerState>();
   /** The containers that belong to no service. */
   readonly standalone: ContainerHistory;
-  readonly outages: OutageHistory;
+  readonly outages: ServiceOutages;
   /** The machines that each fault has hit, by its sequence number. */
   readonly hits = new Map<number, readonly string[]>();
   /** The sequence numbers of the events in which the registry went down. */
@@ -115,7 +117,6 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
-  readonly #run: ReplayableRun;
   #swarm: SwarmState | undefined;
   #foundings: readonly Event[] | undefined;
   #senders: ReadonlyMap<unknown, Sender | undefined> | undefined;
@@ -132,10 +133,10 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly #nodeNames = new Map<string, string>();
 
   private constructor(run: ReplayableRun, world: SwarmWorld) {
-    this.#run = run;
+    this.run = run;
     this.world = world;
     this.standalone = new ContainerHistory(world);
-    this.outages = new OutageHistory(world);
+    this.outages = new ServiceOutages(world);
     watchCommits(world, (commit) => this.#commit(commit));
     this.#skippedEvents = world.handled;
     this.since = world.handled === 0 ? undefined : world.now;
@@ -151,7 +152,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
 
   /** The paths of the run's requests. It takes another replay. */
   requestTraces(): RequestTraces {
-    return replayRequests(this.#run);
+    return replayRequests(this.run);
   }
 
   /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */
@@ -162,7 +163,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     if (at === this.world.now && this.events.slice(position + 1).every((event) => !isExternal(event)))
       return this;
     const handled = this.#skippedEvents + position + 1;
-    const { seed, origin, digest, journal } = this.#run;
+    const { seed, origin, digest, journal } = this.run;
     const earlierInputs = journal.filter(({ after }) => after < handled);
     return RunRecord.#record({ seed, origin, digest, journal: earlierInputs, handled, now: at }, handled);
   }
@@ -354,14 +355,14 @@ export class RunRecord implements Watcher<SwarmTypes> {
     const position = this.#positions.get(seq);
     assert(position !== undefined, `event ${seq} was handled in the run`);
     if (this.#past?.seq !== seq) {
-      this.#past = { seq, world: replay(this.#run, { events: this.#skippedEvents + position + 1 }) };
+      this.#past = { seq, world: replay(this.run, { events: this.#skippedEvents + position + 1 }) };
     }
     return this.#past.world.fork();
   }
 
   /** Replays the run until just before a time, without its inputs from then on. */
   worldBefore(time: number): SwarmWorld {
-    return replayBefore(this.#run, time);
+    return replayBefore(this.run, time);
   }
 
   /** Replays the run with modified inputs, until `test` is true or the end time of this run is reached. */
@@ -369,7 +370,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
     test: (world: SwarmWorld) => boolean,
   ): SwarmWorld {
-    return replayModified(this.#run, change, test);
+    return replayModified(this.run, change, test);
   }
 
   /** The swarm at the end of the run. */

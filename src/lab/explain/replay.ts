@@ -2,10 +2,16 @@
 // The original run is not changed.
 
 import { swarmProgram } from '../../simulation/cluster/program.ts';
+import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
 import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
+import type { Question } from '../observe/cause/cause-of.ts';
+import { createWaitLog, type OutagePhases, phasesOf } from '../observe/outages/phases.ts';
+import { WaitWatcher } from '../observe/outages/wait-watcher.ts';
+import { waitsOf } from '../observe/outages/waits.ts';
 import { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 
 interface ReplayOptions {
@@ -38,6 +44,39 @@ export function replayRequests(run: ReplayableRun): RequestTraces {
   const traces = RequestTraces.of({ world });
   feedInputs(world, run, run.handled);
   return traces;
+}
+
+/** A shorter outage is over before anyone wonders where its time goes. */
+const shortOutage = 3 * second;
+
+/**
+ * Replays `run`, and divides one outage into phases. Undefined if the outage is short.
+ * @param to default: the outage lasts until the present
+ */
+export function replayPhases(
+  run: ReplayableRun,
+  question: Question,
+  from: number,
+  to?: number,
+): OutagePhases | undefined {
+  const [end, isOver] = [to ?? run.now, to !== undefined];
+  if (end - from < shortOutage) return undefined;
+  const world = startingPointOf(run)();
+  const log = createWaitLog();
+  let watcher: WaitWatcher | undefined;
+  world.watch({
+    handled: (event) => {
+      if (event.at < from || event.at > end) return;
+      // A view knows only the machines that exist when it is made.
+      if (watcher === undefined || event.kind === 'fault') {
+        const swarm = SwarmView.of(world);
+        watcher = new WaitWatcher(swarm, () => waitsOf(swarm, question));
+      }
+      watcher.handled(log, event);
+    },
+  });
+  feedInputs(world, run, run.handled);
+  return { seconds: (end - from) / second, isOver, phases: phasesOf(log, from, end, isOver) };
 }
 
 /** Replays `run` up to an earlier virtual time, with all events of that time. */

@@ -1,9 +1,11 @@
 // Renders an explanation as text for a terminal.
 
 import { formatTime } from '../base/time.ts';
+import type { OutagePhases } from '../observe/outages/phases.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Explanation, ExplanationLink, NodeRow } from './explanation.ts';
 import { pastedLine, type Suggestion } from './explanation.ts';
+import { phaseLines, secondsText } from './phase-text.ts';
 
 /** Renders the summary line, the chain, the picture or node table if there is one, and the closing notes. */
 export function explanationText(explanation: Explanation): string {
@@ -12,13 +14,14 @@ export function explanationText(explanation: Explanation): string {
 
 /** Like `explanationText`, with the labels of `catalogue`. */
 export function localizedText(explanation: Explanation, catalogue: Catalogue): string {
-  const { line, chain, faults, since, nodes, rule, next, ifOnly, youCan, others } = explanation;
+  const { line, chain, outage, faults, since, nodes, rule, next, ifOnly, youCan, others } = explanation;
   const note = (label: (text: string) => string, text: string | undefined) =>
     text === undefined ? [] : [label(text)];
   return [
     line,
     ...note((text) => text, explanation.waits),
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
+    ...(outage === undefined ? [] : outageText(outage, catalogue)),
     ...note((rows) => `\n${rows}\n`, explanation.picture),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
     ...(faults === undefined ? [] : faultsText(faults, catalogue)),
@@ -38,6 +41,11 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
 function suggestionText(suggestion: Suggestion, catalogue: Catalogue): string {
   const line = pastedLine(suggestion);
   return line === undefined ? suggestion.text : `${catalogue.sentence(suggestion.text)}\n  ${line}`;
+}
+
+function outageText({ seconds, isOver, phases }: OutagePhases, catalogue: Catalogue): readonly string[] {
+  const heading = catalogue.outageLine(secondsText(seconds), isOver);
+  return [heading, ...phaseLines(phases, catalogue).map((line) => `  ${line}`)];
 }
 
 const maxFaults = 10;

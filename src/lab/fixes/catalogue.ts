@@ -47,6 +47,7 @@ export const edits = {
   force: () => task(({ forceUpdate }) => ({ forceUpdate: forceUpdate + 1 })),
   image: (image: string) => container(() => ({ image })),
   hostname: (hostname: string) => container(() => ({ hostname })),
+  stopGracePeriod: (stopGracePeriod: number) => container(() => ({ stopGracePeriod })),
   replicas: (replicas: number) => (spec) => ({ ...spec, mode: { kind: 'replicated', replicas } }),
   replicasPerNode: (maxReplicas: number) => placement(() => ({ maxReplicas })),
   label: (key: string, value: string) => (spec) => ({ ...spec, labels: setLabel(spec.labels, key, value) }),

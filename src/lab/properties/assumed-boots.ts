@@ -3,7 +3,7 @@
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
-import type { Outage } from './result.ts';
+import type { Outage } from '../observe/outages/recorder.ts';
 
 export const assumedTime = `a boot time of ${formatDuration(bootTime)}`;
 

@@ -4,6 +4,7 @@
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
 import { minute } from '../../simulation/model/duration.ts';
+import { outageHorizon } from '../observe/outages/recorder.ts';
 import { Quiescence, quietPeriod } from '../observe/quiescence.ts';
 import type { Operator } from './conditions/condition.ts';
 import type { PropertyHost } from './host.ts';
@@ -15,9 +16,6 @@ import type { StatedProperty } from './stated-property.ts';
 const effectHorizon = 5 * minute;
 /** In a swarm that keeps changing, an `eventually` property holds once it has been true for this long. */
 const eventuallyHorizon = 15 * minute;
-
-/** The outage of a measurement is followed for this long after the last fault or progress of an update. */
-const outageHorizon = 10 * minute;
 
 /** A moment of a run. */
 export interface RunPosition {

@@ -50,12 +50,6 @@ export class Exposures {
     });
   }
 
-  /** A fault ends the start-up of a measurement, as it does for a property. */
-  get #affected(): readonly StatedProperty[] {
-    const { inForce, measured } = this.#host.properties;
-    return [...inForce, ...measured.filter(({ monitor }) => monitor.isStarting)];
-  }
-
   get state(): ExposuresState {
     return { lasting: this.#lasting, obligations: this.#obligations.state };
   }
@@ -92,7 +86,7 @@ export class Exposures {
   beforeFault(): (impact: Impact) => void {
     const { swarm } = this.#host;
     const managers = managersOf(swarm);
-    const open = this.#dependents(this.#affected, 0).map(([stated, dependencies]) => ({
+    const open = this.#dependents(this.#host.properties.inForce, 0).map(([stated, dependencies]) => ({
       stated,
       dependencies,
       targets: this.#obligations.open(stated, dependencies),
@@ -118,7 +112,7 @@ export class Exposures {
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.(this.#host.swarm.world));
     if (this.#lasting.length === 0) return;
     const { swarm } = this.#host;
-    const unexposed = this.#affected.filter(
+    const unexposed = this.#host.properties.inForce.filter(
       ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
     );
     if (unexposed.length === 0 || this.#isUnchanged()) return;

@@ -1,15 +1,18 @@
-// A measurement is an `always` property without a limit. The same monitor records its outages, but it gets no
-// verdict, and no search looks for faults that break it.
+// A measurement is an `always` property without a limit, and without the rules of a verdict: it counts exactly the
+// time in which its condition is false. No search looks for faults that break it.
 
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { createWaitLog, type Phase, phasesOf } from '../observe/outages/phases.ts';
+import { type Outage, OutageRecorder } from '../observe/outages/recorder.ts';
+import { WaitWatcher } from '../observe/outages/wait-watcher.ts';
 import { conditionOf, type Property, serviceOf } from './conditions/condition.ts';
 import { createProbe } from './conditions/probes.ts';
 import type { PropertyHost } from './host.ts';
 import { measureLine } from './lines.ts';
 import { Monitor } from './monitor.ts';
-import type { Outage, PropertyResult } from './result.ts';
-import { ServiceHistory } from './service-history.ts';
+import { currentWaits } from './question.ts';
+import type { PropertyResult } from './result.ts';
 import type { CustomProperty, SavedMonitor, StatedProperty } from './stated-property.ts';
 
 /** A period in which a measured condition was false. */
@@ -19,13 +22,15 @@ export interface MeasuredOutage {
   /** Its length. Unless it is over, that is only the time for which it has been observed. */
   readonly seconds: number;
   readonly isOver: boolean;
+  /** What its time was spent on. Only the longest outage of a measurement has them. */
+  readonly phases?: readonly Phase[];
 }
 
 /** The outages of a condition. */
 export interface Measurement {
   /** Its text, or the name of its function. */
   readonly condition: string;
-  /** Oldest first. The time until the condition is first true is an outage only as long as it lasts. */
+  /** Oldest first. */
   readonly outages: readonly MeasuredOutage[];
   /** The length of the longest outage in seconds; 0 if there was none. */
   readonly longest: number;
@@ -33,6 +38,11 @@ export interface Measurement {
   readonly total: number;
   /** Whether the condition has ever been true. */
   readonly wasTrue: boolean;
+  /**
+   * Set if the measurement began before its service existed: the seconds until the condition was first true. That start
+   * is an outage only as long as it lasts.
+   */
+  readonly firstTrueAfter?: number | undefined;
 }
 
 /** One measurement, in all worlds of its session. */
@@ -63,13 +73,34 @@ export class Meter {
     const onFailure = ({ found }: { readonly found: string }): void => {
       this.#failure = found;
     };
-    const history = new ServiceHistory(swarm, result);
-    const monitor = new Monitor(result, probe, swarm.world, onFailure, saved?.monitor, 0, history);
-    if (saved === undefined) monitor.start();
-    host.properties.wake(monitor);
     const unknownSubject = () => result.condition && subjects.unknownIn(result.condition);
+    const services = swarm.state()?.list('service');
+    const hasSubject = services && (result.condition ? unknownSubject() === undefined : services.length > 0);
+    const monitor = new Monitor(result, probe, swarm.world, onFailure, saved?.monitor);
+    if (saved === undefined) monitor.start(hasSubject);
+    host.properties.wake(monitor);
     const statedAt = saved?.statedAt ?? swarm.world.now;
+    this.#logWaits(monitor, statedAt);
     return { property, monitor, statedAt, isPersistent: true, unknownSubject };
+  }
+
+  /** Logs the waits while the condition is false, and gives each outage its phases. */
+  #logWaits(monitor: Monitor, statedAt: number): void {
+    const { swarm } = this.#host;
+    const { state, result } = monitor;
+    const watcher = new WaitWatcher(swarm, () => currentWaits(monitor, this.#host));
+    if (monitor.metSince === undefined) state.waits ??= createWaitLog();
+    swarm.watch({
+      handled: (event) => state.waits && monitor.isActive && watcher.handled(state.waits, event),
+    });
+    monitor.onTurn = () => {
+      const { outage, metSince, waits = createWaitLog() } = state;
+      watcher.read(waits);
+      state.waits = metSince === undefined ? waits : undefined;
+      if (metSince === undefined) return;
+      if (outage !== undefined) outage.phases ??= phasesOf(waits, outage.from, metSince, true);
+      else if (!state.isStatedLate) result.firstTrueAfter = metSince - statedAt;
+    };
   }
 
   /** Continues in the world that has replaced its own. */
@@ -100,14 +131,16 @@ export class Meter {
 
   /** An outage that is in progress will not count as over, because the rest of it cannot be observed. */
   cutOutage(): void {
-    const outage = this.#openOutage;
-    if (outage !== undefined) outage.cutAt ??= this.stated.monitor.now;
+    const { state, now } = this.stated.monitor;
+    const { outage } = state;
+    if (outage === undefined || (outage.to ?? outage.cutAt) !== undefined) return;
+    outage.cutAt = now;
+    outage.phases = this.#phasesSoFar(outage);
   }
 
-  /** The outage of a crash loop is also in progress while the latest container is still up. */
-  get #openOutage(): Outage | undefined {
-    const { state, mayRelapse } = this.stated.monitor;
-    return state.outage?.to === undefined || mayRelapse ? state.outage : undefined;
+  #phasesSoFar({ from }: Outage): readonly Phase[] {
+    const { state, now } = this.stated.monitor;
+    return phasesOf(state.waits ?? createWaitLog(), from, now, false);
   }
 
   /** Why it has no values, such as a service that has never existed. */
@@ -123,21 +156,23 @@ export class Meter {
     if (problem !== undefined) throw new ScenarioFailure(notMeasuredText(result.text, problem));
     const isUnknownYet = !state.wasEvaluated && now === stated.statedAt;
     const isStarting = !state.wasMet && state.outage === undefined && !isUnknownYet;
-    const all: readonly Outage[] = [...result.outages, ...(isStarting ? [{ from: stated.statedAt }] : [])];
-    const times = all.map((outage) => {
-      const { from, cutAt } = outage;
-      const to = outage === this.#openOutage ? undefined : outage.to;
-      return { from, length: (cutAt ?? to ?? now) - from, isOver: cutAt === undefined && to !== undefined };
-    });
+    const all: Outage[] = [...result.outages, ...(isStarting ? [{ from: stated.statedAt }] : [])];
+    const lengths = new OutageRecorder(all).lengths(now);
+    const isOver = ({ to, cutAt }: Outage): boolean => cutAt === undefined && to !== undefined;
+    const longest = lengths.reduce((most, length) => Math.max(most, length), 0);
+    // In the result of a run, an outage that did not end is the longest.
+    const main = all.findLast((outage) => !isOver(outage)) ?? all[lengths.indexOf(longest)];
     return {
       condition: result.text,
-      outages: times.map(({ from, length, isOver }) => ({
-        start: from / second,
-        seconds: length / second,
-        isOver,
+      outages: all.map((outage, i) => ({
+        start: outage.from / second,
+        seconds: (lengths[i] ?? 0) / second,
+        isOver: isOver(outage),
+        ...(outage === main && { phases: outage.phases ?? this.#phasesSoFar(outage) }),
       })),
-      longest: times.reduce((most, { length }) => Math.max(most, length), 0) / second,
-      total: times.reduce((sum, { length }) => sum + length, 0) / second,
+      longest: longest / second,
+      total: lengths.reduce((sum, length) => sum + length, 0) / second,
+      ...(result.firstTrueAfter !== undefined && { firstTrueAfter: result.firstTrueAfter / second }),
       wasTrue: result.wasTrue,
     };
   }

@@ -1,10 +1,12 @@
 // The state machine of one property, such as `always web responds within 30s`. It follows the value of the
 // condition over virtual time. An *outage* is a period in which the property is not met, and the *limit*
 // (`within`) is how long an outage may last. During *start-up*, while the service is first starting, no limit
-// applies.
+// applies. The start-up, and the joining of the outages of a crash loop, are rules on top of the recorded outages.
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
+import type { WaitLog } from '../observe/outages/phases.ts';
+import { type Outage, OutageRecorder } from '../observe/outages/recorder.ts';
 import { quietPeriod } from '../observe/quiescence.ts';
 import { restsOnBootTime } from './assumed-boots.ts';
 import { isOnlyUpperBound } from './bounds.ts';
@@ -12,10 +14,9 @@ import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/pro
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import {
   addCaveat,
-  beginOutage,
   falseAtStartCaveat,
   limitsOutages,
-  type Outage,
+  makeRoomForOutage,
   type PropertyResult,
   partlyTrueCaveat,
 } from './result.ts';
@@ -46,6 +47,8 @@ export interface MonitorState {
   /** The limit of the latest outage, once it has been extended. */
   extendedLimit?: number | undefined;
   hiddenOutages?: HiddenOutages;
+  /** Only in a measurement, while its condition is false. */
+  waits?: WaitLog | undefined;
   /** Whether the condition could ever be evaluated. It cannot, for example, before its service exists. */
   wasEvaluated: boolean;
   hasFailed: boolean;
@@ -59,6 +62,7 @@ export class Monitor {
   readonly #world: SwarmWorld;
   readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   readonly state: MonitorState;
+  readonly #recorder: OutageRecorder;
   /** How long an outage may exceed its limit, in microseconds (`Properties.graceOf`). */
   readonly #grace: number;
   /** What has happened to the property's services, for its start-up, crash loops and caveats. */
@@ -73,6 +77,8 @@ export class Monitor {
   #deadline = Number.POSITIVE_INFINITY;
   /** Called when the monitor starts or stops, the property becomes met or unmet, or the deadline moves. */
   onChange: () => void = () => {};
+  /** Called when the property has become met or unmet. */
+  onTurn: () => void = () => {};
 
   constructor(
     result: PropertyResult,
@@ -84,6 +90,7 @@ export class Monitor {
     history?: ServiceHistory,
   ) {
     this.state = state;
+    this.#recorder = new OutageRecorder(result.outages, state);
     this.result = result;
     this.probe = probe;
     this.#world = world;
@@ -157,7 +164,7 @@ export class Monitor {
     this.state.limitCountsFrom = reason;
     this.state.isStartupOver = true;
     this.probe.endStartup?.();
-    if (!this.state.wasMet) this.state.outage ??= beginOutage(this.result, this.#world.now);
+    if (!this.state.wasMet) this.#record(false);
     this.#updateDeadline();
   }
 
@@ -202,13 +209,14 @@ export class Monitor {
     });
   }
 
-  start(): void {
+  /** @param hasNoStartup the first false value begins an outage */
+  start(hasNoStartup = false): void {
     const { now } = this.#world;
     this.state.startedAt = now;
-    if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
+    if (this.result.operator === 'eventually') this.#record(false);
     this.#updateDeadline();
     if (this.result.operator === 'never') this.#setMet(true);
-    const needsNoStartup = this.probe.hasNoStartup === true || isOnlyUpperBound(this.result);
+    const needsNoStartup = hasNoStartup || this.probe.hasNoStartup === true || isOnlyUpperBound(this.result);
     this.state.isStatedLate =
       limitsOutages(this.result) && (needsNoStartup || this.#history?.isPastStartup() === true);
     if (this.state.isStatedLate) this.probe.endStartup?.();
@@ -334,7 +342,7 @@ export class Monitor {
       if (!this.state.wasMet) this.#noteLateStart();
       this.state.wasMet = true;
       this.#history?.noteEmptyServices();
-      if (this.state.outage !== undefined) this.state.outage.to = now;
+      this.#record(true);
       this.#updateDeadline();
       if (operator === 'sometimes') this.stop();
     } else if (operator === 'eventually') {
@@ -344,6 +352,12 @@ export class Monitor {
       if (now > this.deadline)
         this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
     } else this.#relapse(metSince);
+    this.onTurn();
+  }
+
+  #record(isMet: boolean): void {
+    if (!isMet) makeRoomForOutage(this.result);
+    this.#recorder.record(isMet, this.now);
   }
 
   /**
@@ -366,7 +380,7 @@ export class Monitor {
 
   #beginOutage(): void {
     const { now } = this.#world;
-    this.state.outage = beginOutage(this.result, now);
+    this.#record(false);
     this.state.extendedLimit = undefined;
     this.#updateDeadline();
     if (this.deadline === now) this.#violate(now); // The limit is 0.

@@ -519,7 +519,7 @@ export class Properties {
       wakeups.sample();
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
-      this.#startups.check([...this.#stated, ...this.measured]);
+      this.#startups.check(this.#stated);
       this.onTick(this.#stated);
     }
   }

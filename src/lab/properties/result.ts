@@ -1,16 +1,8 @@
 // What was observed of a property during a run, as plain data. Campaigns sum these up.
 
 import { formatDuration, millisecond, second } from '../../simulation/model/duration.ts';
+import type { Outage } from '../observe/outages/recorder.ts';
 import type { Condition, Operator } from './conditions/condition.ts';
-
-/** A stretch of virtual time, in microseconds. */
-export interface Outage {
-  readonly from: number;
-  /** Absent if it had not ended when the property got its verdict. */
-  to?: number;
-  /** Only in a measurement: when the end of its world, or the final repair, has cut it short. */
-  cutAt?: number;
-}
 
 /**
  * `exposed`: a fault hit a machine that the property depends on. `missed`: faults hit only other machines.
@@ -123,6 +115,8 @@ export interface PropertyResult {
   readonly service?: string;
   /** Whether the condition was ever true. */
   wasTrue: boolean;
+  /** Only in a measurement that began before its subject existed: the microseconds until it was first true. */
+  firstTrueAfter?: number;
   /** Set once it has been followed to its end. A run that stops at another property leaves it without a verdict. */
   isJudged?: true;
   /** Absent if no fault has come while the property applied. */
@@ -145,15 +139,11 @@ export interface PropertyResult {
 
 const maxOutages = 100;
 
-/** Begins an outage. If the list is full, the shortest earlier one is dropped. A measurement keeps all, for their sum. */
-export function beginOutage({ outages, within }: PropertyResult, from: number): Outage {
-  if (outages.length >= maxOutages && Number.isFinite(within)) {
-    const lengths = outages.map(({ from, to = Number.POSITIVE_INFINITY }) => to - from);
-    outages.splice(lengths.indexOf(Math.min(...lengths)), 1);
-  }
-  const outage = { from };
-  outages.push(outage);
-  return outage;
+/** If the list is full, it drops the shortest outage. A measurement keeps all, for their sum. */
+export function makeRoomForOutage({ outages, within }: PropertyResult): void {
+  if (outages.length < maxOutages || !Number.isFinite(within)) return;
+  const lengths = outages.map(({ from, to = Number.POSITIVE_INFINITY }) => to - from);
+  outages.splice(lengths.indexOf(Math.min(...lengths)), 1);
 }
 
 /** Whether `within` limits each outage during the run, as opposed to the time to settle after it. */

@@ -40,7 +40,7 @@ import {
 } from './health.ts';
 
 /** The exit code of a program whose dependency is unavailable. */
-const dependencyExitCode = 1;
+export const dependencyExitCode = 1;
 /** Before it stops a networked container, the daemon waits this long for traffic to drain (R-O7). */
 export const drainTime = 2 * second;
 /** A command begins this long after its container, so that the agent sees the container run first. */

@@ -99,6 +99,8 @@ export interface LocalTask {
    * Otherwise undefined.
    */
   forgottenAt: number | undefined;
+  /** Set if the task was starting or running when its machine or engine stopped. Only observers read it. */
+  wasInterrupted?: true;
   /** For a program that has exited at once: how long after its start the engine reports that. */
   exitReportAfter?: number;
   /** Once it is prepared on overlays: when, which of them it joins for its node, and whether their syncs are out. */

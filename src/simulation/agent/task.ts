@@ -78,7 +78,7 @@ export function recoverTask(
   saved: ReadonlyMap<string, AgentRecord>,
   kept: KeptContainer | undefined,
 ): void {
-  addLocalTask(state, task);
+  const local = addLocalTask(state, task);
   const log = saved.get(taskContainerKey(task.id, 'log'));
   const lines = log?.kind === 'log' ? log.lines : [];
   if (kept !== undefined) {
@@ -94,6 +94,7 @@ export function recoverTask(
     return;
   }
   const { state: at } = task.status;
+  if (at === TaskState.Starting || at === TaskState.Running) local.wasInterrupted = true;
   // A task that had ended needs a container only for its log lines and the files that it wrote.
   const isEmpty = lines.length === 0 && !saved.has(taskContainerKey(task.id, 'layer'));
   if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && isEmpty)) return;

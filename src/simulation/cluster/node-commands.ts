@@ -5,7 +5,7 @@ import type { ControlCall, ControlResult } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { CallFailure } from '../model/failure.ts';
 import type { LogRequest, TaskLog } from '../model/messages.ts';
-import type { ServiceSpec } from '../model/spec.ts';
+import type { ClusterSpec, ServiceSpec } from '../model/spec.ts';
 import type { Availability } from '../model/state.ts';
 import { assert } from '../sim/assert.ts';
 import type { World } from '../sim/world.ts';
@@ -33,6 +33,8 @@ export class NodeCommands extends SwarmView {
   protected lastCommand = 0;
   /** Changes the definition of each service that a client creates or updates, to try out a fix. */
   amendService: ((spec: ServiceSpec, isNew: boolean) => ServiceSpec) | undefined;
+  /** The same for the settings of the swarm that a client updates. */
+  amendSwarm: ((spec: ClusterSpec) => ClusterSpec) | undefined;
   /** Called with each command that expects an answer, before it enters the world. */
   onCommand: ((command: NodeCommand) => void) | undefined;
 
@@ -86,8 +88,11 @@ export class NodeCommands extends SwarmView {
   }
 
   #amended(command: WithoutCommand<CommandWithAnswer>): WithoutCommand<CommandWithAnswer> {
-    if (this.amendService === undefined || command.kind !== 'node.call') return command;
+    if (command.kind !== 'node.call') return command;
     const { call } = command;
+    if (call.method === 'cluster.update' && this.amendSwarm !== undefined)
+      return { ...command, call: { ...call, spec: this.amendSwarm(call.spec) } };
+    if (this.amendService === undefined) return command;
     if (call.method !== 'service.create' && call.method !== 'service.update') return command;
     return {
       ...command,

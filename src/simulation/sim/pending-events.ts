@@ -83,6 +83,10 @@ export class PendingEvents<T extends WorldTypes> {
     this.#timers.reset(events);
   }
 
+  timerDueAt(timerId: number): number | undefined {
+    return this.#timers.select((event): event is Delivery<T> => event.seq === timerId)[0]?.at;
+  }
+
   /** The queued messages between different hosts whose bodies pass a test, in the order of their arrival. */
   messages(test: (body: T['body']) => boolean): Delivery<T>[] {
     return this.#others.select((event): event is Delivery<T> => isRemoteMessage(event) && test(event.body));

@@ -164,6 +164,11 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     });
   }
 
+  /** When a timer fires; undefined if it has fired. It searches all timers. */
+  timerDueAt(timerId: number): number | undefined {
+    return this.#pendingEvents.timerDueAt(timerId);
+  }
+
   watch(watcher: Watcher<T>): void {
     this.#watchers.add(watcher);
     this.#context.watched = true;

@@ -218,6 +218,12 @@ function amendmentOf(
         ...workload,
         start: (session, io) => {
           session.amendService = amendService;
+          const amendSwarm = (): void => {
+            session.swarm.amendSwarm = (given) =>
+              changes.reduce((spec, each) => each.swarm?.(spec) ?? spec, given);
+          };
+          amendSwarm();
+          session.onWorldReplaced(amendSwarm);
           // The services of a saved swarm were created with the world.
           if (session.beginning.cluster.content?.services !== undefined) session.reset(session.beginning);
           return workload.start(session, io);

@@ -5,6 +5,7 @@ import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/c
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { races } from '../../simulation/model/races.ts';
@@ -40,6 +41,14 @@ export function dataObstacle(cause: Cause): string | undefined {
   if (loss?.kind !== 'machine' && !(obstacle.kind === 'no node' && obstacle.outages.length > 0))
     return undefined;
   return `${service.spec.name} keeps its data on its machine, so a task on another machine would start without it. Use shared storage, or a program that replicates its data.`;
+}
+
+/** A fix that no run can test, because it changes an image. */
+export function imageAdvice(cause: Cause): string | undefined {
+  if (cause.kind !== 'shortfall' || cause.obstacle.kind !== 'no node' || cause.obstacle.lacks !== 'platform')
+    return undefined;
+  const image = shortImage(cause.service.spec.task.container.image);
+  return `Build ${image} for the platforms of the other machines too (docker buildx build --platform). Not tried, because it changes the image.`;
 }
 
 export function changesAgainst({ name, subject }: MetRace, session: Session): readonly Candidate[] {
@@ -91,7 +100,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
         ? [
             ...placementChanges(cause.obstacle, edit, swarm),
             ...machines.zoneLabels.map(edit.leaveZone),
-            machines.oneMoreWorker(session),
+            cause.obstacle.lacks !== 'platform' && machines.oneMoreWorker(session),
           ]
         : shortfallChanges(cause, edit, spread);
     case 'replaced':
@@ -108,7 +117,12 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
     case 'updating':
       return [!cause.hasHealthCheck && edit.healthCheck, edit.startFirst, edit.noUpdateDelay];
     case 'update stopped':
-      return [cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod];
+      return [
+        cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod,
+        (loss?.kind === 'machine' || loss?.kind === 'given up') &&
+          cause.failure !== undefined &&
+          edit.higherFailureRatio(cause.failure),
+      ];
     case 'not serving':
       return [cause.how === 'hangs' && edit.healthCheck, cause.how === 'host port' && edit.ingress];
     case 'silent manager':
@@ -132,9 +146,8 @@ function shortfallChanges(
   if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
   if (obstacle.kind === 'no address') return [];
   return [
-    edit.restartDelay(defaultRestartDelay),
+    obstacle.kind === 'restart delay' && edit.restartDelay(defaultRestartDelay),
     obstacle.kind === 'program starts' && edit.healthCheck,
-    obstacle.kind === 'health check' && edit.shorterHealthInterval,
     loss?.kind === 'update' && edit.oneAtATime,
     (loss?.kind === 'update' || otherLoss?.kind === 'update') && edit.startFirst,
     ...spread,

@@ -1,18 +1,20 @@
 // Looks for the fewest changes to services or to the cluster with which a failed test passes, for the report
-// of the failure. It takes candidate changes from the cause (candidates.ts), and runs the user's own test with
-// them (attempts.ts).
+// of the failure. It takes candidate changes from the phases of the outage (phase-candidates.ts) and from its cause
+// (candidates.ts), and runs the user's own test with them (attempts.ts).
 //
 // If the changed test fails too, the cause of the new failure suggests the next change. For example, a second
 // replica survives the crash of one machine, but not of two, so a third replica is tried. The search is
 // breadth-first, so that ever more replicas cannot use up the attempts.
 
 import { count, listOf } from '../../lab/base/wording.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
 import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
-import { changesAgainst, changesFor, dataObstacle } from './candidates.ts';
+import { changesAgainst, changesFor, dataObstacle, imageAdvice } from './candidates.ts';
 import { type Advice, type CheckedFailure, causeOfFailure, racesBehind } from './diagnose.ts';
 import { MachineCandidates } from './machine-candidates.ts';
-import type { Candidate } from './service-candidates.ts';
+import { enoughFor, savingsIn } from './phase-candidates.ts';
+import { type Candidate, serviceCandidates } from './service-candidates.ts';
 import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
 const maxChanges = 3;
@@ -31,19 +33,30 @@ export async function findFix(
   const runner = new AttemptRunner(test, first, firstFailure);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
+  const edit =
+    firstCause && 'service' in firstCause && serviceCandidates(firstCause.service.spec, first.run.session);
+  const savings = edit ? savingsIn(found.outage?.length.phases ?? [], edit) : [];
+  const enqueue = (changes: readonly Candidate[], replays: readonly Replay[]): void => {
+    const key = JSON.stringify(changes.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
+    if (changes.length === 0 || changes.length > maxChanges || seen.has(key)) return;
+    seen.add(key);
+    queue.push({ changes, replays: [...new Set(replays)] });
+  };
   const queueFollowUps = ({ changes, replays }: Attempt, failed: CheckedFailure, replay: Replay): void => {
     const { session } = failed.checked.run;
     const cause = causeOfFailure(failed);
     const againstRaces = racesBehind(failed).flatMap((race) => changesAgainst(race, session));
-    for (const change of [...againstRaces, ...(cause ? changesFor(cause, session, machines, service) : [])]) {
-      const next = withChange(changes, change);
-      const key = JSON.stringify(next.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
-      if (next.length > maxChanges || seen.has(key)) continue;
-      seen.add(key);
-      queue.push({ changes: next, replays: [...new Set([...replays, replay])] });
-    }
+    const ofCause = cause ? changesFor(cause, session, machines, service) : [];
+    // A shorter phase that is not enough by itself can still complete another change.
+    const ofPhases = changes.length > 0 ? savings.map(({ change }) => change) : [];
+    for (const change of [...againstRaces, ...ofPhases, ...ofCause])
+      enqueue(withChange(changes, change), [...replays, replay]);
   };
-  queueFollowUps({ changes: [], replays: [] }, found, replayOf(subject, beginning.seed, faults.schedule));
+  const firstReplay = replayOf(subject, beginning.seed, faults.schedule);
+  const { from = 0, length } = found.outage ?? {};
+  if (length?.isOver)
+    enqueue(enoughFor(length.seconds - (firstFailure.at - from) / second, savings), [firstReplay]);
+  queueFollowUps({ changes: [], replays: [] }, found, firstReplay);
   for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
@@ -51,6 +64,8 @@ export async function findFix(
     if (result.kind === 'remedy') return { fix: fixText(attempt.changes, result, test, subject) };
     if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
   }
+  const fix = firstCause && imageAdvice(firstCause);
+  if (fix !== undefined) return { fix };
   return { noFix: firstCause && (machines.obstacle(firstCause) ?? dataObstacle(firstCause)) };
 }
 
@@ -78,7 +93,11 @@ function fixText(
 function sentenceOf(changes: readonly Candidate[], { overridden }: Remedy): string {
   const text = changes
     .map((each) =>
-      overridden.has(each) ? `${each.text}, also in the update of ${each.service?.name}` : each.text,
+      [
+        each.text,
+        ...(overridden.has(each) ? [`also in the update of ${each.service?.name}`] : []),
+        ...(each.price === undefined ? [] : [`which ${each.price}`]),
+      ].join(', '),
     )
     .join(', and ');
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;

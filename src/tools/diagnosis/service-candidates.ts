@@ -1,6 +1,8 @@
 // The fixes from the catalogue that a failed test can try for one service, with their preconditions. A candidate
 // is false if it would change nothing, or could damage data.
 
+import { timeText } from '../../lab/base/time.ts';
+import { count } from '../../lab/base/wording.ts';
 import { edits, type SpecEdit } from '../../lab/fixes/catalogue.ts';
 import { createFlags, fileChanges, fileKeys, typedOptions, updateCommand } from '../../lab/fixes/forms.ts';
 import { editsAgainst } from '../../lab/fixes/races.ts';
@@ -8,6 +10,7 @@ import type { Typo } from '../../lab/observe/cause/cause.ts';
 import type { SettingKey } from '../../lab/observe/service-settings.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
+import type { UpdateFailure } from '../../simulation/cluster/waits.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
@@ -16,7 +19,8 @@ import { unmountedData } from '../../simulation/model/images/known-images.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import type { RaceName } from '../../simulation/model/races.ts';
-import type { ContainerSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
+import type { ClusterSpec, ContainerSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
+import { hasKnownPrograms, healthTestOfImage } from '../project/services/health-tests.ts';
 import { profileOf } from '../project/services/images.ts';
 import { type Storage, storageOf } from '../project/services/storage.ts';
 
@@ -26,6 +30,9 @@ export interface Candidate {
   /** The advice, such as `give web 2 replicas (--replicas 2)`. */
   readonly text: string;
   readonly service?: { readonly name: string; readonly change: SpecEdit };
+  readonly swarm?: (spec: ClusterSpec) => ClusterSpec;
+  /** What the change costs, as a clause. */
+  readonly price?: string;
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
   /** Set if it labels single machines. `moved`: they leave another zone. */
   readonly labels?: 'added' | 'moved';
@@ -50,16 +57,19 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     );
   const pin = equalityOn('node.hostname');
   const form = formOf(spec, session);
+  const { image } = task.container;
+  const port = endpoint?.ports[0]?.targetPort ?? 80;
   // The option `health` has no command: the lab object supplies a stand-in.
-  const test =
-    form === typedOptions ? 'check' : `curl -f http://localhost:${endpoint?.ports[0]?.targetPort ?? 80}/`;
-  const offer = (action: string, change: SpecEdit): Candidate | false => {
+  const knownTest = form === typedOptions ? 'check' : healthTestOfImage(image, port);
+  const test = knownTest ?? (hasKnownPrograms(image) ? undefined : `curl -f http://localhost:${port}/`);
+  const offer = (action: string, change: SpecEdit, price?: string): Candidate | false => {
     const setting = fileChanges(spec, change)[0]?.at.slice(2).join('.');
     return (
       setting !== undefined && {
         setting,
         text: `${action} (${form(spec, change)})`,
         service: { name, change },
+        ...(price !== undefined && { price }),
       }
     );
   };
@@ -107,6 +117,7 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     moreMemory: offer(`raise the memory limit of ${name}`, edits.memoryLimit(2 * task.limits.memoryBytes)),
     healthCheck:
       healthCheck === undefined &&
+      test !== undefined &&
       offer(
         `give ${name} a health check`,
         edits.healthCheck({
@@ -115,14 +126,29 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
           timeout: 2 * second,
           startPeriod,
         }),
+        knownTest === undefined ? 'needs curl in the image' : undefined,
       ),
     longerStartPeriod:
       startPeriod > (healthCheck?.startPeriod ?? startPeriod) &&
       offer(`give ${name} more time to become healthy`, edits.healthCheck({ startPeriod })),
-    shorterHealthInterval:
-      healthCheck !== undefined &&
-      (healthCheck.interval || 30 * second) > 5 * second &&
-      offer(`check the health of ${name} more often`, edits.healthCheck({ interval: 5 * second })),
+    healthInterval: (interval: number) =>
+      offer(`check the health of ${name} more often`, edits.healthCheck({ interval })),
+    stopGracePeriod: (grace: number) =>
+      offer(
+        `shorten the stop grace period of ${name}`,
+        edits.stopGracePeriod(grace),
+        `cuts off requests that take longer than ${timeText(grace)}`,
+      ),
+    monitor: (monitor: number) =>
+      offer(`shorten the monitor period of ${name}`, edits.update({ monitor }), 'overlooks later failures'),
+    /** Tolerates one failed task more. A ratio of 1 would never stop an update. */
+    higherFailureRatio: ({ failedTasks, slots }: UpdateFailure) =>
+      failedTasks < slots &&
+      offer(
+        `raise the failure ratio of ${name}`,
+        edits.update({ maxFailureRatio: Math.ceil((100 * failedTasks) / slots) / 100 }),
+        `lets a bad release break ${count(failedTasks + 1, 'task')} before it is stopped`,
+      ),
     ingress: offer(
       `publish the ports of ${name} through the routing mesh`,
       edits.ports((port) => ({ ...port, publishMode: 'ingress' })),

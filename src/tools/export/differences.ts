@@ -1,4 +1,5 @@
-import { raceText, scheduleText, timeText } from '../../lab/session/faults/schedule.ts';
+import { timeText } from '../../lab/base/time.ts';
+import { raceText, scheduleText } from '../../lab/session/faults/schedule.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import { faultKindRecords, usualName } from '../../simulation/faults/kinds.ts';
 import { workloadSucceeds } from '../run/check-test.ts';

@@ -1,9 +1,10 @@
 // The longest outage of each property. A run ends at a violation, so it is made again to see the end of that outage.
 
+import { outageHorizon } from '../../lab/observe/outages/recorder.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { endOf, type FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { minute, second } from '../../simulation/model/duration.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { runTest, type Test } from '../run/test.ts';
 
 /** In microseconds. */
@@ -18,9 +19,6 @@ export interface ScheduledTest {
   readonly skipsRepair: boolean;
 }
 
-/** An outage is endless if it outlasts its limit and the schedule by this much. */
-const endlessAfter = 10 * minute;
-
 /** @param session at the end of the test's run */
 export async function followOutages(
   { test, schedule, skipsRepair }: ScheduledTest,
@@ -29,7 +27,7 @@ export async function followOutages(
   const { hasFailed, results } = session.properties;
   if (!hasFailed || results.every(({ outages }) => outages.every(({ to }) => to !== undefined)))
     return outagesIn(session);
-  const grace = endlessAfter + Math.max(0, ...(schedule?.faults.map(endOf) ?? []));
+  const grace = outageHorizon + Math.max(0, ...(schedule?.faults.map(endOf) ?? []));
   const followed = await runTest(
     { ...test, faults: schedule && fromSchedule(schedule, { mayMiss: true }) },
     {

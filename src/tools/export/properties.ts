@@ -1,5 +1,6 @@
 // The properties of an exported test, each with what swarmlab predicts for it.
 
+import { timeText } from '../../lab/base/time.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { entranceOf } from '../../lab/observe/request-routes.ts';
 import {
@@ -9,7 +10,6 @@ import {
   serviceOf,
 } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { formatWebAddress } from '../../simulation/model/networking/web-address.ts';

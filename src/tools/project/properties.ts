@@ -2,11 +2,11 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { compareNames } from '../../lab/base/name-order.ts';
+import { timeText } from '../../lab/base/time.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { electionLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import type { Settings } from './load/settings.ts';
 import { addressesOf, ifRouted, isPlainPort } from './routes/addresses.ts';

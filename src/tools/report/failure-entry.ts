@@ -1,7 +1,7 @@
 // Builds the report entry for a failed run: what failed, under which faults, why, and how to fix and repeat
 // it.
 
-import { formatTime } from '../../lab/base/time.ts';
+import { formatTime, timeText } from '../../lab/base/time.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
 import { msg, render } from '../../lab/explain/catalogue/message.ts';
@@ -10,7 +10,7 @@ import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeKeyOf } from '../../lab/observe/cause/outage-causes.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
-import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
+import type { FaultSchedule, ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
@@ -19,7 +19,7 @@ import { taskName } from '../../simulation/model/task-name.ts';
 import { causeOfFailure, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
-import { outageRows, secondsText } from './outage-rows.ts';
+import { outageRows } from './outage-rows.ts';
 import { repeatRow, shortReplay } from './repeat.ts';
 import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './report.ts';
 
@@ -100,17 +100,17 @@ function diagnosisOf(found: RunFailure): Diagnosis {
     return { title, why: `Its commands go to ${ownMachine}, which the fault made unreachable.` };
   const cause = causeOfFailure(found);
   if (checked === undefined || cause === undefined) return { title };
-  return checked.causes.attempt(() => diagnosisOfCause(cause, title, checked, failure)) ?? { title };
+  return checked.causes.attempt(() => diagnosisOfCause(cause, title, checked, found)) ?? { title };
 }
 
 function diagnosisOfCause(
   cause: Cause,
   title: string,
   checked: CheckedRun,
-  failure: PropertyFailure,
+  { failure, outage }: RunFailure,
 ): Diagnosis {
   if (cause.kind === 'unknown') return { title, why: unknownText(cause.service.spec.name, checked, failure) };
-  const { line, details } = causeText(cause);
+  const { line, details } = causeText(cause, outage !== undefined);
   if (failure.location !== undefined)
     return { title, why: render(msg('sentences', [line, ...details]), english) };
   return {
@@ -145,12 +145,10 @@ function causeRows(
       ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
     ];
   const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');
-  const { seconds = 0, text } = outage?.election ?? {};
-  const election = text && `For about ${secondsText(seconds)}, no leader has a quorum. ${text}`;
   const rows = [
     ...listRows(
       'why',
-      [why, election].flatMap((each) => each || []),
+      [why, outage?.election].flatMap((each) => each || []),
     ),
     ...row('fix', fix),
     ...row('no fix', noFix),

@@ -1,9 +1,10 @@
 // The measurements of `swarmlab run` as text and as JSON.
 
-import { formatTime } from '../../lab/base/time.ts';
+import { formatTime, timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
+import { english } from '../../lab/explain/catalogue/english.ts';
+import { phaseLines } from '../../lab/explain/phase-text.ts';
 import type { MeasuredOutage } from '../../lab/properties/meter.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { binsOf } from '../sweep/distribution.ts';
 import { rounded } from '../sweep/evidence-text.ts';
@@ -27,8 +28,28 @@ export function measurementLines(summary: MeasurementSummary): readonly string[]
   const { condition, seeds, notMeasured } = summary;
   const [only] = seeds;
   const isSingle = only !== undefined && seeds.length === 1 && notMeasured === undefined;
-  const [headline, ...details] = isSingle ? outageLines(only) : percentileLines(summary);
-  return [`${condition}: ${headline}`, ...details];
+  const [found, ...details] = isSingle ? outageLines(only) : percentileLines(summary);
+  const headline = [...startLines(seeds), found].join(', then ');
+  return [`${condition}: ${headline}`, ...details, ...longestPhaseLines(summary, isSingle)];
+}
+
+function longestPhaseLines({ seeds, longestSeed }: MeasurementSummary, isSingle: boolean): readonly string[] {
+  const outages = seeds.find(({ seed }) => seed === longestSeed)?.outages ?? [];
+  const { phases = [], isOver = true } = outages.find((each) => each.phases !== undefined) ?? {};
+  const lines = phaseLines(phases, english, !isOver).map((line) => `  ${line}`);
+  return lines.length === 0 || (isSingle && outages.length === 1)
+    ? lines
+    : ['in the longest outage:', ...lines];
+}
+
+/** A start that takes this many seconds or more is worth a line. */
+const slowStart = 30;
+
+function startLines(seeds: readonly SeedMeasurement[]): readonly string[] {
+  const slowest = seeds.reduce((most, { firstTrueAfter = 0 }) => Math.max(most, firstTrueAfter), 0);
+  return slowest < slowStart
+    ? []
+    : [`first true after ${seeds.length > 1 ? 'up to ' : ''}${secondsText(slowest)}`];
 }
 
 /** `measurementLines` with a histogram, indented for a terminal. */

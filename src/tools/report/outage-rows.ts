@@ -1,12 +1,14 @@
 // The rows of a failure that say how long its outage lasts, and how many seeds fail.
 
 import { groupsOf } from '../../lab/base/groups.ts';
+import { timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
+import { english } from '../../lab/explain/catalogue/english.ts';
+import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Odds, RunFailure, Situation } from '../diagnosis/diagnose.ts';
 import type { WholeOutage } from '../diagnosis/outage.ts';
-import { type Row, row } from './report.ts';
+import { listRows, type Row, row } from './report.ts';
 
 /** A failure is called rare if at most this share of the other seeds has it. */
 const rareShare = 0.1;
@@ -15,12 +17,11 @@ const minSeedsForRare = 10;
 const maxNames = 3;
 
 export function outageRows({ outage, odds }: RunFailure): readonly Row[] {
-  return [...row('outage', outage && outageText(outage)), ...row('odds', odds && oddsText(odds))];
-}
-
-/** Rounded up, so that the text is a limit that the outage meets. */
-export function secondsText(seconds: number): string {
-  return seconds < 1 ? 'under 1s' : timeText(Math.ceil(seconds) * second);
+  const { phases = [], isOver = true } = outage?.length ?? {};
+  return [
+    ...listRows('outage', outage ? [outageText(outage), ...phaseLines(phases, english, !isOver)] : []),
+    ...row('odds', odds && oddsText(odds)),
+  ];
 }
 
 function outageText({ length, cause }: WholeOutage): string {

@@ -1,6 +1,7 @@
 // Describes why a property was violated, in the form that reports and JSON results use: one sentence, and a
 // kind by which reports group failures. The detailed `Cause` behind them comes from violation-causes.ts.
 
+import { timeText } from '../../lab/base/time.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { taskErrorOf } from '../../lab/observe/cause/convergence.ts';
 import { type Harm, outageHarm } from '../../lab/observe/harm.ts';
@@ -9,7 +10,6 @@ import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { quorumProbe } from '../../lab/properties/conditions/quorum.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../lab/properties/stated-property.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 
 /** The keys are part of the JSON of sweeps. */

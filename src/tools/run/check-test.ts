@@ -202,13 +202,18 @@ function hasStoppingEngine({ swarm }: Session): boolean {
 
 function stopWhen(session: Session, isOver: (session: Session) => boolean): void {
   const handled = (): void => {
-    if (isOver(session)) throw new TooLong();
+    if (isOver(session)) stopRun();
   };
   session.swarm.watch({ handled });
   session.onWorldReplaced(() => session.swarm.watch({ handled }));
 }
 
 class TooLong extends Error {}
+
+/** Stops the current run from one of its callbacks. It fails with `the run ends`. */
+export function stopRun(): never {
+  throw new TooLong();
+}
 
 /** The first problem outside the monitored properties. Its `subject` for `lab explain` is always `last`. */
 function workloadFailureOf({

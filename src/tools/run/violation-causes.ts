@@ -2,15 +2,12 @@
 // these causes. A report follows the outage to its end (diagnosis/outage.ts), and so may find another.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { causeAmong, causeOf, type Question } from '../../lab/observe/cause/cause-of.ts';
+import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { causeOfOpenOutage } from '../../lab/observe/cause/outage-causes.ts';
-import { quorumCause } from '../../lab/observe/cause/votes.ts';
-import { ContainerTracker } from '../../lab/observe/running.ts';
-import { boundsOf } from '../../lab/properties/bounds.ts';
-import { type Condition, isAboutRequests, serviceOf } from '../../lab/properties/conditions/condition.ts';
-import { isAboutManagers } from '../../lab/properties/dependencies.ts';
+import type { Outage } from '../../lab/observe/outages/recorder.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { Outage, PropertyResult } from '../../lab/properties/result.ts';
+import { questionOf } from '../../lab/properties/question.ts';
+import type { PropertyResult } from '../../lab/properties/result.ts';
 import type { ProbedCondition, StatedProperty } from '../../lab/properties/stated-property.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
@@ -22,32 +19,12 @@ export function violationCause(
   { condition, probe }: ProbedCondition,
   session: Session,
 ): Cause | undefined {
-  const { swarm, inspector, properties } = session;
+  const { swarm, properties } = session;
   if (condition === undefined) return causeAmong(swarm, probe.reads?.() ?? []);
-  if (isAboutManagers(condition)) return quorumCause(swarm);
-  const services = swarm.state()?.list('service') ?? [];
-  const isConvergence = condition.kind === 'all converged' || condition.kind === 'converged';
-  // Examine the service at which requests broke, else the named service, else the first unconverged service.
-  const service =
-    probe.brokenAt?.() ??
-    serviceOf(condition) ??
-    (isConvergence ? services.find(({ spec }) => !inspector.converged(spec.name))?.spec.name : undefined);
-  if (service === undefined) return isConvergence ? quorumCause(swarm) : undefined;
   const { operator = 'always' } = properties.results.find(({ text }) => text === failure.property) ?? {};
-  const { atLeast, hasUpperBound } = boundsOf({ operator, condition });
-  // If the lower bound on containers is met, the violation is attributed to the upper bound.
-  const hasEnough = hasUpperBound && ContainerTracker.of(swarm).count(service).healthy >= atLeast;
+  const question = questionOf(operator, condition, probe, session);
   const isDataLost = condition.kind === 'keeps its data' && !failure.never && !probe.holds();
-  return causeOf(swarm, {
-    service,
-    atLeast,
-    about: isDataLost ? 'data' : hasEnough ? 'surplus' : aspectOf(condition),
-  });
-}
-
-function aspectOf(condition: Condition): Question['about'] {
-  if (isAboutRequests(condition)) return 'requests';
-  return condition.kind === 'image' || condition.kind === 'update' ? 'update' : undefined;
+  return question && causeOf(swarm, { ...question, ...(isDataLost && { about: 'data' }) });
 }
 
 /** As `violationCause`, for a property that is being monitored. */

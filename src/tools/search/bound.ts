@@ -1,8 +1,8 @@
 // The bound of a fault search says how far the search got: which faults it tried exhaustively, and which it
 // left out for lack of budget. The report of a passing test prints it, to show what was covered.
 
+import { timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Gap } from '../sweep/gaps.ts';
 
 /** Part of a campaign's JSON summary, so the keys must not change. */

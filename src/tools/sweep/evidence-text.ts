@@ -2,9 +2,10 @@
 // property, and which faults they had. A run "exposes" a property if a fault hits a machine that it needs.
 
 import { groupsOf } from '../../lab/base/groups.ts';
+import { timeText } from '../../lab/base/time.ts';
 import { count } from '../../lab/base/wording.ts';
 import { limitsOutages } from '../../lab/properties/result.ts';
-import { parseSchedule, timeText } from '../../lab/session/faults/schedule.ts';
+import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { faultCountsText } from '../run/fault-counts.ts';

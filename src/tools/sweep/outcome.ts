@@ -2,15 +2,10 @@
 // for the workload (the user's script or scenario). Times are in microseconds of virtual time.
 
 import { groupsOf } from '../../lab/base/groups.ts';
+import type { Outage } from '../../lab/observe/outages/recorder.ts';
 import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
-import type {
-  Exposure,
-  Obligation,
-  Outage,
-  PropertyCaveat,
-  PropertyResult,
-} from '../../lab/properties/result.ts';
+import type { Exposure, Obligation, PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
 import { type LostZone, zonesMember } from '../../lab/session/faults/zones.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';

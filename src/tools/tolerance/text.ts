@@ -1,7 +1,7 @@
 // The sentences that announce a tolerance search, and that report what it tried and what is tolerated.
 
+import { timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
 import { countAllSets, countMoments } from '../search/cases/named-sets.ts';

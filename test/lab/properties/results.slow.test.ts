@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
-import { beginOutage, type PropertyResult } from '../../../src/lab/properties/result.ts';
+import { makeRoomForOutage, type PropertyResult } from '../../../src/lab/properties/result.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { CommandHarness } from '../commands/harness.ts';
 import { runLines } from './run.ts';
@@ -52,7 +52,10 @@ describe('results', () => {
 
   test('keep the longest outages', () => {
     const result: PropertyResult = { text: '', operator: 'always', within: 0, wasTrue: true, outages: [] };
-    for (let i = 0; i < 500; i++) beginOutage(result, i * 10).to = i * 10 + (i === 3 ? 9 : 1);
+    for (let i = 0; i < 500; i++) {
+      makeRoomForOutage(result);
+      result.outages.push({ from: i * 10, to: i * 10 + (i === 3 ? 9 : 1) });
+    }
     expect(result.outages).toHaveLength(100);
     expect(result.outages[0]).toEqual({ from: 30, to: 39 });
   });

@@ -4,8 +4,8 @@
 import { english } from '../../../lab/explain/catalogue/english.ts';
 import { render } from '../../../lab/explain/catalogue/message.ts';
 import { causeText } from '../../../lab/explain/cause-text.ts';
+import type { Outage } from '../../../lab/observe/outages/recorder.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
-import type { Outage } from '../../../lab/properties/result.ts';
 import type { ProbedCondition, StatedProperty } from '../../../lab/properties/stated-property.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';

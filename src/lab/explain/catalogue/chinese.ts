@@ -11,6 +11,7 @@ import { future } from './zh/future.ts';
 import { messages } from './zh/messages.ts';
 import { network } from './zh/network.ts';
 import { nodes } from './zh/nodes.ts';
+import { phases } from './zh/phases.ts';
 import { raft } from './zh/raft.ts';
 import { reasons } from './zh/reasons.ts';
 import { scheduler } from './zh/scheduler.ts';
@@ -30,6 +31,7 @@ export const chinese: Catalogue = {
   ...messages,
   ...network,
   ...nodes,
+  ...phases,
   ...raft,
   ...reasons,
   ...scheduler,

@@ -10,6 +10,7 @@ import { future } from './en/future.ts';
 import { messages } from './en/messages.ts';
 import { network } from './en/network.ts';
 import { nodes } from './en/nodes.ts';
+import { phases } from './en/phases.ts';
 import { raft } from './en/raft.ts';
 import { reasons } from './en/reasons.ts';
 import { scheduler } from './en/scheduler.ts';
@@ -29,6 +30,7 @@ export const english = {
   ...messages,
   ...network,
   ...nodes,
+  ...phases,
   ...raft,
   ...reasons,
   ...scheduler,

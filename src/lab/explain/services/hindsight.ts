@@ -7,6 +7,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
+import type { ServiceOutage } from '../../observe/outages/service-outages.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { crowdingText, lossClause } from '../cause-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
@@ -22,7 +23,7 @@ import { duration, fitLine } from '../phrases.ts';
 import { missedPreference } from '../placement/near-misses.ts';
 import { isExternal, type RunRecord } from '../record.ts';
 import { findTask } from '../tasks/task.ts';
-import { isUpdateGap, type Outage } from './outage-history.ts';
+import { isUpdateGap } from './outages.ts';
 
 /**
  * @param well the draft of the current state, which found nothing wrong
@@ -113,7 +114,7 @@ function lineWithRoot(
 }
 
 /** The service's last finished outage. Skips the gap of a stop-first update, which the spec asks for. */
-export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undefined {
+export function lastOutageOf(record: RunRecord, { id }: Service): ServiceOutage | undefined {
   return record.outages.ended.findLast(
     (outage) =>
       outage.start.task.serviceId === id && !record.updates.some((each) => isUpdateGap(outage, each)),
@@ -121,7 +122,10 @@ export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undef
 }
 
 /** Traces why the task ended, unless a fault or command began the outage directly, or the task recovered. */
-function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
+function outageCauses(
+  record: RunRecord,
+  { start: { event, task }, end }: ServiceOutage,
+): readonly ChainLink[] {
   if (isExternal(event) || task.id === end.task.id) return originLinks(record, event);
   const ended = findTask(record, task.id).find(
     ({ event: change }) =>
@@ -136,7 +140,10 @@ function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage
  * Says where the replicas ran, if that is why the outage took them all. The link is dated at the end of the outage,
  * because `chainOf` keeps the latest links when it shortens a chain.
  */
-function crowdingLinks(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
+function crowdingLinks(
+  record: RunRecord,
+  { start: { event, task }, end }: ServiceOutage,
+): readonly ChainLink[] {
   const swarm = SwarmView.of(record.worldAfter(event.seq));
   const state = swarm.state();
   const service = state?.get('service', task.serviceId);

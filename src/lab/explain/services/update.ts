@@ -19,7 +19,7 @@ import { linkAt } from '../origins/links.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
-import { isUpdateGap } from './outage-history.ts';
+import { isUpdateGap } from './outages.ts';
 import { explainStuck } from './stuck-update.ts';
 
 /** An updater's progress and the outcome of its tasks. */

@@ -1,10 +1,11 @@
 // Explains a task: what it is doing, what it is waiting for, or how it ended.
 
-import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { gapFacts } from '../../observe/cause/facts.ts';
-import { gapOf, slotsOf } from '../../observe/cause/slots.ts';
+import { gapOf } from '../../observe/cause/obstacles.ts';
+import { slotsOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -147,7 +148,8 @@ function explainByState(
   }
   const lateJoin = explainLateJoin(record, task, last);
   if (lateJoin !== undefined) return lateJoin;
-  if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
+  const delayed = explainDelayedStart(record, task, last);
+  if (delayed !== undefined) return delayed;
   if (state === TaskState.New) return explainNew(record, task, last);
   if (state === TaskState.Pending) return explainPendingTask(record, task);
   const unattached = explainUnattached(record, task, last);
@@ -267,26 +269,30 @@ function whyNothingFollows(task: Task): Message | undefined {
   return isWantedTask(task) ? undefined : msg('keptInHistory');
 }
 
-/** Explains a task that is waiting for its delayed start. */
-function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Draft {
+/** Explains a task that the restart supervisor keeps from starting. */
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
+  const { delay, oldTaskId } = startWaitsOf(record.swarm, task.id);
+  if (delay === undefined && oldTaskId === undefined) return undefined;
   const name = record.taskName(task);
   const created = record
     .changesOf('task')
     .find(({ event }) => event.id === task.id && event.action === 'create');
-  const delay = task.spec.restart?.delay ?? defaultRestartDelay;
   const waited = record.world.now - (created?.at ?? last.at);
-  const text = duration(delay);
-  const left = delay - waited;
+  const { now } = record.world;
+  const left = delay && (record.world.timerDueAt(delay.timer) ?? now) - now;
+  const oldMachine = record.nodeName(record.state()?.get('task', oldTaskId ?? '')?.nodeId ?? '');
   const ends = previousExits(record, task);
   const lastEnd = ends.at(-1);
   const advice =
     (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? failedUpdateAdvice(record, task);
-  const again = left > 0 ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
+  const again = left !== undefined ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
   return {
     subject: name,
     line:
       ends.length === 0
-        ? msg('waitsForRestartDelay', name, text)
+        ? delay
+          ? msg('waitsForRestartDelay', name, duration(delay.setting))
+          : msg('waitsForOldTask', name, oldMachine)
         : fitLine(
             msg('restarting', name, exitsText(ends), again),
             msg('restarting', name, msg('endedRepeatedly', repeats(ends.length)), again),
@@ -297,8 +303,8 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
       {
         at: created?.at ?? last.at,
         actor: 'restart supervisor',
-        sentence: msg('restartDelay', text),
-        facts: { delay, waited },
+        sentence: delay ? msg('restartDelay', duration(delay.setting)) : msg('startsAfterOldTask'),
+        facts: { delay: delay?.setting ?? 0, waited },
         event: (created ?? last).seq,
       },
     ]),

@@ -1,12 +1,13 @@
 // Determines why a service is unhealthy, or why the managers have no quorum, for explanations and reports. It
 // reads only the current state, not the history: to ask about an earlier time, pass the world of that time.
-// cause.ts defines the results, and slots.ts examines the individual slots. A slot in which no task serves
+// cause.ts defines the results, and obstacles.ts examines the individual slots. A slot in which no task serves
 // has a "gap": a "loss" (why its last task ended) and an "obstacle" (what holds up the next task). A
 // "shortfall" is a group of slots with the same kind of gap, and a "surplus" is an extra running container.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import { updateFailureOf } from '../../../simulation/cluster/waits.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
@@ -21,18 +22,26 @@ import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
 import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
-import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
+import type {
+  Cause,
+  Obstacle,
+  ServiceCause,
+  ServiceCount,
+  Shortfall,
+  StoppedUpdate,
+  Surplus,
+} from './cause.ts';
 import { crowdingOf } from './crowding.ts';
+import { faultLoss, lossOf, machineLoss } from './losses.ts';
 import { whyNoRollback } from './no-rollback.ts';
+import { gapOf } from './obstacles.ts';
 import { machineOutage, outagesOf } from './outages.ts';
 import { findUnreported } from './silence.ts';
 import {
   containerOf,
-  gapOf,
   hasEndedByItself,
   isHealthy,
   isStoppedWithEngine,
-  lossOf,
   machineOf,
   runs,
   type ServiceScope,
@@ -114,7 +123,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
     return { ...count, ...(unreported ?? unfinishedJob(scope, slots) ?? { kind: 'unknown' }) };
   const surplus = surplusOf(scope, slots, running);
   if (about === 'surplus') return { ...count, ...(surplus ?? { kind: 'unknown' }) };
-  const shortfall = shortfallOf(scope, slots, wanted);
+  const shortfall = shortfallOf(scope, slots);
   const stopped = stoppedUpdate(scope, slots);
   if (stopped && about === 'update') return { ...count, ...stopped };
   // For a question about a running update, skip a shortfall that will go away by waiting.
@@ -167,13 +176,10 @@ function hasError(obstacle: Obstacle): boolean {
   return 'error' in obstacle && obstacle.error !== '';
 }
 
-/**
- * Groups the slots that have no serving task by cause, and returns the most serious group. For example, if
- * web.1 waits for its restart delay while no node fits web.2 and web.3, the result is `no node` for web.2 and
- * web.3. Undefined if a task serves in every slot.
- */
-function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number): Shortfall | undefined {
+/** The slots in which a task has to serve. */
+export function wantedSlots(scope: ServiceScope, slots: readonly Slot[]): readonly Slot[] {
   const { state, service } = scope;
+  const wanted = desiredTaskCount(state, service);
   const filled = slots.filter((slot) => slot.some(shouldRun));
   const eligible =
     service.spec.mode.kind === 'global' ? eligibleNodesOf(state, service).map(({ id }) => id) : undefined;
@@ -182,7 +188,16 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
     .filter((slot) => !slot.some(shouldRun) && slot[0].desiredState !== TaskState.Remove)
     .filter(([{ nodeId }]) => eligible?.includes(nodeId) ?? true)
     .slice(0, Math.max(0, wanted - filled.length));
-  const gaps = [...filled, ...vacant].flatMap((slot) => gapOf(scope, slot) ?? []);
+  return [...filled, ...vacant];
+}
+
+/**
+ * Groups the slots that have no serving task by cause, and returns the most serious group. For example, if
+ * web.1 waits for its restart delay while no node fits web.2 and web.3, the result is `no node` for web.2 and
+ * web.3. Undefined if a task serves in every slot.
+ */
+function shortfallOf(scope: ServiceScope, slots: readonly Slot[]): Shortfall | undefined {
+  const gaps = wantedSlots(scope, slots).flatMap((slot) => gapOf(scope, slot) ?? []);
   const [worst] = groupsOf(gaps, ({ obstacle, loss }) => [
     obstacle.kind,
     hasError(obstacle),
@@ -317,16 +332,18 @@ function surplusOf(
 }
 
 /** Undefined unless the last update is paused or was rolled back. */
-function stoppedUpdate(
-  scope: ServiceScope,
-  slots: readonly Slot[],
-): { readonly kind: 'update stopped'; readonly loss?: Loss } | undefined {
+function stoppedUpdate(scope: ServiceScope, slots: readonly Slot[]): StoppedUpdate | undefined {
   const { state, startedAt = 0 } = scope.service.updateStatus ?? {};
   if (state === undefined || state === 'updating' || state === 'completed') return undefined;
-  const hasFailed = (task: Task): boolean => hasEndedByItself(task) && task.meta.createdAt >= startedAt;
+  const failure = updateFailureOf(scope.swarm, scope.service.id);
+  const isOfUpdate = (task: Task): boolean => task.meta.createdAt >= startedAt;
+  const counted = slots.flat().find((task) => task.id === failure?.taskId && isOfUpdate(task));
+  const fault = counted && (machineLoss(scope, counted) ?? faultLoss(scope, counted));
+  // The newest failure of a slot also shows how often it has repeated.
+  const hasFailed = (task: Task): boolean => hasEndedByItself(task) && isOfUpdate(task);
   const slot = slots.find((each) => each.some(hasFailed));
-  const loss = slot && lossOf(scope, slot.slice(slot.findIndex(hasFailed)));
-  return { kind: 'update stopped', ...(loss && { loss }) };
+  const loss = fault ?? (slot && lossOf(scope, slot.slice(slot.findIndex(hasFailed))));
+  return { kind: 'update stopped', ...(loss && { loss }), ...(counted && failure && { failure }) };
 }
 
 function lastReplacement(scope: ServiceScope, slots: readonly Slot[]) {
@@ -341,7 +358,8 @@ function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
   const { constraints } = spec.task.placement;
   const [typo] = constraintTypos(constraints, state.list('node'));
   const allowed = state.list('node').filter((node) => meetsConstraints(constraints, node));
-  return { outages: outagesOf(swarm, allowed), ...(typo && { typo }) };
+  const names = allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings);
+  return { allowed: names, outages: outagesOf(swarm, allowed), ...(typo && { typo }) };
 }
 
 function whyNotServing(scope: ServiceScope, running: readonly Task[]) {

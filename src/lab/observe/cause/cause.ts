@@ -2,6 +2,7 @@
 // cause. Explanations, test reports, lesson tasks and the web page all print it. A task "serves" when its
 // container runs, is healthy, and its program has finished starting.
 
+import type { UpdateFailure } from '../../../simulation/cluster/waits.ts';
 import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { TestMistake } from '../../../simulation/model/health-test.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -36,14 +37,19 @@ export type ServiceCause = ServiceCount &
      * The service wants fewer tasks than `Question.atLeast`. For a global service, `outages` lists the
      * unavailable machines that would otherwise get a task.
      */
-    | { readonly kind: 'too few wanted'; readonly outages: readonly Outage[]; readonly typo?: Typo }
+    | {
+        readonly kind: 'too few wanted';
+        /** For a global service: the machines that meet its constraints. */
+        readonly allowed?: readonly string[];
+        readonly outages: readonly Outage[];
+        readonly typo?: Typo;
+      }
     /** `lost` is a new task for which the updater waits, although its machine is unavailable. */
     | {
         readonly kind: 'updating';
         readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
       }
-    /** The last update is paused or was rolled back. */
-    | { readonly kind: 'update stopped'; readonly loss?: Loss }
+    | StoppedUpdate
     /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
     | {
         readonly kind: 'not serving';
@@ -55,6 +61,14 @@ export type ServiceCause = ServiceCount &
     | { readonly kind: 'data lost'; readonly unmounted?: string }
     | { readonly kind: 'unknown' }
   );
+
+/** The last update is paused or was rolled back. `loss` is why its task has failed. */
+export interface StoppedUpdate {
+  readonly kind: 'update stopped';
+  readonly loss?: Loss;
+  /** Absent if the leader that has decided it is gone. */
+  readonly failure?: UpdateFailure;
+}
 
 /** The facts that every cause about a service includes. */
 export interface ServiceCount {
@@ -124,8 +138,12 @@ export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
   | { readonly kind: 'node left' | 'update' | 'out of memory' }
   | { readonly kind: 'exit'; readonly code: number }
-  /** The managers have stopped the task, for a reason that no longer applies. */
-  | { readonly kind: 'given up'; readonly machine: string }
+  /** The task was stopped for a reason that no longer applies. `restart`: of its machine or engine. */
+  | { readonly kind: 'given up'; readonly machine: string; readonly why?: 'node down' | 'drain' | 'restart' }
+  /** The leader has taken over an update, and has stopped the task before its successor ran. */
+  | { readonly kind: 'new leader'; readonly leader: string }
+  /** Its program has exited, because it could not reach a service that it needs. */
+  | { readonly kind: 'dependency'; readonly address: string }
   | { readonly kind: 'unhealthy'; readonly command: string; readonly mistake?: TestMistake }
   | { readonly kind: 'removed file'; readonly file: 'secret' | 'config'; readonly name: string }
   /** `unpushed`: the task's machine lacks the image, which was built elsewhere. */
@@ -138,8 +156,8 @@ export type Obstacle =
   | NoAddress
   /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
   | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' }
-  /** `step` is what the start waits for: the end of the slot's old container, the image, or a slow container. */
-  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' | 'container' }
+  /** `step` is what the start waits for: the end of the slot's old container, the image, or the engine. */
+  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' | 'container start' }
   /** The scheduler has dropped the pending task (R-S38). */
   | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */
@@ -149,6 +167,8 @@ export type Obstacle =
       readonly kind: 'health check';
       readonly command: string;
       readonly isFailing: boolean;
+      /** Set if the program has become ready since the last probe: the microseconds between probes. */
+      readonly interval?: number;
       readonly mistake?: TestMistake;
     };
 
@@ -168,7 +188,7 @@ export interface NoNode {
   /** The scheduler's error message. */
   readonly error: string;
   /** What the available machines lack. `places`: a host port or the replicas per node limit the tasks. */
-  readonly lacks?: 'resources' | 'places';
+  readonly lacks?: 'resources' | 'places' | 'platform';
   /** The machines that meet the constraints. `outages` lists the ones that cannot take a task. */
   readonly allowed: readonly string[];
   readonly outages: readonly Outage[];

@@ -9,8 +9,9 @@ import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { eligibleNodesOf, shouldRun } from '../converged.ts';
 import type { Crowding } from './cause.ts';
+import { gapOf } from './obstacles.ts';
 import { outagesOf } from './outages.ts';
-import { gapOf, type ServiceScope, type Slot } from './slots.ts';
+import type { ServiceScope, Slot } from './slots.ts';
 
 /** One way to divide the machines: by their names, or by the values of a label. */
 interface Division {

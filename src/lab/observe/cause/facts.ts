@@ -17,8 +17,9 @@ import type { SettingKey } from '../service-settings.ts';
 import type { Loss, ServiceCause } from './cause.ts';
 import { serviceCause } from './cause-of.ts';
 import type { NoRollback } from './no-rollback.ts';
+import { type Gap, gapOf } from './obstacles.ts';
 import { hasLeft, hostOf, machineOutage } from './outages.ts';
-import { containerOf, type Gap, gapOf, type ServiceScope, slotsOf } from './slots.ts';
+import { containerOf, type ServiceScope, slotsOf } from './slots.ts';
 import type { Votes } from './votes.ts';
 
 export type Fact =
@@ -189,6 +190,7 @@ export function lossFacts(scope: ServiceScope, loss: Loss): readonly Fact[] {
     case 'node left':
       return node === undefined ? [ended] : nodeFacts(scope.swarm, node);
     case 'update':
+    case 'new leader':
       return updateFacts(scope.service);
     case 'out of memory':
       return [ended, settingFact(service, 'deploy.resources.limits.memory')];

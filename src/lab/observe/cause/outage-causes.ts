@@ -3,7 +3,7 @@
 
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
-import type { Cause, Shortfall } from './cause.ts';
+import type { Cause } from './cause.ts';
 import { isBlocked } from './cause-of.ts';
 
 /**
@@ -26,9 +26,9 @@ export function longestCause(readings: readonly Cause[]): Cause | undefined {
     each.kind === 'shortfall' && each.service.id === worst.service.id ? each : [],
   );
   const crowding = earlier.find((each) => each.crowding !== undefined)?.crowding;
-  const isFirstLoss = ({ loss }: Shortfall): boolean =>
-    worst.loss?.kind === 'given up' && loss?.kind === 'machine' && loss.task.id === worst.loss.task.id;
-  const loss = earlier.find(isFirstLoss)?.loss;
+  // The loss is what went wrong first, unless the tasks keep ending in one way.
+  const first = earlier.find(({ names, loss }) => loss && names.some((name) => worst.names.includes(name)));
+  const loss = isCrashLoop(worst) ? undefined : first?.loss;
   return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }) };
 }
 

@@ -4,8 +4,8 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Batch } from '../../observe/client.ts';
+import type { Outage } from '../../observe/outages/recorder.ts';
 import type { RequestPath } from '../../observe/request-routes.ts';
-import type { Outage } from '../result.ts';
 import { listenToRequests, type Pace } from './service-client.ts';
 
 /** The pace of `lab load`. */

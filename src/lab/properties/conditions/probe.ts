@@ -1,7 +1,8 @@
 // A probe evaluates one condition, such as `web.running >= 2`, against the simulated world of a session.
 // Property monitors, `lab wait` and `lab expect` use probes. Most optional methods supply text for reports.
 
-import type { Outage, PropertyCaveat } from '../result.ts';
+import type { Outage } from '../../observe/outages/recorder.ts';
+import type { PropertyCaveat } from '../result.ts';
 import type { Operator } from './condition.ts';
 import type { MarkerState } from './keeps-data.ts';
 import type { ProgramDataState } from './program-data.ts';

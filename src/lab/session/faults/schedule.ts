@@ -11,9 +11,10 @@ import {
   kindOf,
   usualName,
 } from '../../../simulation/faults/kinds.ts';
-import { formatDuration, hour, second } from '../../../simulation/model/duration.ts';
+import { hour, second } from '../../../simulation/model/duration.ts';
 import { isRaceName, races as raceTable } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
+import { timeText } from '../../base/time.ts';
 import { duration, invalidChoice } from '../../base/validate.ts';
 import { parseRace, type RaceSetting, raceLine } from '../races.ts';
 import {
@@ -99,13 +100,6 @@ export function raceText({ name, mode, start }: ScheduledRace): string {
 /** The races of a schedule whose faults come `delay` microseconds later. */
 export function delayedRaces({ races = [] }: FaultSchedule, delay: number): readonly ScheduledRace[] {
   return races.map((race) => (race.start === undefined ? race : { ...race, start: race.start + delay }));
-}
-
-/** `2m` rather than Go's `2m0s`. */
-export function timeText(time: number): string {
-  return formatDuration(time)
-    .replace(/(?<=m)0s$/, '')
-    .replace(/(?<=h)0m$/, '');
 }
 
 /**

@@ -17,6 +17,8 @@ interface DelayedStart {
   /** A number that earlier delayed starts of the same task did not have. */
   readonly id: number;
   readonly serviceId: string;
+  /** The restart delay that applies, in microseconds. After a change of leader, only a part of it is left. */
+  readonly delay?: number;
   /** Set until the delay is over. */
   delayTimer?: number | undefined;
   /** Set until the old task has stopped, its node is lost, or the wait has timed out. */
@@ -57,6 +59,7 @@ export function createDelayedStarts(): DelayedStarts {
 /**
  * Starts `task` after `delay` and, if `old` is given and was running when last seen, after `old` has stopped.
  * Replaces an earlier delayed start of the same task.
+ * @param elapsed how much of the delay has passed already
  */
 export function delayStart(
   context: StartContext,
@@ -64,13 +67,14 @@ export function delayStart(
   task: Task,
   delay: number,
   old: Task | undefined,
+  elapsed = 0,
 ): void {
   cancelStart(context, starts, task.id);
   const id = starts.nextId++;
-  const start: DelayedStart = { id, serviceId: task.serviceId };
+  const start: DelayedStart = { id, serviceId: task.serviceId, delay };
   starts.parked.set(task.id, start);
   const timer = { taskId: task.id, start: id };
-  if (delay > 0) start.delayTimer = context.later(delay, { kind: 'restart delay', ...timer });
+  if (delay > 0) start.delayTimer = context.later(delay - elapsed, { kind: 'restart delay', ...timer });
   if (old !== undefined && !isTerminal(old.status.state)) {
     // Both waits run at the same time (R-O112).
     const timeout = context.later(oldTaskTimeout, { kind: 'old task timeout', ...timer });

@@ -5,7 +5,7 @@
 import { defaultRestartDelay } from '../../model/defaults.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { races } from '../../model/races.ts';
-import { TaskState } from '../../model/state.ts';
+import { isTerminal, TaskState } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -48,9 +48,17 @@ export interface Planner {
   ticking: boolean;
 }
 
+/**
+ * Why an orchestrator has stopped a task that had not ended. `new leader`: it has taken over an update, and kept only
+ * the new task of a slot, although that did not run yet (R-O79).
+ */
+export type StopReason = 'node down' | 'drain' | 'update' | 'new leader';
+
 /** A planner with updaters. */
 export interface Orchestrator extends Planner {
   readonly updates: Updates;
+  /** By task ID. Only observers read it (cluster/waits.ts). */
+  stops?: Map<string, StopReason>;
 }
 
 export type TickJob = { readonly kind: 'tick' };
@@ -89,8 +97,8 @@ export function initFromStore(
     onTask(task);
     if (task.desiredState !== TaskState.Ready || task.status.state > TaskState.Complete) continue;
     const delay = task.spec.restart?.delay ?? defaultRestartDelay;
-    const remaining = Math.min(delay, statusTime(task) + delay - context.now());
-    if (remaining > 0) delayStart(context, supervisor.starts, task, remaining, undefined);
+    const elapsed = Math.max(0, context.now() - statusTime(task));
+    if (elapsed < delay) delayStart(context, supervisor.starts, task, delay, undefined, elapsed);
     else operations.push({ kind: 'desire', taskId: task.id, desiredState: startedDesiredState(task) });
   }
   for (const tasks of groupTasks(own, (task) => task.serviceId).values()) {
@@ -103,12 +111,13 @@ export function initFromStore(
 /** Passes an event to the delayed starts and the updaters. */
 export function watch(
   context: OrchestratorContext,
-  { supervisor, updates }: Orchestrator,
+  { supervisor, updates, stops }: Orchestrator,
   event: StoreEvent,
 ): void {
   watchStarts(context, supervisor.starts, event);
   watchUpdates(context, updates, event);
   if (event.kind === 'task' && event.action === 'remove') {
+    stops?.delete(event.id);
     cancelStart(context, supervisor.starts, event.id);
     resumeLane(context, updates, event.before.serviceId, event.id);
   }
@@ -121,11 +130,12 @@ export function watch(
  */
 export function restartUnlessOvertaken(
   context: OrchestratorContext,
-  { supervisor, updates }: Orchestrator,
+  state: Orchestrator,
   tx: Transaction,
   service: Service,
   task: Task,
 ): void {
+  const { supervisor, updates } = state;
   const update = updates.active.get(service.id);
   const isRollbackQueued =
     update?.isFailureActionQueued && update.stopped && update.config.failureAction === 'rollback';
@@ -144,7 +154,15 @@ export function restartUnlessOvertaken(
     update.overtakesRestarts ??= context.race(races['short-rollback'], service.spec.name);
     if (update.overtakesRestarts) return;
   }
+  const node = isTerminal(task.status.state) ? undefined : tx.get('node', task.nodeId);
+  if (node?.status.state === 'down') noteStop(state, task.id, 'node down');
+  else if (node?.spec.availability === 'drain') noteStop(state, task.id, 'drain');
   restart(context, supervisor, tx, service, task);
+}
+
+function noteStop(state: Orchestrator, taskId: string, reason: StopReason): void {
+  state.stops ??= new Map();
+  state.stops.set(taskId, reason);
 }
 
 /** Queues the tick, unless it is queued already. */
@@ -183,7 +201,10 @@ export function orchestratorHandlers<S extends Orchestrator>({
       const { supervisor, updates } = state;
       if (job.kind === 'tick') return tick(context, state, tx, () => next(context, state, tx));
       if (job.kind === 'start') writeStart(supervisor.starts, job, tx);
-      else if (isLaneJob(job)) writeLaneJob(context, updates, supervisor.starts, job, tx);
+      else if (isLaneJob(job))
+        writeLaneJob(context, updates, supervisor.starts, job, tx, (taskId, reason) =>
+          noteStop(state, taskId, reason),
+        );
       else writeStatusJob(updates, job, tx);
       return 'done';
     },

@@ -18,6 +18,9 @@ import {
   updateOf,
 } from './update.ts';
 
+/** Shuts a task down. */
+type Stop = (taskId: string, reason?: 'update' | 'new leader') => void;
+
 /** Writes the next step of a lane. */
 export function writeLaneJob(
   context: UpdateContext,
@@ -25,13 +28,18 @@ export function writeLaneJob(
   starts: DelayedStarts,
   job: LaneJob,
   tx: Transaction,
+  onStop: (taskId: string, reason: 'update' | 'new leader') => void,
 ): void {
   const update = updateOf(updates, job);
   const lane = update?.lanes.get(job.lane);
   const slot = update?.slots[job.lane];
   if (update === undefined || lane === undefined || slot === undefined) return;
+  const stop: Stop = (taskId, reason = 'update') => {
+    raiseDesired(tx, taskId, TaskState.Shutdown);
+    onStop(taskId, reason);
+  };
   if (job.kind === 'stop old') {
-    for (const task of stoppable(tx, slot)) raiseDesired(tx, task.id, TaskState.Shutdown);
+    for (const task of stoppable(tx, slot)) stop(task.id);
     lane.phase = 'done';
     return;
   }
@@ -41,8 +49,8 @@ export function writeLaneJob(
     clean.findLast((task) => task.desiredState < TaskState.Running);
   const delayed =
     kept === undefined
-      ? replace(context, update, starts, job.lane, slot, tx)
-      : keep(context, starts, kept, slot, tx);
+      ? replace(context, update, starts, job.lane, slot, tx, stop)
+      : keep(context, update, starts, kept, slot, tx, stop);
   if (delayed === undefined) {
     lane.phase = 'done';
   } else {
@@ -65,15 +73,18 @@ export function laneJobWritten(context: UpdateContext, updates: Updates, job: La
  */
 function keep(
   context: UpdateContext,
+  update: Update,
   starts: DelayedStarts,
   kept: Task,
   slot: Slot,
   tx: Transaction,
+  stop: Stop,
 ): Task | undefined {
   const others = slot.filter((task) => task !== kept);
   const old = stoppable(tx, others);
   if (old.length === 0 && runnable(others).length > 0) return undefined;
-  for (const task of old) raiseDesired(tx, task.id, TaskState.Shutdown);
+  const isEarly = update.isTakenOver === true && kept.status.state < TaskState.Running;
+  for (const task of old) stop(task.id, isEarly ? 'new leader' : 'update');
   if (kept.desiredState === TaskState.Running) return undefined;
   delayStart(context, starts, kept, 0, old.at(-1));
   return kept;
@@ -91,6 +102,7 @@ function replace(
   lane: number,
   slot: Slot,
   tx: Transaction,
+  stop: Stop,
 ): Task | undefined {
   const [first] = slot;
   const { service } = update;
@@ -102,7 +114,7 @@ function replace(
   const place = { slot: first.slot, nodeId };
   const task = createTask(tx, context.newId(), service, place, TaskState.Ready);
   update.createdTasks.set(task.id, { lane });
-  for (const { id } of old) raiseDesired(tx, id, TaskState.Shutdown);
+  for (const { id } of old) stop(id);
   // Of several old tasks, the new one waits for the last (R-O83).
   delayStart(context, starts, task, 0, old.at(-1));
   return task;

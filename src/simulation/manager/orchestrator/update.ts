@@ -44,6 +44,8 @@ export interface Update {
   readonly service: Service;
   readonly config: UpdateConfig;
   readonly rollingBack: boolean;
+  /** Set if an earlier leader has begun the update. */
+  readonly isTakenOver?: true;
   /** The outdated slots, as they were when the updater started (R-O76). */
   readonly slots: readonly Slot[];
   phase:
@@ -81,6 +83,16 @@ export interface Update {
   monitorTimer?: number;
 }
 
+/** Why an updater has paused or rolled back. Plain data. */
+export interface UpdateFailure {
+  /** The task whose end has exceeded the failure ratio. */
+  readonly taskId: string;
+  readonly failedTasks: number;
+  /** The number of outdated slots, which the ratio refers to. */
+  readonly slots: number;
+  readonly maxFailureRatio: number;
+}
+
 /** The updaters of one orchestrator. Plain data. */
 export interface Updates {
   /** By service. */
@@ -89,6 +101,8 @@ export interface Updates {
   readonly pending: Set<string>;
   /** Services whose updater has written its last status, and that have not been reconciled since. */
   exiting?: Set<string>;
+  /** By service, for its last update. Only observers read it (cluster/waits.ts). */
+  failures?: Map<string, UpdateFailure>;
   nextId: number;
 }
 
@@ -152,6 +166,7 @@ export function startUpdate(
     service,
     config,
     rollingBack,
+    ...(state === 'updating' && active === undefined && { isTakenOver: true }),
     slots: dirty,
     phase: 'beginning',
     nextSlot: 0,
@@ -183,6 +198,7 @@ export function watchUpdates(context: UpdateContext, updates: Updates, event: St
     const orphaned = updates.active.get(event.id);
     if (orphaned !== undefined) cancelUpdate(context, updates, orphaned);
     updates.exiting?.delete(event.id);
+    updates.failures?.delete(event.id);
   }
   if (event.kind !== 'task' || event.action !== 'update') return;
   const { id, serviceId, status } = event.after;
@@ -250,6 +266,7 @@ export function writeStatusJob(updates: Updates, job: StatusJob, tx: Transaction
   switch (job.kind) {
     case 'begin':
       writeUpdating(tx, job.serviceId);
+      updates.failures?.delete(job.serviceId);
       update.phase = 'assigning';
       updates.pending.add(job.serviceId);
       return;
@@ -435,8 +452,16 @@ function triggerFailureAction(context: UpdateContext, update: Update, taskId: st
 
 /** Continues after the failure action has been written: a stopped updater ends once its lanes are empty. */
 function afterFailureAction(updates: Updates, update: Update): void {
+  const { service, failedTasks, slots, config } = update;
   update.isFailureActionQueued = false;
-  updates.pending.add(update.service.id);
+  updates.pending.add(service.id);
+  updates.failures ??= new Map();
+  updates.failures.set(service.id, {
+    taskId: [...failedTasks].at(-1) ?? '',
+    failedTasks: failedTasks.size,
+    slots: slots.length,
+    maxFailureRatio: config.maxFailureRatio,
+  });
 }
 
 /** Ends the updater and queues the write of its final status. */

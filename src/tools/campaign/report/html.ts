@@ -1,8 +1,9 @@
 // The HTML report of a campaign. It adds two charts: the machines that had faults together, and the recovery
 // times.
 
+import { timeText } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { parseSchedule, timeText } from '../../../lab/session/faults/schedule.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { histogram } from '../../report/html/histogram.ts';
 import { type Content, type Html, html } from '../../report/html/html.ts';
 import { listSection, note, notMeasured, plate, section } from '../../report/html/page.ts';

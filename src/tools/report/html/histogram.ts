@@ -1,6 +1,6 @@
 // The histogram of the lengths of outages.
 
-import { timeText } from '../../../lab/session/faults/schedule.ts';
+import { timeText } from '../../../lab/base/time.ts';
 import { binsOf, type Lengths } from '../../sweep/distribution.ts';
 import { type Html, html, percent } from './html.ts';
 

@@ -2,6 +2,7 @@
 // that only the operator has.
 
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
+import { healthTest } from '../../project/services/health-tests.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { requiredPaths } from '../../project/services/persistence.ts';
 import {
@@ -18,7 +19,6 @@ import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import { refusalAdvice } from '../judge/refusal.ts';
 import { allStoppedFirst } from '../judge/update.ts';
-import { healthTest } from './health-tests.ts';
 
 export function startAdvice({ refusal, spec }: StackService, cause: Finding['cause']): Message | undefined {
   if (cause.includes('test'))

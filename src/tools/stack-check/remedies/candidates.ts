@@ -12,6 +12,7 @@ import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable, writtenTest } from '../../project/load/written.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
+import { healthTest } from '../../project/services/health-tests.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { requiredPaths } from '../../project/services/persistence.ts';
 import {
@@ -28,7 +29,6 @@ import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';
 import { combined, type Fix, withTradeOff } from './fixed-result.ts';
-import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
 
 export interface FixContext {

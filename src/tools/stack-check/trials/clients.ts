@@ -1,6 +1,7 @@
 // Simulated clients that send requests to a service, and count the failures.
 
 import { type Batch, publishedRoute, RequestClient, type Route } from '../../../lab/observe/client.ts';
+import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -8,7 +9,6 @@ import { serverPing } from '../../../simulation/model/networking/traffic.ts';
 import { sampleInterval } from '../../project/deploy/settle.ts';
 import type { Probe, StackService } from '../../project/services/services.ts';
 import type { RequestStats } from '../result.ts';
-import { Gauge } from './gauge.ts';
 
 /** A service that has been stable for this long gets only one request in this time, until that changes. */
 const idleInterval = 5 * second;
@@ -26,7 +26,7 @@ export class Clients {
   #lost = 0;
   /** Whether the latest counted request failed. */
   isFailing = false;
-  readonly #responds: Gauge;
+  readonly #silences = new OutageRecorder();
   /** When the service was last unstable, or a request failed. */
   #disturbedAt: number;
   #sentAt = 0;
@@ -39,7 +39,6 @@ export class Clients {
     this.#neighbours = neighbours;
     this.#disturbedAt = swarm.world.now;
     this.#client = new RequestClient(swarm, (batch) => this.#count(batch));
-    this.#responds = new Gauge({ holds: () => !this.isFailing, found: () => 'a request failed' }, swarm);
   }
 
   /**
@@ -49,7 +48,7 @@ export class Clients {
    */
   send(spared: readonly string[], isStable: boolean): void {
     const { now } = this.#swarm.world;
-    this.#responds.sample();
+    this.#silences.record(!this.isFailing, now);
     if (!isStable) this.#disturbedAt = now;
     if (now - this.#disturbedAt > idleInterval && now - this.#sentAt < idleInterval) return;
     this.#sentAt = now;
@@ -102,7 +101,7 @@ export class Clients {
       sent: this.#sent,
       lost: this.#lost,
       lostSeconds: (this.#lost * sampleInterval) / second,
-      silence: this.#responds.outages.longest,
+      silence: this.#silences.seconds(this.#swarm.world.now).longest,
     };
   }
 }

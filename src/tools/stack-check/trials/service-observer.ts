@@ -8,9 +8,11 @@ import { findUnreported } from '../../../lab/observe/cause/silence.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
 import type { MemoryKill } from '../../../lab/observe/memory.ts';
+import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
 import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import type { Probe } from '../../../lab/properties/conditions/probe.ts';
 import {
   type DataLoss,
   type DataProbe,
@@ -29,7 +31,6 @@ import { exclusiveStorage, type StackService, startsFirst } from '../../project/
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
 import { Clients } from './clients.ts';
-import { Gauge } from './gauge.ts';
 
 /** Times are in seconds. */
 export interface ServiceObservation {
@@ -90,8 +91,9 @@ export class ServiceObserver {
   readonly #began: number;
   /** The tasks at the start, whose machines have the data. */
   readonly #initial: readonly RunningContainer[];
-  /** Measures the downtime. */
-  readonly #running: Gauge;
+  /** While it is false, the service is down. */
+  readonly #running: Probe;
+  readonly #downtimes = new OutageRecorder();
   readonly #data: DataProbe | undefined;
   readonly #losses = new Map<string, LostData>();
   /** The mounts that only one container at a time may use. */
@@ -124,7 +126,8 @@ export class ServiceObserver {
     this.#initial = initial;
     const count = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
     const condition = { kind: 'running', service: fullName, comparison: '>=', count } as const;
-    this.#running = new Gauge(runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY), swarm);
+    this.#running = runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY);
+    this.#downtimes.record(this.#running.holds(), swarm.world.now);
     const program = servicePrograms(swarm.world).get(fullName);
     this.#data = program && programDataProbe(fullName, program, swarm);
     this.#exclusive = exclusiveStorage(service);
@@ -137,7 +140,7 @@ export class ServiceObserver {
     if (isStable && !this.#isStable) this.#backAt = this.#swarm.world.now;
     this.#isStable = isStable;
     this.#clients?.send(spared, isStable);
-    this.#running.sample();
+    this.#downtimes.record(this.#running.holds(), this.#swarm.world.now);
     for (const { machine } of running) this.#machines.add(machine);
     for (const loss of this.#data?.losses() ?? []) this.#addLoss(loss);
     for (const storage of this.#exclusive) this.#checkOverlap(storage, running);
@@ -188,7 +191,7 @@ export class ServiceObserver {
       this.#awaitsLostTask ||= service.spec.mode.kind === 'global' && lostSuccessor(scope).lost !== undefined;
     }
     if (this.#isStable) return;
-    if (!this.#running.isMet) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
+    if (this.#downtimes.open) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
     const pending = tasks.filter(
       ({ desiredState, status }) => desiredState <= TaskState.Running && status.state <= TaskState.Pending,
     );
@@ -200,7 +203,7 @@ export class ServiceObserver {
   }
 
   observed(state: Reader | undefined): ServiceObservation {
-    const downtime = this.#running.outages.total;
+    const downtime = this.#downtimes.seconds(this.#swarm.world.now).total;
     const outage = this.#harmAtEnd ?? (downtime > 0 ? 'down for a time' : undefined);
     return {
       requests: this.#clients?.measured,

@@ -2,8 +2,10 @@
 // It runs the trial's commands and faults in a copy of the deployed swarm, and observes the services and
 // their addresses (URLs and published ports) under light load.
 
+import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { Quiescence, quietPeriod } from '../../../lab/observe/quiescence.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
+import { isTrue } from '../../../lab/properties/conditions/probe.ts';
 import { createProbe } from '../../../lab/properties/conditions/probes.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { Session } from '../../../lab/session/session.ts';
@@ -17,7 +19,6 @@ import { startupTime, updateTime } from '../../project/services/timing.ts';
 import type { Workload } from '../../run/workload.ts';
 import { playStep } from '../../search/steps.ts';
 import { type AddressObservation, AddressObserver } from './address-observer.ts';
-import { Gauge } from './gauge.ts';
 import { hasUpdateEnded, type ServiceObservation, ServiceObserver } from './service-observer.ts';
 import { type Detection, DetectionObserver } from './time-bounds.ts';
 import type { Trial, TrialAction } from './trials.ts';
@@ -118,7 +119,9 @@ async function playSteps(
     : [];
   const [lostMachine] = group === 'machine lost' ? touched : [];
   const detection = lostMachine === undefined ? undefined : new DetectionObserver(swarm, lostMachine);
-  const quorumGauge = new Gauge(createProbe({ kind: 'has quorum' }, session, 'always'), swarm);
+  const quorum = createProbe({ kind: 'has quorum' }, session, 'always');
+  const leaderless = new OutageRecorder();
+  leaderless.record(isTrue(quorum), began);
   const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
   const timeout =
     stepTimeout +
@@ -127,11 +130,11 @@ async function playSteps(
 
   const observe = async (): Promise<void> => {
     await terminals.advance(world.now + sampleInterval, () => true);
-    quorumGauge.sample();
+    leaderless.record(isTrue(quorum), world.now);
     detection?.sample();
     for (const observer of observers) observer.sample(spared);
     for (const observer of addressObservers) observer.sample((name) => byName.get(name)?.isHealthy ?? true);
-    if (!quorumGauge.isMet || [...observers, ...addressObservers].some(({ isHealthy }) => !isHealthy))
+    if (leaderless.open || [...observers, ...addressObservers].some(({ isHealthy }) => !isHealthy))
       lastUnhealthyAt = world.now;
     if (group !== 'bad image' || !areUpdatesOver(swarm, services)) lastUpdatingAt = world.now;
   };
@@ -155,14 +158,14 @@ async function playSteps(
     lastUnhealthyAt = world.now;
     do await observe();
     while ((!isOver(quiescence) || terminals.isBusy) && world.now < deadline);
-    hadLeader &&= quorumGauge.isMet;
+    hadLeader &&= leaderless.open === undefined;
     for (const observer of observers) observer.endStep(swarm.state());
   }
   return {
     services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
     addresses: addressObservers.map(({ observed }) => observed),
     detection: detection?.observed,
-    leaderless: hadLeader ? quorumGauge.outages.total : Number.POSITIVE_INFINITY,
+    leaderless: hadLeader ? leaderless.seconds(world.now).total : Number.POSITIVE_INFINITY,
     took: (world.now - began) / second,
     events: world.handled - handled,
     plan: session.plan,

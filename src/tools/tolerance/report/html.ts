@@ -1,8 +1,8 @@
 // The HTML report of a tolerance search. For each property, it adds a grid of the pairs of machines, and a
 // histogram of the recovery times.
 
+import { timeText } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { timeText } from '../../../lab/session/faults/schedule.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { histogram } from '../../report/html/histogram.ts';
 import { type Content, html } from '../../report/html/html.ts';

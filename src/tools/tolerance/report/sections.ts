@@ -2,8 +2,8 @@
 // breaks it.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { timeText } from '../../../lab/base/time.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
-import { timeText } from '../../../lab/session/faults/schedule.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { caveatSections } from '../../report/caveats.ts';
 import { namedTogether } from '../../report/property-names.ts';

@@ -37,8 +37,8 @@ const notServing = {
 
 export const reasons = {
   asClause: (clause: string, reason: string) => `${clause}, because ${reason}`,
-  earlier: (clause: string) => `Before that, ${clause}.`,
-  now: (clause: string) => `Meanwhile, ${clause}.`,
+  previousEnded: (clause: string) => `Its previous task has ended, because ${clause}.`,
+  successorWaits: (clause: string) => `Its replacement does not serve yet, because ${clause}.`,
   causeUnknown: () => 'no cause is known',
   commandWaits: (command: string, service: string) => `${command} waits for ${service} to converge`,
   countsLostTasks: (machines: string, n: number) =>
@@ -83,6 +83,20 @@ export const reasons = {
   updateStops: (task: string) => `an update has stopped ${task}`,
   managersGaveUp: (task: string, machine: string) =>
     `the managers gave up ${task}${machine && ` on ${machine}`}`,
+  lostWithMachine: (task: string, machine: string, why: 'node down' | 'drain' | 'restart') =>
+    `${machine} ${{ 'node down': 'went down', drain: 'was drained', restart: 'restarted' }[why]} with ${task}`,
+  newTaskOf: (image: string) => `a task of ${image}`,
+  newLeaderStops: (leader: string, task: string) => `the new leader ${leader} has stopped the old ${task}`,
+  keepsOnlyNewTask: () =>
+    'A leader that takes over an update keeps only the new task of a slot, also with start-first.',
+  lacksDependency: (task: string, isRepeated: boolean, address: string) =>
+    `${task} ${isRepeated ? 'keeps exiting' : 'has exited'} without ${address}, which it needs`,
+  awaitsProbe: (task: string, interval: string) =>
+    `${task} is ready, but its health check interval is ${interval}`,
+  ratioExceeded: (failed: number, slots: number, ratio: number) =>
+    `With ${failed} of ${count(slots, 'task')} failed, the update exceeds its failure ratio (--update-max-failure-ratio ${ratio}).`,
+  updateIsPausedToo: () => 'Its update is paused too, and does not continue by itself.',
+  runsOnlyOn: (platforms: string) => `Its image is built only for ${platforms}.`,
   runsOutOfMemory: (task: string) => `${task} runs out of memory`,
   commandEnds: (task: string, isRepeated: boolean, code: number) =>
     `${task} ${isRepeated ? 'keeps exiting' : 'has exited'} with code ${code}`,
@@ -124,7 +138,7 @@ export const reasons = {
       'never moved': 'Swarm does not move running tasks to a machine that becomes available',
     })[why],
   inAnotherSlot: (loss: string) => `Another slot is empty too, because ${loss}.`,
-  startsSlowly: (task: string) => `the container of ${task} is slow to start`,
+  startsSlowly: (task: string) => `the container of ${task} is starting`,
   pullsImage: (task: string, image: string) => `${task} waits for the pull of ${image}`,
   awaitsOldTask: (task: string, grace: string) =>
     `${task} waits until the old task has stopped, which has a grace period of ${grace}`,

@@ -36,8 +36,9 @@ export const tasks = {
   keptInHistory: () => 'Nothing: the task remains only in the task history.',
   restartsIn: (left: string) => `it restarts in ${left}`,
   restartsAfterStop: () => 'it restarts when the old task has stopped',
-  waitsForRestartDelay: (task: string, delay: string) =>
-    `${task} waits for its restart delay of ${delay}, or for its predecessor to stop.`,
+  waitsForRestartDelay: (task: string, delay: string) => `${task} waits for its restart delay of ${delay}.`,
+  waitsForOldTask: (task: string, machine: string) => `${task} waits for the old task on ${machine} to stop.`,
+  startsAfterOldTask: () => 'The restart supervisor starts it when the old task has stopped, or after 60 s.',
   restarting: (task: string, exits: string, restart: string) => `${task} ${exits}; ${restart}.`,
   restartDelay: (delay: string) =>
     `The restart supervisor waits ${delay} from the end of the old task to the start of the new.`,

@@ -34,8 +34,8 @@ const notServing = {
 
 export const reasons: typeof english = {
   asClause: (clause, reason) => zh`${clause}，因为 ${reason}`,
-  earlier: (clause) => zh`最初的原因是：${clause}。`,
-  now: (clause) => zh`与此同时，${clause}。`,
+  previousEnded: (clause) => zh`它的上一个任务已结束，因为 ${clause}。`,
+  successorWaits: (clause) => zh`替代任务还没有提供服务，因为 ${clause}。`,
   causeUnknown: () => '原因不明',
   commandWaits: (command, service) => zh`命令${command}在等待 ${service} 收敛`,
   countsLostTasks: (machines) => zh`客户端仍把已经 Down 的 ${machines} 上的任务计算在内`,
@@ -72,6 +72,18 @@ export const reasons: typeof english = {
   updateStops: (task) => zh`更新停止了 ${task}`,
   managersGaveUp: (task, machine) =>
     machine === '' ? zh`管理节点放弃了 ${task}` : zh`管理节点放弃了 ${machine} 上的 ${task}`,
+  lostWithMachine: (task, machine, why) =>
+    zh`${machine} 在运行 ${task} 时${{ 'node down': '宕机', drain: '被排空', restart: '重启' }[why]}`,
+  newTaskOf: (image) => zh`${image} 的一个任务`,
+  newLeaderStops: (leader, task) => zh`新领导者 ${leader} 停止了旧的 ${task}`,
+  keepsOnlyNewTask: () => '接手更新的领导者在每个槽位只保留新任务，即使采用 start-first 也是如此。',
+  lacksDependency: (task, isRepeated, address) =>
+    zh`${task} 因连不上 ${address} 而${isRepeated ? '反复' : ''}退出`,
+  awaitsProbe: (task, interval) => zh`${task} 已就绪，但它的健康检查间隔是 ${interval}`,
+  ratioExceeded: (failed, slots, ratio) =>
+    zh`${slots} 个任务中有 ${failed} 个失败，超过了更新的失败比例（--update-max-failure-ratio ${ratio}）。`,
+  updateIsPausedToo: () => '它的更新也已暂停，不会自行继续。',
+  runsOnlyOn: (platforms) => zh`它的镜像只为 ${platforms} 构建。`,
   runsOutOfMemory: (task) => zh`${task} 内存耗尽`,
   commandEnds: (task, isRepeated, code) => zh`${task} ${isRepeated ? '反复' : '已'}以退出码 ${code} 结束`,
   exitEndsTask: () => '命令结束时，任务连同后台进程一起结束。只有作业可以结束。',
@@ -107,7 +119,7 @@ export const reasons: typeof english = {
       'never moved': 'Swarm 不会把运行中的任务移到新近可用的机器上',
     })[why],
   inAnotherSlot: (loss) => zh`还有一个槽位也是空的，因为${loss}。`,
-  startsSlowly: (task) => zh`${task} 的容器启动很慢`,
+  startsSlowly: (task) => zh`${task} 的容器正在启动`,
   pullsImage: (task, image) => zh`${task} 在等待拉取 ${image}`,
   awaitsOldTask: (task, grace) => zh`${task} 在等待旧任务停止，旧任务的宽限期为 ${grace}`,
   notNoticedYet: () => '管理节点要等到心跳超时才会替换任务',

@@ -3,8 +3,8 @@
 
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { type Build, buildOf } from '../../../simulation/model/images/known-images.ts';
-import { tagOf } from '../../project/services/images.ts';
-import type { StackService } from '../../project/services/services.ts';
+import { tagOf } from './images.ts';
+import type { StackService } from './services.ts';
 
 const netcat = (port: number): string => `nc -z 127.0.0.1 ${port}`;
 const bash = (port: number): string => `bash -c ': </dev/tcp/127.0.0.1/${port}'`;
@@ -17,12 +17,25 @@ const tests: Readonly<Record<NonNullable<Build['healthTool']>, (port: number) =>
 
 /** A shell command that succeeds once the service accepts connections; undefined if none is known. */
 export function healthTest({ image, port, probe }: StackService): string | undefined {
-  const tag = tagOf(image);
   const routed = probe?.kind === 'proxy' ? probe.port : undefined;
   const number = port?.protocol === 'tcp' ? port.targetPort : routed;
-  if (number === undefined || /windows|nanoserver/.test(tag)) return undefined;
+  return number === undefined ? undefined : healthTestOfImage(image, number);
+}
+
+/** Whether the table of well-known images says which programs the image has. */
+export function hasKnownPrograms(image: string): boolean {
+  return isWindows(image) || attempt(ParseFailure, () => buildOf(image)) !== undefined;
+}
+
+function isWindows(image: string): boolean {
+  return /windows|nanoserver/.test(tagOf(image));
+}
+
+/** As `healthTest`, for a port of the container. */
+export function healthTestOfImage(image: string, number: number): string | undefined {
+  if (isWindows(image)) return undefined;
   const { healthTool: tool, healthCommand } = attempt(ParseFailure, () => buildOf(image)) ?? {};
   if (healthCommand !== undefined) return healthCommand.replace('{port}', String(number));
-  if (tag.includes('alpine') && (tool === undefined || tool === 'bash or nc')) return netcat(number);
+  if (tagOf(image).includes('alpine') && (tool === undefined || tool === 'bash or nc')) return netcat(number);
   return tool && tests[tool](number);
 }

@@ -1,0 +1,42 @@
+// Chinese messages for the phases of an outage.
+
+import type { PhaseKind } from '../../../observe/outages/phases.ts';
+import type { phases as english } from '../en/phases.ts';
+import { zh } from './spacing.ts';
+
+function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, string>> {
+  return {
+    election: '管理节点选举领导者',
+    'no quorum': '管理节点没有达到法定人数',
+    heartbeats: zh`管理节点等待 ${awaited} 的心跳`,
+    machine: zh`${awaited || '一台机器'} 没有连接到管理节点`,
+    'silent manager': zh`${awaited} 不再报告它的任务`,
+    scheduling: zh`Swarm 分配并报告 ${task || '任务'}`,
+    'no node': zh`${task || '服务'} 等待合适的节点`,
+    'no address': zh`${task} 等待地址`,
+    'not restarted': zh`${task} 不再重启`,
+    'restart delay': zh`${task} 等待重启延迟`,
+    'old task': zh`${task} 等待旧任务停止`,
+    pull: zh`${task} 等待拉取 ${awaited}`,
+    'container start': zh`${task} 的容器启动`,
+    'program start': zh`${task} 的程序启动`,
+    dependency: zh`${task} 等待 ${awaited}`,
+    'failed health checks': zh`${task} 没有通过健康检查`,
+    'health check': zh`${task} 等待下一次健康检查`,
+    paused: zh`${task} 的容器已暂停`,
+    hang: zh`${task} 的程序卡住`,
+    'short run': '新任务运行后很快又结束',
+    routing: '有任务在提供服务，但请求到不了它',
+    'update delay': '更新在任务之间等待',
+    'update monitor': '更新监控新任务',
+    'update stopped': '更新已暂停或已回滚',
+    other: '其他步骤',
+  };
+}
+
+export const phases: typeof english = {
+  phase: (kind, task, awaited, flag) => `${clauses(task, awaited)[kind]}${flag && `（${flag}）`}`,
+  otherPhases: () => '其他步骤',
+  outageLine: (length, isOver) =>
+    isOver ? zh`上一次中断，${length}：` : zh`已有 ${length} 没有任务提供服务：`,
+};

@@ -1,0 +1,33 @@
+// The phases of an outage as text, for explanations and reports.
+
+import { second } from '../../simulation/model/duration.ts';
+import { timeText } from '../base/time.ts';
+import { mainPhases, type Phase } from '../observe/outages/phases.ts';
+import { type Catalogue, english } from './catalogue/english.ts';
+
+/** Rounded up, so that the text is a limit that the outage meets. */
+export function secondsText(seconds: number): string {
+  return seconds < 1 ? 'under 1s' : timeText(Math.ceil(seconds) * second);
+}
+
+/**
+ * A line for each of the longest phases, and one for the rest. Empty if no phase is worth naming.
+ * @param isEndless the last phase has no end, so the time for which it was observed says nothing
+ */
+export function phaseLines(
+  phases: readonly Phase[],
+  catalogue: Catalogue = english,
+  isEndless = false,
+): readonly string[] {
+  const { shown, rest } = mainPhases(phases);
+  const last = isEndless ? phases.at(-1) : undefined;
+  const lengthOf = (seconds: number): string => timeText(Math.round(seconds) * second);
+  const lines = shown.map(({ kind, seconds, task = '', awaited = '', setting, value = 0 }) => {
+    const flag = setting === undefined ? '' : `${setting} ${timeText(Math.round(value * second))}`;
+    const length = kind === last?.kind ? 'then' : lengthOf(seconds);
+    return [length, catalogue.phase(kind, task, awaited, flag)] as const;
+  });
+  if (lines.length > 0 && rest >= 1) lines.push([lengthOf(rest), catalogue.otherPhases()]);
+  const width = Math.max(...lines.map(([length]) => length.length));
+  return lines.map(([length, text]) => `${length.padStart(width)}  ${text}`);
+}

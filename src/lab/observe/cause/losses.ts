@@ -1,0 +1,95 @@
+// Why a task has ended, or was told to stop: its "loss". The orchestrator and the agent say why, as long as they
+// remember it (cluster/waits.ts).
+
+import { missedDependency, stopReasonOf } from '../../../simulation/cluster/waits.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { shouldRun } from '../converged.ts';
+import { findUnpushed } from '../unpushed.ts';
+import type { Loss } from './cause.ts';
+import { hasLeft, hostOf, outagesOf } from './outages.ts';
+import {
+  containerOf,
+  hasEndedByItself,
+  healthTestOf,
+  isStoppedWithEngine,
+  machineOf,
+  type ServiceScope,
+} from './slots.ts';
+
+/** Why the first task in the list has ended. The rest are the older tasks of its slot, newest first. */
+export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): Loss | undefined {
+  if (task === undefined) return undefined;
+  const { state, err } = task.status;
+  const hasSameEnding = ({ status, specVersion }: Task) =>
+    status.state === state && status.err === err && specVersion === task.specVersion;
+  const hasEnded = hasEndedByItself(task);
+  const firstDifferent = older.findIndex((each) => !hasSameEnding(each));
+  const base = { task, times: hasEnded ? 1 + (firstDifferent < 0 ? older.length : firstDifferent) : 1 };
+  const container = containerOf(scope, task);
+  if (!hasEnded) {
+    const reason = stopReasonOf(scope.swarm, task.id);
+    if (reason === 'new leader') return { ...base, kind: reason, leader: scope.swarm.leader() ?? '' };
+    if (reason === 'update') return { ...base, kind: reason };
+    const loss = machineLoss(scope, task) ?? faultLoss(scope, task);
+    if (loss !== undefined) return loss;
+    // The leader that knew the reason is gone.
+    if (!shouldRun(task) && !equalData(task.spec, scope.service.spec.task))
+      return { ...base, kind: 'update' };
+    if (!shouldRun(task) || container === undefined)
+      return { ...base, kind: 'given up', machine: machineOf(scope, task) };
+  }
+  // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
+  if (container?.health.status === 'unhealthy')
+    return { ...base, kind: 'unhealthy', ...healthTestOf(task, container) };
+  if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
+  const address = container && missedDependency(container);
+  if (address !== undefined) return { ...base, kind: 'dependency', address };
+  const removed = removedFile(scope, task);
+  if (removed !== undefined) return { ...base, kind: 'removed file', ...removed };
+  const unpushed =
+    state === TaskState.Rejected ? findUnpushed(scope.swarm.world, task.spec.container.image) : undefined;
+  if (unpushed && !unpushed.machines.includes(machineOf(scope, task)))
+    return { ...base, kind: 'error', error: err, unpushed };
+  return hasEnded && err !== ''
+    ? { ...base, kind: 'error', error: err }
+    : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };
+}
+
+/** Returns a loss if a fault of its machine has ended the task, even if that machine is back. */
+export function faultLoss(scope: ServiceScope, task: Task): Loss | undefined {
+  const { swarm } = scope;
+  const machine = machineOf(scope, task);
+  const reason = stopReasonOf(swarm, task.id);
+  const hasRestarted = machine !== '' && swarm.memoryOf(machine)?.agent?.tasks.get(task.id)?.wasInterrupted;
+  const why = reason === 'node down' || reason === 'drain' ? reason : hasRestarted && 'restart';
+  return why ? { kind: 'given up', task, times: 1, machine, why } : undefined;
+}
+
+/** Returns a loss if the task's node has left or is unavailable. A paused node keeps its tasks. */
+export function machineLoss(scope: ServiceScope, task: Task): Loss | undefined {
+  const { swarm, state } = scope;
+  if (task.nodeId === '') return undefined;
+  if (isStoppedWithEngine(scope, task))
+    return {
+      kind: 'machine',
+      task,
+      times: 1,
+      outages: [{ state: 'stopped', machines: [machineOf(scope, task)] }],
+    };
+  const node = state.get('node', task.nodeId);
+  if (node === undefined || hasLeft(swarm, hostOf(swarm, node), node.id))
+    return { kind: 'node left', task, times: 1 };
+  const outages = outagesOf(swarm, [node]).filter((outage) => outage.state !== 'paused');
+  return outages.length === 0 ? undefined : { kind: 'machine', task, times: 1, outages };
+}
+
+function removedFile({ state }: ServiceScope, { spec: { container } }: Task) {
+  const files = [
+    ...container.secrets.map(({ id, name }) => ({ file: 'secret', id, name }) as const),
+    ...container.configs.map(({ id, name }) => ({ file: 'config', id, name }) as const),
+  ];
+  const missing = files.find(({ file, id }) => state.get(file, id) === undefined);
+  return missing && { file: missing.file, name: missing.name };
+}

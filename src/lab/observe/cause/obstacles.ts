@@ -1,0 +1,178 @@
+// A slot in which no task serves has a "gap", which consists of the "loss" (why the last task ended, losses.ts) and the
+// "obstacle" (why the next task does not serve yet).
+//
+// For example, worker1 crashes with web.2. At first the loss is the machine, and the obstacle is that the
+// managers have not noticed. Then the loss stays, and the obstacle becomes the restart delay, the start, and
+// the health check.
+
+import type { Container } from '../../../simulation/agent/container.ts';
+import { missingAttachments } from '../../../simulation/agent/task.ts';
+import { agentWaitOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
+import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
+import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
+import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { shouldRun } from '../converged.ts';
+import { hasStarted } from '../programs.ts';
+import { rolloutOf } from '../quiescence.ts';
+import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
+import { lossOf, machineLoss } from './losses.ts';
+import { outagesOf } from './outages.ts';
+import {
+  containerOf,
+  healthTestOf,
+  isHealthy,
+  isStoppedWithEngine,
+  machineOf,
+  runs,
+  type ServiceScope,
+  type Slot,
+} from './slots.ts';
+import { constraintTypos } from './typos.ts';
+
+export interface Gap {
+  readonly task: Task;
+  readonly loss?: Loss;
+  readonly obstacle: Obstacle;
+}
+
+/**
+ * Returns the gap of a slot, or undefined if one of the candidates serves.
+ * @param candidates default: the tasks of the slot that should run
+ */
+export function gapOf(
+  scope: ServiceScope,
+  slot: Slot,
+  candidates: readonly Task[] = slot.filter(shouldRun),
+): Gap | undefined {
+  const obstacles = candidates.map((task) => ({ task, obstacle: obstacleOf(scope, task, slot) }));
+  if (obstacles.some(({ obstacle }) => obstacle === undefined)) return undefined;
+  const { task = slot[0], obstacle = restartObstacle(task) } = obstacles[0] ?? {};
+  // With these obstacles, `task` itself is the lost task. With any other, its predecessor is.
+  const isLost = ['not noticed', 'undecided', 'not restarted'].includes(obstacle.kind);
+  // A start-first update can leave an older task in the slot that is still on its way to serve.
+  const hasBeenLost = (old: Task): boolean =>
+    !shouldRun(old) || !['starting', 'health check'].includes(ownObstacleOf(scope, old, slot)?.kind ?? '');
+  const older = slot.slice(slot.indexOf(task) + 1).filter(hasBeenLost);
+  const loss = lossOf(scope, isLost ? [task, ...older] : older);
+  return { task, obstacle, ...(loss && { loss }) };
+}
+
+/** Why a task does not serve. Undefined if it does. */
+function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | undefined {
+  const own = ownObstacleOf(scope, task, slot);
+  const { delay, oldTaskId } = own?.kind === 'starting' ? startWaitsOf(scope.swarm, task.id) : {};
+  if (delay !== undefined) return { kind: 'restart delay', time: delay.setting };
+  return oldTaskId === undefined ? own : { kind: 'starting', step: 'old task' };
+}
+
+/** The same without the waits of the restart supervisor, which run beside the preparation of the task. */
+export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | undefined {
+  const { state, err } = task.status;
+  const container = containerOf(scope, task);
+  if (isStoppedWithEngine(scope, task)) return { kind: 'not noticed' };
+  if (container !== undefined && runs(scope, task)) return containerObstacle(scope, task, container);
+  if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
+  if (state === TaskState.Pending && isUnqueued(scope, task)) return { kind: 'not retried' };
+  const noAddress = addressObstacle(scope, task);
+  if (noAddress !== undefined) return noAddress;
+  if (isTerminal(state) || container?.phase === 'exited') return restartObstacle(task);
+  if (task.nodeId !== '' && machineLoss(scope, task) !== undefined) return { kind: 'not noticed' };
+  // The task is listed as running on an available machine, but its container does not run.
+  if (state === TaskState.Running) return restartObstacle(task);
+  const step = agentWaitOf(scope.swarm, machineOf(scope, task), task.id)?.kind;
+  return { kind: 'starting', ...((step === 'pull' || step === 'container start') && { step }) };
+}
+
+/** Whether the scheduler has dropped a pending task, because its spec was outdated (R-S38). */
+function isUnqueued({ swarm }: ServiceScope, { id, nodeId }: Task): boolean {
+  const scheduler = swarm.leadership()?.reactors?.scheduler;
+  return nodeId === '' && scheduler !== undefined && scheduler.pass === undefined && !scheduler.queue.has(id);
+}
+
+function containerObstacle(scope: ServiceScope, task: Task, container: Container): Obstacle | undefined {
+  if (container.paused !== undefined) return { kind: 'paused' };
+  if (container.lacks !== undefined) return { kind: 'dependency', address: container.lacks };
+  if (!isHealthy(container)) {
+    const probe = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
+    const readyFor = probe?.kind === 'probe' && probe.isReady ? { interval: probe.interval } : undefined;
+    const isFailing = container.health.failures > 0 && readyFor === undefined;
+    return { kind: 'health check', ...healthTestOf(task, container), isFailing, ...readyFor };
+  }
+  if (hasStarted({ machine: machineOf(scope, task), container }, scope.swarm.world)) return undefined;
+  return { kind: 'program starts', time: container.behaviour.serves?.after ?? 0 };
+}
+
+/**
+ * Whether a task without a replacement may still get one. The orchestrator shuts a task down and replaces it
+ * in one transaction, so a task that was shut down under `maxAttempts` has used up its attempts.
+ */
+export function restartObstacle(task: Task): Obstacle {
+  const { condition = 'any', maxAttempts = 0 } = task.spec.restart ?? {};
+  const isForbidden =
+    condition === 'none' || (condition === 'on-failure' && task.status.state === TaskState.Complete);
+  return { kind: isForbidden || (maxAttempts > 0 && !shouldRun(task)) ? 'not restarted' : 'undecided' };
+}
+
+function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot): NoNode {
+  const { constraints } = task.spec.placement;
+  const nodes = state.list('node');
+  const allowed = nodes.filter(
+    (node) => meetsConstraints(constraints, node) && [node.id, ''].includes(task.nodeId),
+  );
+  const [typo] = constraintTypos(constraints, nodes);
+  const lacks = lackOf(task);
+  return {
+    kind: 'no node',
+    error: task.status.err,
+    ...(lacks && { lacks }),
+    allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
+    outages: outagesOf(swarm, allowed),
+    isBesideOldTask:
+      service.spec[rolloutOf(service)]?.order === 'start-first' && slot.filter(shouldRun).length > 1,
+    ...(typo && { typo }),
+  };
+}
+
+/** Parses the task's error message, the only place where Swarm keeps the scheduler's reasons. */
+function lackOf({ status: { err } }: Task): NoNode['lacks'] {
+  const filters = rejectionsIn(err).map(({ filter }) => filter);
+  if (filters.includes('resources')) return 'resources';
+  if (filters.includes('max replicas') || filters.includes('host ports')) return 'places';
+  return filters.includes('platform') ? 'platform' : undefined;
+}
+
+/** Returns an obstacle if the allocator has no address for the task, for its service, or for its node. */
+function addressObstacle(scope: ServiceScope, task: Task): NoAddress | undefined {
+  const { swarm, state, service } = scope;
+  const allocator = swarm.leadership()?.reactors?.allocator;
+  if (allocator?.parkedTasks.has(task.id)) {
+    const ids = [
+      ...(needsIngress(service) ? [allocator.ingressId] : []),
+      ...task.spec.networks.map(({ target }) => target),
+    ];
+    const networks = ids.flatMap((id) => state.get('network', id) ?? []);
+    const full = networks.flatMap((network) => {
+      const subnets = exhaustedSubnets(allocator, network);
+      return subnets === undefined ? [] : { name: network.spec.name, subnets };
+    });
+    const error = allocator.parkedServices.get(service.id) ?? allocator.parkedTasks.get(task.id) ?? '';
+    return { kind: 'no address', error, networks: full };
+  }
+  const machine = machineOf(scope, task);
+  const agent = machine === '' ? undefined : swarm.memoryOf(machine)?.agent;
+  const local = agent?.tasks.get(task.id);
+  if (
+    agent === undefined ||
+    local?.unattachedSince === undefined ||
+    local.task.status.state !== TaskState.Preparing
+  )
+    return undefined;
+  const networks = missingAttachments(agent, local.task)
+    .flatMap(({ networkId }) => state.get('network', networkId) ?? [])
+    .map(({ spec: { name } }) => ({ name }));
+  return networks.length === 0 ? undefined : { kind: 'no address', error: '', networks };
+}

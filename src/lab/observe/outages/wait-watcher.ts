@@ -1,0 +1,49 @@
+// Keeps a log of waits (phases.ts) up to date while a world runs.
+
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import { millisecond, second } from '../../../simulation/model/duration.ts';
+import type { SimEvent } from '../../../simulation/sim/event.ts';
+import { isBackgroundTraffic } from '../running.ts';
+import { logWaits, type Wait, type WaitLog } from './phases.ts';
+
+/** A reading examines every task. With more than this many tasks, the readings are a millisecond per task apart. */
+const fewTasks = 100;
+
+export class WaitWatcher {
+  readonly #swarm: SwarmState;
+  readonly #waits: () => readonly Wait[];
+  #readAt = Number.NEGATIVE_INFINITY;
+  #interval = 0;
+  #isStale = false;
+  #managers = '';
+
+  constructor(swarm: SwarmState, waits: () => readonly Wait[]) {
+    this.#swarm = swarm;
+    this.#waits = waits;
+  }
+
+  /** Call it after each event of an outage. */
+  handled(log: WaitLog, { body }: SimEvent<SwarmTypes>): void {
+    const swarm = this.#swarm;
+    const elapsed = swarm.world.now - this.#readAt;
+    // The start of a program is no event, so time alone can end a wait.
+    this.#isStale ||= elapsed >= second || !isBackgroundTraffic(body) || managersOf(swarm) !== this.#managers;
+    if (this.#isStale && elapsed >= this.#interval) this.read(log);
+  }
+
+  /** Call it when the outage begins, and when it ends. */
+  read(log: WaitLog): void {
+    const swarm = this.#swarm;
+    logWaits(log, this.#waits(), swarm);
+    [this.#readAt, this.#isStale, this.#managers] = [swarm.world.now, false, managersOf(swarm)];
+    const tasks = swarm.state()?.list('task').length ?? 0;
+    this.#interval = tasks > fewTasks ? Math.min(second, tasks * millisecond) : 0;
+  }
+}
+
+/** Changes with each commit, and with the leader. */
+function managersOf(swarm: SwarmState): string {
+  const leader = swarm.leader();
+  return leader === undefined ? '' : `${leader} ${swarm.managerOf(leader)?.store.version}`;
+}

@@ -1,0 +1,187 @@
+// Lists all that a service is waiting for at one moment, from what its components say (cluster/waits.ts). phases.ts
+// decides which of those waits have counted.
+
+import { hangs } from '../../../simulation/agent/network/serve.ts';
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import {
+  agentWaitOf,
+  heartbeatWaitOf,
+  startWaitsOf,
+  updaterWaitOf,
+} from '../../../simulation/cluster/waits.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
+import type { Obstacle } from '../cause/cause.ts';
+import { type Question, serviceCause, wantedSlots } from '../cause/cause-of.ts';
+import { ownObstacleOf, restartObstacle } from '../cause/obstacles.ts';
+import { isLasting } from '../cause/outage-causes.ts';
+import { machineOutage } from '../cause/outages.ts';
+import { silenceOf } from '../cause/silence.ts';
+import { containerOf, machineOf, type ServiceScope, type Slot, slotsOf } from '../cause/slots.ts';
+import { quorumCause } from '../cause/votes.ts';
+import { shouldRun } from '../converged.ts';
+import type { Wait } from './phases.ts';
+
+type Step = Omit<Wait, 'slot' | 'id'> & { readonly id?: string };
+
+interface Scope extends ServiceScope {
+  /** Set while the managers can decide nothing. */
+  readonly quorum: Step | undefined;
+  readonly about: Question['about'];
+}
+
+export function waitsOf(swarm: SwarmState, question: Question): readonly Wait[] {
+  const quorum = quorumStep(swarm);
+  const state = swarm.state();
+  const service = state?.findByName('service', question.service ?? '');
+  const ofService = (step: Step | undefined): Wait[] => (step ? [{ ...step, slot: '', id: '' }] : []);
+  if (state === undefined || service === undefined) return ofService(quorum);
+  const scope = { swarm, state, service, quorum, about: question.about };
+  const slots = wantedSlots(scope, slotsOf(scope)).map((slot) => slotWaits(scope, slot));
+  const waits = slots.flatMap((each) => each.waits);
+  if (scope.about === 'requests' && slots.some(({ serves }) => serves))
+    // While a task serves, requests fail only at tasks that get them too early or too long.
+    return waits.some(({ kind }) => kind === 'program start' || kind === 'dependency' || kind === 'hang')
+      ? waits
+      : [...waits, ...ofService({ kind: 'routing' })];
+  return waits.length > 0 ? waits : ofService(serviceStep(scope, question));
+}
+
+function quorumStep(swarm: SwarmState): Step | undefined {
+  const cause = quorumCause(swarm);
+  return cause && (isLasting(cause) ? { kind: 'no quorum', isLasting: true } : { kind: 'election' });
+}
+
+function settingOf(setting: string, microseconds: number): Pick<Step, 'setting' | 'value'> {
+  return { setting, value: microseconds / second };
+}
+
+/** What a service waits for while none of its tasks does. */
+function serviceStep(scope: Scope, question: Question): Step | undefined {
+  const cause = serviceCause(scope, question);
+  if (cause.kind === 'too few wanted') return { kind: 'no node', isLasting: true };
+  if (cause.kind === 'update stopped') return { kind: 'update stopped', isLasting: true };
+  if (cause.kind === 'silent manager') return { kind: 'silent manager', awaited: cause.machine };
+  if (cause.kind === 'updating' && cause.lost) return { kind: 'machine', isLasting: true };
+  const pause = updaterWaitOf(scope.swarm, scope.service.id);
+  if (pause === undefined)
+    return scope.quorum ?? (cause.kind === 'updating' ? { kind: 'scheduling' } : undefined);
+  const flag = `--${pause.isRollback ? 'rollback' : 'update'}-${pause.kind}`;
+  return { kind: `update ${pause.kind}`, ...settingOf(flag, pause.setting) };
+}
+
+function slotWaits(scope: Scope, slot: Slot): { readonly serves: boolean; readonly waits: readonly Wait[] } {
+  const wanted = slot.filter(shouldRun);
+  const tasks = (wanted.length > 0 ? wanted : [slot[0]]).map((task) => ({
+    task,
+    steps: stepsOf(scope, task, wanted.length > 0 ? ownObstacleOf(scope, task, slot) : restartObstacle(task)),
+  }));
+  const serves = tasks.some(({ steps }) => steps.length === 0);
+  // The new task of a start-first update adds nothing to the count of its slot.
+  const counted = serves && scope.about === undefined ? [] : tasks;
+  const waits = counted.flatMap(({ task, steps }) =>
+    steps.map((step) => ({
+      task: taskName(task, machineOf(scope, task)),
+      ...step,
+      slot: String(task.slot || task.nodeId),
+      id: `${task.id} ${step.id ?? ''}`,
+    })),
+  );
+  return { serves, waits };
+}
+
+/** Empty if the task serves. */
+function stepsOf(scope: Scope, task: Task, obstacle: Obstacle | undefined): readonly Step[] {
+  if (obstacle === undefined) return scope.about === 'requests' ? requestSteps(scope, task) : [];
+  const { delay, oldTaskId } = startWaitsOf(scope.swarm, task.id);
+  const old = scope.state.get('task', oldTaskId ?? '');
+  const parked: readonly Step[] = [
+    ...(delay
+      ? [
+          {
+            kind: 'restart delay',
+            ...settingOf('--restart-delay', delay.setting),
+            timer: delay.timer,
+          } as const,
+        ]
+      : []),
+    ...(old ? [stopStep(scope, old) ?? linkStep(scope, old) ?? { kind: 'old task' }] : []),
+  ];
+  const own = ownStep(scope, task, obstacle);
+  const isPrepared = task.desiredState === TaskState.Ready && containerOf(scope, task) !== undefined;
+  if (own !== undefined) return [...parked, own];
+  // A task that is prepared, or has ended before its start, needs nothing else from the managers.
+  if (parked.length > 0 && (isPrepared || obstacle.kind === 'undecided')) return parked;
+  return [...parked, scope.quorum ?? linkStep(scope, task) ?? { kind: 'scheduling' }];
+}
+
+/** Why requests fail at a container that runs and is healthy. */
+function requestSteps(scope: Scope, task: Task): readonly Step[] {
+  const container = containerOf(scope, task);
+  if (machineOutage(scope.swarm, machineOf(scope, task)) === 'cut off')
+    return [scope.quorum ?? linkStep(scope, task) ?? { kind: 'scheduling' }];
+  if (container === undefined || !hangs(scope.swarm.world.now, container)) return [];
+  const { healthCheck } = container;
+  return [
+    {
+      kind: 'hang',
+      ...(healthCheck ? settingOf('--health-interval', healthCheck.interval) : { isLasting: true }),
+    },
+  ];
+}
+
+/** Undefined if the next step of the task is that of the managers. */
+function ownStep(scope: Scope, task: Task, obstacle: Obstacle): Step | undefined {
+  const agent = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
+  switch (obstacle.kind) {
+    case 'no node':
+    case 'no address':
+    case 'not restarted':
+    case 'paused':
+      return { kind: obstacle.kind, isLasting: true };
+    case 'not retried':
+      return { kind: 'no node', isLasting: true };
+    case 'dependency':
+      return { kind: 'dependency', awaited: obstacle.address };
+    case 'program starts':
+      return { kind: 'program start' };
+    case 'health check': {
+      if (agent?.kind !== 'probe') return stopStep(scope, task) ?? { kind: 'health check', isLasting: true };
+      const flag = agent.isStartInterval ? '--health-start-interval' : '--health-interval';
+      return { kind: 'health check', id: String(agent.number), ...settingOf(flag, agent.interval) };
+    }
+    case 'starting':
+      if (agent?.kind === 'pull') return { kind: 'pull', awaited: shortImage(task.spec.container.image) };
+      return agent?.kind === 'container start' ? { kind: 'container start' } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function stopStep(scope: Scope, task: Task): Step | undefined {
+  const wait = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
+  if (wait?.kind !== 'stop') return undefined;
+  return { kind: 'old task', ...(wait.grace !== undefined && settingOf('--stop-grace-period', wait.grace)) };
+}
+
+/** Undefined if the managers are in touch with the agent of the task. */
+function linkStep(scope: Scope, task: Task): Step | undefined {
+  const { swarm, service } = scope;
+  const awaited = machineOf(scope, task);
+  if (awaited === '') return undefined;
+  if (silenceOf(swarm, awaited) !== undefined) return { kind: 'silent manager', awaited };
+  const isConnected = swarm.memoryOf(awaited)?.agent?.session.phase === 'open';
+  if (isConnected && machineOutage(swarm, awaited) === undefined) return undefined;
+  const wait = heartbeatWaitOf(swarm, task.nodeId);
+  // No other node can take the task of a global service.
+  if (wait === undefined || service.spec.mode.kind === 'global') return { kind: 'machine', awaited };
+  return {
+    kind: 'heartbeats',
+    awaited,
+    ...settingOf('--dispatcher-heartbeat', wait.setting),
+    timer: wait.timer,
+  };
+}

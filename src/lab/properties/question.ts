@@ -1,0 +1,55 @@
+// Which service a condition that is not met depends on, and which aspect of it. Causes and phases start from that.
+
+import { causeAmong, type Question } from '../observe/cause/cause-of.ts';
+import type { Wait } from '../observe/outages/phases.ts';
+import { waitsOf } from '../observe/outages/waits.ts';
+import { ContainerTracker } from '../observe/running.ts';
+import { boundsOf } from './bounds.ts';
+import { type Condition, isAboutRequests, type Operator, serviceOf } from './conditions/condition.ts';
+import type { Probe } from './conditions/probe.ts';
+import { isAboutManagers } from './dependencies.ts';
+import type { PropertyHost } from './host.ts';
+import type { Monitor } from './monitor.ts';
+
+/** Without a service if it is about the managers. Undefined if it is about neither. */
+export function questionOf(
+  operator: Operator,
+  condition: Condition,
+  probe: Probe,
+  { swarm, inspector }: PropertyHost,
+): Question | undefined {
+  if (isAboutManagers(condition)) return {};
+  const services = swarm.state()?.list('service') ?? [];
+  const isConvergence = condition.kind === 'all converged' || condition.kind === 'converged';
+  // Examine the service at which requests broke, else the named service, else the first unconverged service.
+  const service =
+    probe.brokenAt?.() ??
+    serviceOf(condition) ??
+    (isConvergence ? services.find(({ spec }) => !inspector.converged(spec.name))?.spec.name : undefined);
+  if (service === undefined) return isConvergence ? {} : undefined;
+  const { atLeast, hasUpperBound } = boundsOf({ operator, condition });
+  // If the lower bound on containers is met, the violation is attributed to the upper bound.
+  const hasEnough = hasUpperBound && ContainerTracker.of(swarm).count(service).healthy >= atLeast;
+  return { service, atLeast, about: hasEnough ? 'surplus' : aspectOf(condition) };
+}
+
+function aspectOf(condition: Condition): Question['about'] {
+  if (isAboutRequests(condition)) return 'requests';
+  return condition.kind === 'image' || condition.kind === 'update' ? 'update' : undefined;
+}
+
+/** The question of a monitor. A condition in TypeScript is about the first service with a problem that it reads. */
+export function currentQuestion(
+  { result, probe }: Pick<Monitor, 'result' | 'probe'>,
+  host: PropertyHost,
+): Question | undefined {
+  if (result.condition !== undefined) return questionOf(result.operator, result.condition, probe, host);
+  const cause = causeAmong(host.swarm, probe.reads?.() ?? []);
+  return cause && (cause.kind === 'no quorum' ? {} : { service: cause.service.spec.name });
+}
+
+/** All that keeps the property of a monitor from being met. */
+export function currentWaits(monitor: Monitor, host: PropertyHost): readonly Wait[] {
+  const question = monitor.metSince === undefined ? currentQuestion(monitor, host) : undefined;
+  return question === undefined ? [] : waitsOf(host.swarm, question);
+}

@@ -1,0 +1,64 @@
+// What the agent knows about a task that does not run: what it waits for, and why its container has ended.
+
+import type { Container } from './container.ts';
+import { nextProbeDelay, probeResult } from './health.ts';
+import { dependencyExitCode } from './program.ts';
+import type { AgentState } from './state.ts';
+
+/** Times are in microseconds. */
+export type AgentWait =
+  | { readonly kind: 'pull' | 'container start' }
+  /** `grace` is set if the program will be killed at the end of that period, because it does not exit before. */
+  | { readonly kind: 'stop'; readonly grace?: number }
+  | NextProbe;
+
+/** The probe for which a container waits that is not healthy yet. */
+export interface NextProbe {
+  readonly kind: 'probe';
+  /** How many probes have ended. */
+  readonly number: number;
+  /** The time between the previous probe, or the start, and this one. */
+  readonly interval: number;
+  /** Whether that is the interval of the start period. */
+  readonly isStartInterval: boolean;
+  /** The last probe has failed, but the program has become ready since. */
+  readonly isReady: boolean;
+}
+
+/**
+ * Undefined if the agent lacks the task, or only waits for the managers.
+ * @param now by the clock of the agent's machine
+ */
+export function waitOfTask(state: AgentState, taskId: string, now: number): AgentWait | undefined {
+  const container = state.containers.get(taskId);
+  if (container === undefined)
+    return typeof state.tasks.get(taskId)?.pull === 'number' ? { kind: 'pull' } : undefined;
+  const { phase, stopping, timers, grace } = container;
+  if (phase === 'starting') return { kind: 'container start' };
+  if (phase !== 'running') return undefined;
+  if (stopping === undefined) return nextProbeOf(container, now);
+  return { kind: 'stop', ...(stopping.killed && timers.has('stopped') && { grace }) };
+}
+
+function nextProbeOf(container: Container, now: number): NextProbe | undefined {
+  const { healthCheck, health, probes, startedAt, behaviour, lacks, timers } = container;
+  const isProbing = probes.begunAt !== undefined;
+  if (healthCheck === undefined || health.status !== 'starting' || !(isProbing || timers.has('probe')))
+    return undefined;
+  const last = probes.log.at(-1);
+  const uptime = (last?.end ?? startedAt) - startedAt;
+  const passesAt = (time: number): boolean => probeResult(behaviour, health, startedAt, time) === 'passes';
+  return {
+    kind: 'probe',
+    number: probes.count - Number(isProbing),
+    interval: nextProbeDelay(healthCheck, health, uptime),
+    isStartInterval: uptime < healthCheck.startPeriod,
+    isReady: last !== undefined && lacks === undefined && !passesAt(last.start) && passesAt(now),
+  };
+}
+
+/** The address for whose lack the program has exited. */
+export function missedDependency({ phase, lacks, exitCode, behaviour }: Container): string | undefined {
+  const hasExited = phase === 'exited' && exitCode === dependencyExitCode;
+  return hasExited && behaviour.needs?.without === 'exits' ? lacks : undefined;
+}

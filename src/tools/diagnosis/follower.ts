@@ -1,0 +1,148 @@
+// Watches one outage in a run whose limit is lifted. It waits until the outage ends or nothing more can change. In the
+// second case it repairs the faults, and waits once more.
+
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { isCrashLoop, isLasting } from '../../lab/observe/cause/outage-causes.ts';
+import { createWaitLog, type Wait, type WaitLog } from '../../lab/observe/outages/phases.ts';
+import { type Outage, outageHorizon } from '../../lab/observe/outages/recorder.ts';
+import { WaitWatcher } from '../../lab/observe/outages/wait-watcher.ts';
+import { Quiescence, quietPeriod } from '../../lab/observe/quiescence.ts';
+import { currentWaits } from '../../lab/properties/question.ts';
+import type { StatedProperty } from '../../lab/properties/stated-property.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { repairFault } from '../../simulation/faults/inject.ts';
+import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
+import { minute } from '../../simulation/model/duration.ts';
+import { stopRun } from '../run/check-test.ts';
+import { currentCause } from '../run/violation-causes.ts';
+
+export interface FollowedOutage {
+  readonly session: Session;
+  readonly outage: Outage;
+  /** The cause in each second before the repair. */
+  readonly readings: Cause[];
+  readonly waits: WaitLog;
+  /** `drained`: the nodes whose drain was an injected fault, which the repair has undone. */
+  repair?: { readonly worldBefore: SwarmWorld; readonly drained: readonly string[] };
+  /** It has not ended, and the swarm has stopped changing. */
+  isEndless?: boolean;
+}
+
+/** A crash loop costs many events and seldom ends, so it is followed for a shorter time. */
+const loopHorizon = 3 * minute;
+
+/** The property is met for a moment, but a crash may continue its outage. */
+const shortRun: Wait = { kind: 'short run', slot: '', id: '' };
+
+/** Each step is one virtual second in which the property is monitored. */
+type Steps<Result> = Generator<undefined, Result, StatedProperty>;
+
+export class Follower {
+  readonly #property: string;
+  readonly #from: number;
+  /** When the outage exceeds its limit. */
+  readonly #deadline: number;
+  readonly #waits = createWaitLog();
+  #session: Session | undefined;
+  #followed: FollowedOutage | undefined;
+  #isWorkloadOver = false;
+  isDone = false;
+
+  constructor(property: string, from: number, deadline: number) {
+    this.#property = property;
+    this.#from = from;
+    this.#deadline = deadline;
+  }
+
+  watch(session: Session): void {
+    const { properties } = session;
+    const isFollowed = ({ monitor }: StatedProperty): boolean => monitor.result.text === this.#property;
+    const steps = this.#follow(session);
+    steps.next();
+    this.#session = session;
+    properties.graceOf = (text) => (text === this.#property ? Number.POSITIVE_INFINITY : 0);
+    properties.onStated = (stated) => isFollowed(stated) && this.#logWaits(stated, session);
+    properties.onTick = (all) => {
+      const stated = all.find((each) => isFollowed(each) && each.monitor.isActive);
+      this.isDone = stated !== undefined && steps.next(stated).done === true;
+      if (this.isDone) stopRun();
+    };
+  }
+
+  noteWorkloadEnd(): void {
+    this.#isWorkloadOver = true;
+  }
+
+  /** Undefined if the outage has not occurred. */
+  result(): FollowedOutage | undefined {
+    // An outage can be over between two seconds.
+    return this.#followed ?? (this.#session && this.#find(this.#session));
+  }
+
+  #find(session: Session): FollowedOutage | undefined {
+    const outage = session.properties.results
+      .flatMap(({ text, outages }) => (text === this.#property ? outages : []))
+      .find(({ from }) => from === this.#from);
+    return outage && { session, outage, readings: [], waits: this.#waits };
+  }
+
+  #logWaits({ monitor }: StatedProperty, session: Session): void {
+    const { swarm } = session;
+    const watcher = new WaitWatcher(swarm, () =>
+      monitor.metSince === undefined ? currentWaits(monitor, session) : [shortRun],
+    );
+    const isLogged = (): boolean =>
+      swarm.world.now >= this.#from && monitor.isActive && this.#followed?.repair === undefined;
+    swarm.watch({ handled: (event) => isLogged() && watcher.handled(this.#waits, event) });
+    monitor.onTurn = () => isLogged() && watcher.read(this.#waits);
+  }
+
+  *#follow(session: Session): Steps<void> {
+    let stated: StatedProperty;
+    do {
+      stated = yield;
+      this.#followed = this.#find(session);
+    } while (this.#followed === undefined);
+    const hasEnded = yield* this.#awaitEnd(this.#followed, stated);
+    if (!hasEnded && repair(this.#followed)) yield* this.#awaitEnd(this.#followed, yield);
+  }
+
+  /** @returns false if the outage has not ended, and nothing more changes or the horizon has passed */
+  *#awaitEnd(followed: FollowedOutage, first: StatedProperty): Steps<boolean> {
+    const { session, outage, readings } = followed;
+    const { swarm } = session;
+    const since = Math.max(swarm.world.now, this.#deadline);
+    let quiescence: Quiescence | undefined;
+    for (let stated = first; ; stated = yield) {
+      const { now } = swarm.world;
+      followed.isEndless = false;
+      if (outage.to !== undefined) {
+        // The outage may go on after a moment, if a new task crashes. An `eventually` property waits for that itself.
+        if (stated.property.operator !== 'eventually' && now - outage.to > quietPeriod) return true;
+        continue;
+      }
+      const cause = currentCause(stated, session);
+      if (cause !== undefined && followed.repair === undefined) readings.push(cause);
+      if (now <= this.#deadline) continue;
+      quiescence ??= new Quiescence(swarm);
+      followed.isEndless = quiescence.isReached() && this.#isWorkloadOver;
+      // Some recoveries change nothing in the swarm until their end, such as the start of a program.
+      if (followed.isEndless && cause && isLasting(cause) && cause.kind !== 'silent manager') return false;
+      if (now - since >= (cause && isCrashLoop(cause) ? loopHorizon : outageHorizon)) return false;
+    }
+  }
+}
+
+/** @returns false if no fault is in force */
+function repair(followed: FollowedOutage): boolean {
+  const { swarm, faults } = followed.session;
+  const drains = faults.schedule.faults.filter(
+    ({ kind, duration }) => kind === 'drain' && duration === undefined,
+  );
+  if (!hasFaults(swarm) && drains.length === 0) return false;
+  followed.repair = { worldBefore: swarm.world.fork(), drained: drains.flatMap(({ targets }) => targets) };
+  for (const drain of drains) repairFault(swarm, drain);
+  clearFaults(swarm);
+  return true;
+}
