@@ -15,6 +15,7 @@ import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
+import { timeText } from '../base/time.ts';
 import type {
   Cause,
   Crowding,
@@ -287,7 +288,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
     case 'health check': {
       if (obstacle.mistake) return [msg('testMistake', obstacle.mistake), msg('testForms')];
       if (obstacle.interval !== undefined)
-        return obstacleFirst(msg('awaitsProbe', first, formatDuration(obstacle.interval)));
+        return obstacleFirst(msg('awaitsProbe', first, timeText(obstacle.interval)));
       const clause = msg(
         'healthCheckOpen',
         first,

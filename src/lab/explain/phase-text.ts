@@ -2,7 +2,7 @@
 
 import { second } from '../../simulation/model/duration.ts';
 import { timeText } from '../base/time.ts';
-import { mainPhases, type Phase } from '../observe/outages/phases.ts';
+import { mainPhases, type Phase, shortOutage } from '../observe/outages/phases.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 
 /** Rounded up, so that the text is a limit that the outage meets. */
@@ -19,15 +19,19 @@ export function phaseLines(
   catalogue: Catalogue = english,
   isEndless = false,
 ): readonly string[] {
+  if (phases.reduce((sum, { seconds }) => sum + seconds, 0) * second < shortOutage) return [];
   const { shown, rest } = mainPhases(phases);
   const last = isEndless ? phases.at(-1) : undefined;
   const lengthOf = (seconds: number): string => timeText(Math.round(seconds) * second);
-  const lines = shown.map(({ kind, seconds, task = '', awaited = '', setting, value = 0 }) => {
+  const lineOf = (length: string, { kind, task = '', awaited = '', setting, value = 0 }: Phase) => {
     const flag = setting === undefined ? '' : `${setting} ${timeText(Math.round(value * second))}`;
-    const length = kind === last?.kind ? 'then' : lengthOf(seconds);
     return [length, catalogue.phase(kind, task, awaited, flag)] as const;
-  });
-  if (lines.length > 0 && rest >= 1) lines.push([lengthOf(rest), catalogue.otherPhases()]);
+  };
+  const lines = [
+    ...shown.flatMap((phase) => (phase.kind === last?.kind ? [] : [lineOf(lengthOf(phase.seconds), phase)])),
+    ...(shown.length > 0 && rest >= 1 ? [[lengthOf(rest), catalogue.otherPhases()] as const] : []),
+    ...shown.flatMap((phase) => (phase.kind === last?.kind ? [lineOf('then', phase)] : [])),
+  ];
   const width = Math.max(...lines.map(([length]) => length.length));
   return lines.map(([length, text]) => `${length.padStart(width)}  ${text}`);
 }

@@ -9,7 +9,7 @@ import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
 import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
 import type { Question } from '../observe/cause/cause-of.ts';
-import { createWaitLog, type OutagePhases, phasesOf } from '../observe/outages/phases.ts';
+import { createWaitLog, type OutagePhases, phasesOf, shortOutage } from '../observe/outages/phases.ts';
 import { WaitWatcher } from '../observe/outages/wait-watcher.ts';
 import { waitsOf } from '../observe/outages/waits.ts';
 import { RequestTraces } from '../observe/view-model/network/request-traces.ts';
@@ -45,9 +45,6 @@ export function replayRequests(run: ReplayableRun): RequestTraces {
   feedInputs(world, run, run.handled);
   return traces;
 }
-
-/** A shorter outage is over before anyone wonders where its time goes. */
-const shortOutage = 3 * second;
 
 /**
  * Replays `run`, and divides one outage into phases. Undefined if the outage is short.

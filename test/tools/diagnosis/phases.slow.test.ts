@@ -3,9 +3,10 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createLab } from '../../../src/index.ts';
-import type { Lab } from '../../../src/lab/api/lab.ts';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import type { Phase } from '../../../src/lab/observe/outages/phases.ts';
+import { ContainerTracker, isServing, type RunningContainer } from '../../../src/lab/observe/running.ts';
+import { Session } from '../../../src/lab/session/session.ts';
 import { wholeOutage } from '../../../src/tools/diagnosis/outage.ts';
 import { followOutages } from '../../../src/tools/export/outages.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
@@ -21,13 +22,14 @@ const pollInterval = 0.25;
 const sumOf = (phases: readonly Phase[]) => phases.reduce((sum, { seconds }) => sum + seconds, 0);
 
 /** Runs until the service has been down and is back, or for at most 10 minutes. */
-function simulate(system: System, poll: (lab: Lab) => void = () => {}) {
-  const lab = createLab({ ...cluster, seed: system.seed });
+function simulate(system: System, poll: (containers: readonly RunningContainer[]) => void = () => {}) {
+  const session = new Session({ seed: String(system.seed), cluster, fresh: false });
+  const lab = new Lab(session);
   deploy(lab, system);
   const measurement = lab.measure(condition);
   disturb(lab, system);
   for (let i = 0; i < 600 / pollInterval && !measurement.outages[0]?.isOver; i++) {
-    poll(lab);
+    poll(ContainerTracker.of(session.swarm).list('web'));
     lab.wait(`${pollInterval}s`);
   }
   const [{ seconds, isOver, phases = [] } = expect.unreachable()] = measurement.outages;
@@ -59,11 +61,9 @@ describe.each(sample.map((system, i) => ({ i, system })))('system $i', inBothTie
 
   test('has the same outage in a measurement, an explanation, a report, an export and a loop that polls', async () => {
     const polled = { notRunning: 0, notServing: 0 };
-    const { lab, seconds } = simulate(system, (each) => {
-      if (each.alive('web').length === 0) polled.notRunning += pollInterval;
-      const wanted = each.tasks('web').filter(({ desiredState }) => desiredState === 'running');
-      if (!each.alive('web').some(({ id }) => wanted.some((task) => task.id === id)))
-        polled.notServing += pollInterval;
+    const { lab, seconds } = simulate(system, (containers) => {
+      if (!containers.some(({ isHealthy }) => isHealthy)) polled.notRunning += pollInterval;
+      if (!containers.some(isServing)) polled.notServing += pollInterval;
     });
     const script = (each: Lab): void => {
       deploy(each, system);
@@ -82,8 +82,8 @@ describe.each(sample.map((system, i) => ({ i, system })))('system $i', inBothTie
     for (const length of [seconds, reported?.length.seconds, Number(exported) / 1e6])
       expect(Math.abs(Number(length) - polled.notRunning), context).toBeLessThanOrEqual(pollInterval);
     expect(sumOf(reported?.length.phases ?? []), context).toBeCloseTo(seconds, 3);
-    // The poll reads a stop from the managers, a moment before the agent has it. An explanation leaves out an outage of under 3 s.
+    // An explanation leaves out an outage of under 3 s.
     const explained = lab.explain('web').outage?.seconds ?? Math.min(3, polled.notServing);
-    expect(Math.abs(explained - polled.notServing), context).toBeLessThanOrEqual(2 * pollInterval);
+    expect(Math.abs(explained - polled.notServing), context).toBeLessThanOrEqual(pollInterval);
   });
 });

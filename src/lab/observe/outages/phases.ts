@@ -168,6 +168,9 @@ function addBefore(path: Phase[], phase: Phase): void {
   else path.unshift(phase);
 }
 
+/** A shorter outage is over before anyone wonders where its time goes, so text leaves its phases out. */
+export const shortOutage = 3 * second;
+
 /** A summary has this many phases, so that a report stays short. */
 const maxShown = 4;
 

@@ -23,7 +23,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     'health check': `${task} waits for its next health check`,
     paused: `the container of ${task} is paused`,
     hang: `the program of ${task} hangs`,
-    'short run': 'a new task runs, and soon ends again',
+    'short run': 'the condition holds, but only briefly',
     routing: 'a task serves, but requests do not reach it',
     'update delay': 'the update pauses between tasks',
     'update monitor': 'the update monitors its new tasks',

@@ -25,7 +25,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     'health check': zh`${task} 等待下一次健康检查`,
     paused: zh`${task} 的容器已暂停`,
     hang: zh`${task} 的程序卡住`,
-    'short run': '新任务运行后很快又结束',
+    'short run': '条件成立，但只持续了一会儿',
     routing: '有任务在提供服务，但请求到不了它',
     'update delay': '更新在任务之间等待',
     'update monitor': '更新监控新任务',
