@@ -46,7 +46,7 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'c0bf335eb7cd',
+    '806a8a8fa3d0',
     [
       '27e2dd675eed',
       '8faf625f7c73',
