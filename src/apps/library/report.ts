@@ -107,7 +107,7 @@ function outageLines(
   const result = session.properties.results.findLast(({ text }) => text === failure.property);
   const question = result && currentQuestion({ result, probe }, session);
   const outage = question && from !== undefined && replayPhases(session.swarm.world, question, from);
-  return outage ? [`${secondsText(outage.seconds)} so far`, ...phaseLines(outage.phases)] : [];
+  return outage ? [`${secondsText(Math.round(outage.seconds))} so far`, ...phaseLines(outage.phases)] : [];
 }
 
 /** A function does not say whether it has an upper bound. While a service has extra containers, they are the cause. */

@@ -20,6 +20,9 @@ export function phaseLines(
   isEndless = false,
 ): readonly string[] {
   if (phases.reduce((sum, { seconds }) => sum + seconds, 0) * second < shortOutage) return [];
+  // The outage of a quorum is one wait by its nature.
+  if (phases.every(({ kind }) => kind === 'election' || kind === 'no quorum') && phases.length === 1)
+    return [];
   const { shown, rest } = mainPhases(phases);
   const last = isEndless ? phases.at(-1) : undefined;
   const lengthOf = (seconds: number): string => timeText(Math.round(seconds) * second);

@@ -54,7 +54,8 @@ export async function findFix(
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);
   const { from = 0, length } = found.outage ?? {};
-  if (length?.isOver)
+  // The remedy for a race removes its outage altogether.
+  if (length?.isOver && racesBehind(found).length === 0)
     enqueue(enoughFor(length.seconds - (firstFailure.at - from) / second, savings), [firstReplay]);
   queueFollowUps({ changes: [], replays: [] }, found, firstReplay);
   for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {

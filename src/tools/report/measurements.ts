@@ -30,14 +30,14 @@ export function measurementLines(summary: MeasurementSummary): readonly string[]
   const isSingle = only !== undefined && seeds.length === 1 && notMeasured === undefined;
   const [found, ...details] = isSingle ? outageLines(only) : percentileLines(summary);
   const headline = [...startLines(seeds), found].join(', then ');
-  return [`${condition}: ${headline}`, ...details, ...longestPhaseLines(summary, isSingle)];
+  return [`${condition}: ${headline}`, ...details];
 }
 
-function longestPhaseLines({ seeds, longestSeed }: MeasurementSummary, isSingle: boolean): readonly string[] {
+function longestPhaseLines({ seeds, longestSeed }: MeasurementSummary): readonly string[] {
   const outages = seeds.find(({ seed }) => seed === longestSeed)?.outages ?? [];
   const { phases = [], isOver = true } = outages.find((each) => each.phases !== undefined) ?? {};
   const lines = phaseLines(phases, english, !isOver).map((line) => `  ${line}`);
-  return lines.length === 0 || (isSingle && outages.length === 1)
+  return lines.length === 0 || (seeds.length === 1 && outages.length === 1)
     ? lines
     : ['in the longest outage:', ...lines];
 }
@@ -52,11 +52,10 @@ function startLines(seeds: readonly SeedMeasurement[]): readonly string[] {
     : [`first true after ${seeds.length > 1 ? 'up to ' : ''}${secondsText(slowest)}`];
 }
 
-/** `measurementLines` with a histogram, indented for a terminal. */
+/** `measurementLines` with a histogram and the phases of the longest outage, indented for a terminal. */
 export function measurementText(summary: MeasurementSummary): string {
-  return [...measurementLines(summary), ...(summary.seeds.length > 1 ? histogramLines(summary) : [])].join(
-    '\n  ',
-  );
+  const histogram = summary.seeds.length > 1 ? histogramLines(summary) : [];
+  return [...measurementLines(summary), ...histogram, ...longestPhaseLines(summary)].join('\n  ');
 }
 
 function secondsText(seconds: number): string {

@@ -86,7 +86,7 @@ test.each<[string, PlanOptions]>(
 
 test('the replay of a script has its generated swarm, whatever its comments say', async () => {
   expect(await reportOf(holds('web.running >= 3').assert(plans({ ...small, file: 'web.sh' })))).toMatch(
-    /is without a running engine.*managers: 3, workers: 1/s,
+    /manager1 (is without a running engine|restarted).*managers: 3, workers: 1/s,
   );
 });
 

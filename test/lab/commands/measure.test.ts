@@ -22,7 +22,7 @@ test('a measurement is live, agrees with the clock, and fails no run', () => {
   const start = lab.seconds;
   lab.crash('worker1');
   lab.wait('20s');
-  expect(web.outages).toEqual([{ start, seconds: 20, isOver: false }]);
+  expect(web.outages).toMatchObject([{ start, seconds: 20, isOver: false }]);
   lab.restart('worker1');
   lab.until('web.running >= 1');
   const first = lab.seconds - start;
@@ -126,17 +126,32 @@ test('a script reads the values with `lab outages`', () => {
   expect(harness.lab('outages --total').out).toBe('0\n');
 });
 
-test('a fault ends the start-up, and a crash loop is one outage that is not over', () => {
+test('the first start of a later service is no outage, and each crash of a loop is one', () => {
   const lab = createLab({ managers: 1 });
-  const web = lab.measure('web.running >= 1');
-  lab.image('nginx', { exits: { after: '10s', code: 1 } });
+  const [web, start] = [lab.measure('web.running >= 1'), lab.seconds];
+  lab.image('nginx', { pull: '20m', exits: { after: '10s', code: 1 } });
   lab.service.create('web', { image: 'nginx' });
-  const start = lab.seconds;
-  lab.crash('manager1');
-  lab.restart('manager1');
-  lab.until('web.running >= 1');
-  expect(web.outages).toMatchObject([{ start, isOver: true }]);
-  lab.wait('12s');
-  lab.until('web.running >= 1');
-  expect(web.outages).toMatchObject([{ start, isOver: false }]);
+  lab.until('web.running >= 1', '30m');
+  expect([web.outages, web.firstTrueAfter]).toEqual([[], expect.closeTo(lab.seconds - start)]);
+  // Each container runs for 10 s, and the restart delay is 5 s.
+  lab.wait('35s');
+  const outage = { seconds: expect.closeTo(5.5, 0), isOver: true };
+  expect(web.outages).toMatchObject([outage, outage]);
+});
+
+test('a condition that is false when its measurement starts has an outage from then on', () => {
+  const lab = deployed();
+  const [web, start] = [lab.measure('web.running >= 2'), lab.seconds];
+  lab.wait('1m');
+  lab.service.scale('web', 2);
+  lab.until('web.running >= 2');
+  expect(web.outages).toMatchObject([{ start, seconds: expect.closeTo(lab.seconds - start), isOver: true }]);
+});
+
+test('`lab outages` lists an outage once, although each world measures the condition again', () => {
+  const harness = new CommandHarness();
+  for (let i = 0; i < 3; i++)
+    for (const line of ['cluster --managers 3', 'measure managers 3', 'crash manager2', 'wait 1s'])
+      harness.lab(line);
+  expect(harness.lab('outages').out.match(/managers 3/g)).toHaveLength(3);
 });

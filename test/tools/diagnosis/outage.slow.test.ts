@@ -41,7 +41,7 @@ describe('the outage', () => {
     const within = (limit: number) => run(script, `web.running >= 2 within ${limit}s`, 'crash worker1');
     const text = await within(5);
     const seconds = Number(/outage (\d+)s, and it needs no repair/.exec(text)?.[1]);
-    expect(text).toContain('waits for the restart delay of 40s');
+    expect(text).toContain('40s web.2 waits for its restart delay (--restart-delay 40s)');
     expect([await within(seconds - 1), await within(seconds)].map((each) => each.includes('FAILED'))).toEqual(
       [true, false],
     );
@@ -50,7 +50,7 @@ describe('the outage', () => {
   test('goes on with the script, and does not claim to need no repair', async () => {
     const script = [...pinned, 'lab crash worker1 worker2; sleep 300; lab restart worker1'];
     const text = await run(script, 'db.running >= 1 within 1m', 'none');
-    expect(text).toMatch(/outage 6m\d+s why/);
+    expect(text).toMatch(/outage 6m\d+s \d+s the managers wait/);
   });
 
   test('counts from the fault, although the returning machine runs its old task for a second', async () => {
@@ -94,13 +94,9 @@ describe('the outage', () => {
   });
 
   test.each([
-    ['--start 70s', 'crash worker1', 'the container of web.1 is slow to start'],
+    ['--start 70s', 'crash worker1', '1m10s the container of web.1 starts'],
     ['--pull 2m', 'crash worker1', 'web.1 waits for the pull of app:1'],
-    [
-      '--stop ignores',
-      'drain worker1',
-      'web.1 waits until the old task has stopped, which has a grace period of 50s',
-    ],
+    ['--stop ignores', 'drain worker1', 'web.1 waits for its old task to stop (--stop-grace-period 50s)'],
   ])('names the step of a start that takes the time: %s', async (image, faults, cause) => {
     const script = [
       small,
@@ -151,7 +147,7 @@ describe('the outage', () => {
       'docker service create -q --name web --replicas 3 nginx',
     ];
     const text = await run(script, 'web.running >= 3 within 30s', 'crash manager1');
-    expect(text).toMatch(/manager1 is off.*For about \d+s, no leader has a quorum\. manager[23] /);
+    expect(text).toMatch(/manager1 is off.* \d+s the managers elect a leader.* why manager[23] /);
   });
 });
 
@@ -209,7 +205,7 @@ describe('the odds', () => {
   const script = [small, create];
   const property = 'web.running >= 1 within 5s';
   const certain =
-    /outage [12]\ds, and it needs no repair odds 10 of 10 reruns with other timing fail this way when the fault hits a worker while it runs 1 task of web/;
+    /outage [12]\ds, and it needs no repair .* odds 10 of 10 reruns with other timing fail this way when the fault hits a worker while it runs 1 task of web/;
 
   test('stop after ten failures, and follow the service', async () => {
     expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
@@ -234,7 +230,7 @@ describe('the odds', () => {
       { numRuns: 1, seed: 1 },
     );
     expect(unwrapped(String(await test.catch(inspect)))).toMatch(
-      /outage [12]\ds, and it needs no repair odds 10 of 10/,
+      /outage [12]\ds, and it needs no repair .* odds 10 of 10/,
     );
   });
 
@@ -244,7 +240,7 @@ describe('the odds', () => {
       faults: 'crash workers',
     });
     expect(unwrapped(String(await test.catch(inspect)))).toMatch(
-      /outage until worker1.* back, and then \d+s more why/,
+      /outage until worker1.* back, and then \d+s more .* waits for a suitable node why/,
     );
   });
 

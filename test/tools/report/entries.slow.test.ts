@@ -94,13 +94,13 @@ test.each([
     `${pinned} --restart-delay 3m`,
     'web.running >= 1 within 1m',
     'restart worker1',
-    /restart delay of 3m.*fix Shorten the restart delay/,
+    /worker1 restarted while it ran web.1.*--restart-delay 3m.*fix Shorten the restart delay/,
   ],
   [
     `${pinned} --health-cmd true --health-interval 90s`,
     'web.running >= 1 within 1m',
     'restart worker1',
-    /yet to pass its health check.*fix .*--health-interval 5s/,
+    /1m30s web.1 waits for its next health check.*fix .*--health-interval 5s/,
   ],
   [
     `${onWorkers} --replicas 2 --reserve-memory 6G`,

@@ -40,6 +40,8 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     if (!shouldRun(task) || container === undefined)
       return { ...base, kind: 'given up', machine: machineOf(scope, task) };
   }
+  const fault = faultLoss(scope, task);
+  if (fault?.why === 'restart') return fault;
   // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
   if (container?.health.status === 'unhealthy')
     return { ...base, kind: 'unhealthy', ...healthTestOf(task, container) };
@@ -58,11 +60,15 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
 }
 
 /** Returns a loss if a fault of its machine has ended the task, even if that machine is back. */
-export function faultLoss(scope: ServiceScope, task: Task): Loss | undefined {
+export function faultLoss(scope: ServiceScope, task: Task): Extract<Loss, { kind: 'given up' }> | undefined {
   const { swarm } = scope;
   const machine = machineOf(scope, task);
   const reason = stopReasonOf(swarm, task.id);
-  const hasRestarted = machine !== '' && swarm.memoryOf(machine)?.agent?.tasks.get(task.id)?.wasInterrupted;
+  const memory = machine === '' ? undefined : swarm.memoryOf(machine);
+  const local = memory?.agent?.tasks.get(task.id);
+  // An engine that is still starting has yet to read its tasks from the disk.
+  const isUnread = memory !== undefined && local === undefined && task.status.state === TaskState.Running;
+  const hasRestarted = local?.wasInterrupted === true || (isUnread && shouldRun(task));
   const why = reason === 'node down' || reason === 'drain' ? reason : hasRestarted && 'restart';
   return why ? { kind: 'given up', task, times: 1, machine, why } : undefined;
 }

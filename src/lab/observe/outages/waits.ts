@@ -113,9 +113,10 @@ function stepsOf(scope: Scope, task: Task, obstacle: Obstacle | undefined): read
   const own = ownStep(scope, task, obstacle);
   const isPrepared = task.desiredState === TaskState.Ready && containerOf(scope, task) !== undefined;
   if (own !== undefined) return [...parked, own];
-  // A task that is prepared, or has ended before its start, needs nothing else from the managers.
-  if (parked.length > 0 && (isPrepared || obstacle.kind === 'undecided')) return parked;
-  return [...parked, scope.quorum ?? linkStep(scope, task) ?? { kind: 'scheduling' }];
+  const link = scope.quorum ?? linkStep(scope, task);
+  // A task that is prepared needs nothing else from the managers. One that is lost is replaced only after its start.
+  const isLost = obstacle.kind === 'undecided' || (obstacle.kind === 'not noticed' && link === undefined);
+  return parked.length > 0 && (isPrepared || isLost) ? parked : [...parked, link ?? { kind: 'scheduling' }];
 }
 
 /** Why requests fail at a container that runs and is healthy. */
@@ -167,7 +168,7 @@ function stopStep(scope: Scope, task: Task): Step | undefined {
   return { kind: 'old task', ...(wait.grace !== undefined && settingOf('--stop-grace-period', wait.grace)) };
 }
 
-/** Undefined if the managers are in touch with the agent of the task. */
+/** Undefined if the managers are in touch with the agent of the task, or have stopped waiting for it. */
 function linkStep(scope: Scope, task: Task): Step | undefined {
   const { swarm, service } = scope;
   const awaited = machineOf(scope, task);
@@ -177,7 +178,8 @@ function linkStep(scope: Scope, task: Task): Step | undefined {
   if (isConnected && machineOutage(swarm, awaited) === undefined) return undefined;
   const wait = heartbeatWaitOf(swarm, task.nodeId);
   // No other node can take the task of a global service.
-  if (wait === undefined || service.spec.mode.kind === 'global') return { kind: 'machine', awaited };
+  if (service.spec.mode.kind === 'global') return { kind: 'machine', awaited };
+  if (wait === undefined) return undefined;
   return {
     kind: 'heartbeats',
     awaited,

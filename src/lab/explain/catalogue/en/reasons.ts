@@ -84,7 +84,7 @@ export const reasons = {
   managersGaveUp: (task: string, machine: string) =>
     `the managers gave up ${task}${machine && ` on ${machine}`}`,
   lostWithMachine: (task: string, machine: string, why: 'node down' | 'drain' | 'restart') =>
-    `${machine} ${{ 'node down': 'went down', drain: 'was drained', restart: 'restarted' }[why]} with ${task}`,
+    `${machine} ${{ 'node down': 'went down', drain: 'was drained', restart: 'restarted' }[why]} while it ran ${task}`,
   newTaskOf: (image: string) => `a task of ${image}`,
   newLeaderStops: (leader: string, task: string) => `the new leader ${leader} has stopped the old ${task}`,
   keepsOnlyNewTask: () =>
