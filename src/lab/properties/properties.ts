@@ -4,10 +4,9 @@
 
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { copyPlain } from '../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { leaderBlocker } from '../observe/blockers.ts';
-import { AssertionLog, type AssertionLogState } from './assertion-log.ts';
+import { AssertionLog } from './assertion-log.ts';
 import {
   type Condition,
   conditionOf,
@@ -19,8 +18,6 @@ import {
 import type { Probe } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
 import { noteStaleRecords } from './conditions/recorded.ts';
-import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
-import type { SubjectsState } from './conditions/subjects.ts';
 import { quorumLimit } from './default-limits.ts';
 import {
   EndOfRun,
@@ -34,10 +31,9 @@ import { Exposures } from './exposure.ts';
 import { type FailedVerdict, type PropertyFailure, verdictText } from './failure.ts';
 import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
-import { propertyLine } from './lines.ts';
 import { Meter } from './meter.ts';
 import { Monitor } from './monitor.ts';
-import { noteOpenOutage, type PropertyResult } from './result.ts';
+import type { PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
 import { Startups } from './startups.ts';
 import {
@@ -47,20 +43,8 @@ import {
   type ProbedCondition,
   type SavedMonitor,
   type StatedProperty,
-  savedMonitor,
 } from './stated-property.ts';
 import { TickWait, Wakeups } from './wakeups.ts';
-
-/** The properties of a run at one moment, as plain data. */
-export interface SavedProperties {
-  readonly results: readonly PropertyResult[];
-  readonly stated: readonly SavedMonitor[];
-  readonly measured: readonly SavedMonitor[];
-  readonly held: readonly string[];
-  readonly clients: SavedClients;
-  readonly subjects: SubjectsState;
-  readonly assertions: AssertionLogState;
-}
 
 export interface FinishOptions {
   /** A `sometimes` property that was never true is no failure, because another run may satisfy it. Default: false. */
@@ -73,25 +57,25 @@ const metProbe: Probe = { holds: () => true, found: () => 'it has been true' };
 
 export class Properties {
   /** The session, not a machine. */
-  readonly #host: PropertyHost;
-  #stated: StatedProperty[] = [];
+  protected readonly host: PropertyHost;
+  protected stated: StatedProperty[] = [];
   readonly #meters: Meter[] = [];
   /** The texts of the closed properties that held. */
-  readonly #held: string[] = [];
+  protected readonly held: string[] = [];
   /** For each closed `sometimes` property that was never true, a function that fails it. */
-  readonly #unmetSometimes: (() => void)[] = [];
-  readonly #results = new Set<PropertyResult>();
+  protected readonly unmetSometimes: (() => void)[] = [];
+  protected readonly allResults = new Set<PropertyResult>();
   /** Decides when the monitors are evaluated. Undefined until a property is stated in the current world. */
-  #wakeups: Wakeups | undefined;
+  protected wakeups: Wakeups | undefined;
   #defaultResult: PropertyResult | undefined;
   /** Properties that were undecided when their world was replaced, by text. */
-  readonly #abandoned = new Map<string, PropertyFailure>();
+  protected readonly abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
   /** Tracks which properties are exposed: a fault has hit a machine that they depend on. */
   readonly exposures: Exposures;
   readonly assertions: AssertionLog;
-  readonly #startups: Startups;
+  protected readonly startups: Startups;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /**
@@ -117,11 +101,10 @@ export class Properties {
   onTick: (stated: readonly StatedProperty[]) => void = () => {};
 
   constructor(host: PropertyHost) {
-    this.#host = host;
+    this.host = host;
     this.exposures = new Exposures(host);
     this.assertions = new AssertionLog(host);
-    this.#startups = new Startups(host);
-    host.onWorldReplaced(() => this.#enterWorld());
+    this.startups = new Startups(host);
   }
 
   /** The properties that did not hold, earliest first. The order in which they were stated has no effect. */
@@ -134,13 +117,13 @@ export class Properties {
    * all worlds.
    */
   get results(): readonly Readonly<PropertyResult>[] {
-    return [...this.#results];
+    return [...this.allResults];
   }
 
   /** How many properties held although another has failed. The story lists them only if none has failed. */
   get heldBesideFailure(): number {
     const failed = this.#failures.map(({ property }) => property);
-    return this.hasFailed ? this.#held.filter((text) => !failed.includes(text)).length : 0;
+    return this.hasFailed ? this.held.filter((text) => !failed.includes(text)).length : 0;
   }
 
   get hasFailed(): boolean {
@@ -150,7 +133,7 @@ export class Properties {
   /** Whether the violations so far end the run. */
   get endsRun(): boolean {
     if (!this.hasFailed || !this.keepsGoing) return this.hasFailed;
-    return this.#meters.length === 0 && this.#stated.every(({ monitor }) => monitor.hasFailed);
+    return this.#meters.length === 0 && this.stated.every(({ monitor }) => monitor.hasFailed);
   }
 
   /** The measurements, in the order of their start. No other member of this class counts them as properties. */
@@ -165,29 +148,29 @@ export class Properties {
 
   /** The properties that are still to get their verdicts. */
   get inForce(): readonly StatedProperty[] {
-    return this.#stated.filter(
+    return this.stated.filter(
       ({ monitor, property }) =>
         monitor.isActive || (property.operator === 'eventually' && !monitor.hasFailed),
     );
   }
 
   get isEmpty(): boolean {
-    return this.#stated.length === 0;
+    return this.stated.length === 0;
   }
 
   /** How many of the session's fibers only serve properties. */
   get fiberCount(): number {
-    return this.#wakeups === undefined ? 0 : 1;
+    return this.wakeups === undefined ? 0 : 1;
   }
 
   /** Increases whenever a monitor starts or stops, or its property becomes met or unmet. */
   get changes(): number {
-    return this.#wakeups?.changes ?? 0;
+    return this.wakeups?.changes ?? 0;
   }
 
   /** The end of the run as it is reported. Time that only confirmed that all properties stay true is not counted. */
   get endOfRun(): RunPosition {
-    return this.#end ?? positionOf(this.#host.swarm.world);
+    return this.#end ?? positionOf(this.host.swarm.world);
   }
 
   /** Whether the property of `addDefault` is still the only one. */
@@ -198,21 +181,21 @@ export class Properties {
   /** Adds an `eventually` property for every world. It is withdrawn as soon as another is stated. */
   addDefault(property: Property): void {
     this.add(property, /* isPersistent */ true);
-    this.#defaultResult = this.#stated.at(-1)?.monitor.result;
+    this.#defaultResult = this.stated.at(-1)?.monitor.result;
   }
 
   /** Starts to monitor a property. */
   add(property: Property | CustomProperty, isPersistent = false): void {
     if (this.#defaultResult !== undefined) {
-      this.#stated = this.#stated.filter(({ monitor }) => monitor.result !== this.#defaultResult);
-      this.#results.delete(this.#defaultResult);
+      this.stated = this.stated.filter(({ monitor }) => monitor.result !== this.#defaultResult);
+      this.allResults.delete(this.#defaultResult);
       this.#defaultResult = undefined;
     }
     const { text, operator } = property;
     if (this.isMonitored?.(text) === false) return;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
-    const { machines } = this.#host.swarm;
+    const { machines } = this.host.swarm;
     const within = limitOf(property, machines);
     const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
     // Only the default limit of `has quorum` may be extended (`extendsTo`), never a limit set by the user.
@@ -228,96 +211,36 @@ export class Properties {
       wasTrue: false,
       outages: [],
     };
-    this.#results.add(result);
-    this.#monitor(property, isPersistent, result);
+    this.allResults.add(result);
+    this.startMonitor(property, isPersistent, result);
   }
 
   /** Starts to record the outages of an `always` property, without its limit. */
   measure(property: Property | CustomProperty, saved?: SavedMonitor): Meter {
-    const meter = new Meter(this.#host, property, saved);
+    const meter = new Meter(this.host, property, saved);
     this.#meters.push(meter);
     return meter;
-  }
-
-  /**
-   * Leaves out the measurements of functions.
-   * @returns undefined after a failure, and for a property whose state is not plain data
-   */
-  save(): SavedProperties | undefined {
-    const isPlain = ({ property }: StatedProperty): boolean =>
-      'condition' in property && property.condition.kind !== 'all settled';
-    if (!this.#stated.every(isPlain) || this.hasFailed || this.#abandoned.size > 0) return undefined;
-    return this.hasListeners ? undefined : copyPlain(this.#state);
-  }
-
-  /** It is no copy, and leaves out the properties whose condition is a function. */
-  get #state(): SavedProperties {
-    const { swarm, subjects } = this.#host;
-    return {
-      results: [...this.#results],
-      stated: this.#stated.flatMap(savedMonitor),
-      measured: this.measured.flatMap(savedMonitor),
-      held: this.#held,
-      clients: clientStates(swarm),
-      subjects: subjects.state,
-      assertions: this.assertions.save(),
-    };
-  }
-
-  /**
-   * Continues the properties of a run without injected faults. The session must hold a copy of its world.
-   * @throws ScenarioFailure if a verdict would be lost
-   */
-  continueFrom(original: Properties): void {
-    const custom = original.#stated.find(({ property }) => !('condition' in property))?.property.text;
-    if (custom !== undefined)
-      throw new ScenarioFailure(
-        `a clone cannot check ${JSON.stringify(custom)}, because its function would read the original lab: state it in each clone instead`,
-      );
-    if (original.hasFailed || original.#abandoned.size + original.#unmetSometimes.length > 0)
-      throw new ScenarioFailure('a lab cannot be cloned after a property has failed: clone it earlier');
-    const { state, exposures } = copyPlain({ state: original.#state, exposures: original.exposures.state });
-    this.#resume(state);
-    this.exposures.state = exposures;
-    this.#startups.continueFrom(original.#startups);
-  }
-
-  /** Resumes saved properties. The session must hold a copy of the world in which they were saved. */
-  restore(saved: SavedProperties): void {
-    this.#resume(copyPlain(saved));
-  }
-
-  #resume({ results, stated, measured, held, clients, subjects, assertions }: SavedProperties): void {
-    this.assertions.state = assertions;
-    this.#host.subjects.state = subjects;
-    restoreClients(this.#host.swarm, clients);
-    this.#held.push(...held);
-    const isMonitored = this.isMonitored ?? (() => true);
-    for (const result of results) if (isMonitored(result.text)) this.#results.add(result);
-    for (const each of stated)
-      if (isMonitored(each.result.text)) this.#monitor(each.property, each.isPersistent, each.result, each);
-    for (const each of measured) this.measure(each.property, each);
   }
 
   /** Withdraws the properties about something that the workload has not created, because it ended early. */
   withdrawUnknown(): void {
     const isUnknown = ({ monitor, unknownSubject }: StatedProperty): boolean =>
       unknownSubject() !== undefined || (monitor.isActive && !monitor.state.wasEvaluated);
-    const unknown = this.#stated.filter(isUnknown);
-    this.#stated = this.#stated.filter((each) => !unknown.includes(each));
+    const unknown = this.stated.filter(isUnknown);
+    this.stated = this.stated.filter((each) => !unknown.includes(each));
     for (const { monitor } of unknown) {
       monitor.stop();
-      this.#results.delete(monitor.result);
+      this.allResults.delete(monitor.result);
     }
   }
 
-  #monitor(
+  protected startMonitor(
     property: Property | CustomProperty,
     isPersistent: boolean,
     result: PropertyResult,
     saved?: SavedMonitor,
   ): void {
-    const host = this.#host;
+    const host = this.host;
     const { swarm, subjects } = host;
     const condition = conditionOf(property);
     // A `sometimes` property that was met has stopped its probe. A new one would send requests again.
@@ -346,11 +269,11 @@ export class Properties {
       this.graceOf(result.text),
       new ServiceHistory(swarm, result),
     );
-    this.#abandoned.delete(property.text);
+    this.abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
     const statedAt = saved?.statedAt ?? swarm.world.now;
     const stated = { property, monitor, statedAt, isPersistent, unknownSubject };
-    this.#stated.push(stated);
+    this.stated.push(stated);
     this.onStated(stated);
     if (saved === undefined && property.operator !== 'eventually') monitor.start();
     this.wake(monitor);
@@ -358,15 +281,15 @@ export class Properties {
 
   /** Evaluates a monitor from now on, whenever its condition may have changed. */
   wake(monitor: Monitor): void {
-    this.#wakeups ??= this.#watch();
-    this.#wakeups.add(monitor);
+    this.wakeups ??= this.#watch();
+    this.wakeups.add(monitor);
   }
 
   #watch(): Wakeups {
-    const { swarm, fibers } = this.#host;
+    const { swarm, fibers } = this.host;
     const wakeups = new Wakeups(swarm.world);
     // Sample from a watcher, because a command such as `lab crash` changes the world but resumes no fiber.
-    swarm.watch({ handled: () => this.#wakeups?.sample() });
+    swarm.watch({ handled: () => this.wakeups?.sample() });
     this.exposures.watch();
     fibers.start(this.#timer(wakeups));
     return wakeups;
@@ -381,7 +304,7 @@ export class Properties {
       throw new ScenarioFailure(
         `"${property.text}" is about the end of the run, so it cannot be ended earlier`,
       );
-    const candidates = this.#stated.filter((each) => each.property.operator !== 'eventually');
+    const candidates = this.stated.filter((each) => each.property.operator !== 'eventually');
     const open = new Set(
       candidates.filter((each) => property === undefined || isSame(each.property, property)),
     );
@@ -396,9 +319,9 @@ export class Properties {
     while (open.size > 0 && !isInterrupted()) {
       for (const each of [...open].filter(isOver)) {
         open.delete(each);
-        new ServiceHistory(this.#host.swarm, each.monitor.result).noteEarlyEnd();
-        this.#stated = this.#stated.filter((other) => other !== each);
-        this.#close(each);
+        new ServiceHistory(this.host.swarm, each.monitor.result).noteEarlyEnd();
+        this.stated = this.stated.filter((other) => other !== each);
+        this.close(each);
       }
       const until = () => [...open].some(isOver) || isInterrupted();
       if (open.size > 0) yield { until, deadline: Number.POSITIVE_INFINITY };
@@ -406,32 +329,32 @@ export class Properties {
   }
 
   /** Stops monitoring a property and gives its verdict. An unmet `sometimes` fails only in `finish`. */
-  #close({ monitor, unknownSubject }: StatedProperty): void {
+  protected close({ monitor, unknownSubject }: StatedProperty): void {
     const { operator, text, wasTrue, condition } = monitor.result;
-    if (condition && leaderBlocker(this.#host.swarm) !== undefined) noteStaleRecords(condition, this.#host);
+    if (condition && leaderBlocker(this.host.swarm) !== undefined) noteStaleRecords(condition, this.host);
     const unknown = unknownSubject();
     monitor.stop();
     monitor.result.isJudged = true;
     if (unknown !== undefined) monitor.fail('not tested', unknown);
-    else if (operator === 'sometimes' && !wasTrue) this.#unmetSometimes.push(monitor.prepareNoEvidence());
+    else if (operator === 'sometimes' && !wasTrue) this.unmetSometimes.push(monitor.prepareNoEvidence());
     else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
-    else this.#held.push(text);
+    else this.held.push(text);
   }
 
   /** Ends the properties and measurements of the services that the workload has removed as its last act. */
   endTornDown(): void {
-    for (const { monitor } of [...this.#stated, ...this.measured]) endIfTornDown(monitor, this.#host);
+    for (const { monitor } of [...this.stated, ...this.measured]) endIfTornDown(monitor, this.host);
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
   reject(text: string, reason: string): void {
-    const at = this.#host.swarm.world.now;
+    const at = this.host.swarm.world.now;
     this.#failures.push({ property: text, verdict: 'not tested', at, found: reason, subject: 'last' });
   }
 
   /** Fails the run because of a check that no monitor follows, such as an assertion in a listener. */
   failCheck(property: string, verdict: FailedVerdict, found: string): void {
-    this.#fail({ property, verdict, at: this.#host.swarm.world.now, found, subject: 'last' });
+    this.#fail({ property, verdict, at: this.host.swarm.world.now, found, subject: 'last' });
   }
 
   /**
@@ -439,8 +362,8 @@ export class Properties {
    * pass as needed.
    */
   finish(options: FinishOptions = {}): void {
-    const { fibers, swarm } = this.#host;
-    const endOfRun = new EndOfRun(this.#stated, this.#host);
+    const { fibers, swarm } = this.host;
+    const endOfRun = new EndOfRun(this.stated, this.host);
     for (const _ of this.#conclude(endOfRun, options)) fibers.step(Number.POSITIVE_INFINITY);
     if (this.#meters.length === 0) return;
     // The outcome of the run leaves out the time that only the measurements need.
@@ -454,26 +377,26 @@ export class Properties {
    * virtual second, so that the result does not depend on the steps in which the caller advances time.
    */
   *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
-    const { world } = this.#host.swarm;
-    for (const _ of this.#conclude(new EndOfRun(this.#stated, this.#host), options)) {
+    const { world } = this.host.swarm;
+    for (const _ of this.#conclude(new EndOfRun(this.stated, this.host), options)) {
       yield* sleepUntil(world.now + second, isInterrupted);
       if (isInterrupted()) return;
     }
-    for (const { monitor } of this.#stated.splice(0)) if (monitor.isActive) monitor.stop();
-    this.#held.length = 0;
-    this.#abandoned.clear();
+    for (const { monitor } of this.stated.splice(0)) if (monitor.isActive) monitor.stop();
+    this.held.length = 0;
+    this.abandoned.clear();
     this.#end = undefined;
   }
 
   *#conclude(endOfRun: EndOfRun, { sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
-    this.#wakeups?.sample();
+    this.wakeups?.sample();
     if (this.endsRun) return;
     this.exposures.finish();
-    for (const failure of this.#abandoned.values()) this.#fail(failure);
-    for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
+    for (const failure of this.abandoned.values()) this.#fail(failure);
+    for (const each of this.stated) if (each.unknownSubject() !== undefined) this.close(each);
     const end = this.isEmpty ? undefined : yield* endOfRun.run(skipsRepair);
     if (this.endsRun) return;
-    for (const each of this.#stated) {
+    for (const each of this.stated) {
       const { probe, hasEvidence } = each.monitor;
       const whyUnconfirmed =
         hasEvidence && each.property.operator !== 'never' && each.property.operator !== 'sometimes'
@@ -481,15 +404,15 @@ export class Properties {
           : undefined;
       if (whyUnconfirmed !== undefined) each.monitor.fail('violated', whyUnconfirmed);
       // Without a manager a condition may be unreadable. It then counts as false, but `never` is not tested.
-      const isUnreadable = each.property.operator === 'never' && this.#host.swarm.state() === undefined;
+      const isUnreadable = each.property.operator === 'never' && this.host.swarm.state() === undefined;
       const reason = isUnreadable ? probe.unavailable?.() : undefined;
       if (reason !== undefined) each.monitor.fail('not tested', reason);
-      this.#close(each);
+      this.close(each);
     }
-    if (!sharesSometimes) for (const fail of this.#unmetSometimes) fail();
+    if (!sharesSometimes) for (const fail of this.unmetSometimes) fail();
     if (this.hasFailed) return;
     this.#end = end;
-    for (const text of this.#held) this.#host.addStoryLine('kept', '', text);
+    for (const text of this.held) this.host.addStoryLine('kept', '', text);
   }
 
   /** For a caller that has received the violations of one world, and continues in another. */
@@ -501,17 +424,17 @@ export class Properties {
 
   /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
   clear(): void {
-    for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();
-    this.#stated = [];
-    for (const list of [this.#meters, this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
-    this.#results.clear();
-    this.#abandoned.clear();
+    for (const { monitor } of this.stated) if (monitor.isActive) monitor.stop();
+    this.stated = [];
+    for (const list of [this.#meters, this.held, this.unmetSometimes, this.#failures]) list.length = 0;
+    this.allResults.clear();
+    this.abandoned.clear();
     this.#end = undefined;
   }
 
   /** Evaluates the properties between events: once per virtual second, and right after each deadline. */
   *#timer(wakeups: Wakeups): Fiber<void> {
-    const { world } = this.#host.swarm;
+    const { world } = this.host.swarm;
     const wait = new TickWait(wakeups);
     for (;;) {
       wait.tick = world.now - (world.now % second) + second;
@@ -519,8 +442,8 @@ export class Properties {
       wakeups.sample();
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
-      this.#startups.check(this.#stated);
-      this.onTick(this.#stated);
+      this.startups.check(this.stated);
+      this.onTick(this.stated);
     }
   }
 
@@ -529,65 +452,12 @@ export class Properties {
     this.#failures.sort((a, b) => a.at - b.at || (a.property < b.property ? -1 : 1));
     if (failure.verdict !== 'not tested') this.lines.set(failure, this.currentLine());
     this.onFailure(failure, probed);
-    this.#host.addStoryLine('trouble', '', verdictText(failure));
+    this.host.addStoryLine('trouble', '', verdictText(failure));
   }
-
-  /** Carries over or ends each property after `lab cluster`, `lab seed` or `lab load-world`. */
-  #enterWorld(): void {
-    const previous = this.#stated;
-    this.#stated = [];
-    this.#wakeups = undefined;
-    for (const each of previous) {
-      const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
-      monitor.noteHiddenOutages();
-      // A property that is stated right before the world is replaced is meant for the new one.
-      if (isPersistent || statedAt === monitor.now) {
-        if (statedAt === monitor.now) monitor.result.wasTrue = false;
-        else if (monitor.isActive) noteOpenOutage(monitor.result, monitor.state.outage);
-        this.#carryOver(each);
-      } else if (property.operator === 'sometimes') this.#close(each);
-      else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));
-    }
-    for (const meter of this.#meters) meter.carryOver();
-  }
-
-  #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
-    this.#monitor(property, isPersistent, monitor.result);
-    // Record the property again, because the new world's command history starts without the old commands.
-    const { history, swarm } = this.#host;
-    const line = propertyLine(property.text, isPersistent);
-    if ('condition' in property && !this.hasOnlyDefault)
-      history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
-  }
-
-  /**
-   * Ends a property whose world was replaced. If it was undecided, `found` says why, and it fails as "not
-   * tested" at the end of the run unless it is stated again.
-   */
-  #abandon({ property, monitor: { now: at, result } }: StatedProperty, found: string | undefined): void {
-    result.isJudged = true;
-    if (found === undefined) return;
-    const subject = subjectOf(conditionOf(property));
-    this.#abandoned.set(property.text, {
-      property: property.text,
-      verdict: 'not tested',
-      at,
-      found,
-      subject,
-    });
-  }
-}
-
-function whyUndecided({ result, metSince, hasEvidence, probe }: Monitor): string | undefined {
-  if (metSince !== undefined && hasEvidence && probe.measurement?.incomplete() === undefined)
-    return undefined;
-  const isFalse = result.operator === 'always' && metSince === undefined;
-  const when = isFalse ? 'while it was false' : 'before the end of the run';
-  return `its world was replaced ${when}; state it again after that, or use --persistent`;
 }
 
 /** What to ask `lab explain` about after a failure. `last` stands for the last committed change. */
-function subjectOf(condition: Condition | undefined): string {
+export function subjectOf(condition: Condition | undefined): string {
   if (condition === undefined) return 'last';
   if (['has quorum', 'leader', 'managers'].includes(condition.kind)) return 'leader';
   return serviceOf(condition) ?? nodeOf(condition) ?? 'last';

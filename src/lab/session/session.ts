@@ -27,7 +27,7 @@ import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts
 import { RequestSender } from '../observe/traffic.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
-import { Properties } from '../properties/properties.ts';
+import { PortableProperties } from '../properties/portable-properties.ts';
 import { type ClusterRequest, clusterShape } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
@@ -391,7 +391,7 @@ export class Session implements PropertyHost {
     );
   }
 
-  readonly properties = new Properties(this);
+  readonly properties = new PortableProperties(this);
   readonly commands = new RunningCommands(this);
 
   // The story.
