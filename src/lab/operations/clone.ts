@@ -16,7 +16,11 @@ export function cloneSession(original: Session, clone: Session, seed: string | u
   copyFirstTasks(original.swarm, clone.swarm);
   copyFailedTasks(original.swarm, clone.swarm);
   copyRestarts(original, clone);
-  for (const [name, world] of original.forks) clone.forks.set(name, world);
+  for (const [name, world] of original.forks) {
+    clone.forks.set(name, world);
+    const forkSeed = seed ?? original.forkSeeds.get(name);
+    if (forkSeed !== undefined) clone.forkSeeds.set(name, forkSeed);
+  }
   for (const image of original.describedImages) clone.describedImages.add(image);
   clone.heldCount = original.heldCount;
   clone.unchecked = original.unchecked;

@@ -111,6 +111,8 @@ export class Session implements PropertyHost {
   explanations: { refusal?: string | undefined } = {};
   /** The worlds saved by `lab fork`, serialized, by name. */
   readonly forks = new Map<string, string>();
+  /** In a clone with a seed: that seed, by the name of each fork that is older than the clone. */
+  readonly forkSeeds = new Map<string, string>();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */

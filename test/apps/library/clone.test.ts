@@ -121,3 +121,29 @@ test('a clone knows what the original has observed', () => {
   clone.loadWorld('deployed');
   expect(clone.seconds).toBeLessThan(lab.seconds);
 });
+
+test('a clone with a seed keeps that seed when it loads a fork of the original', () => {
+  const lab = createLab({ managers: 3, workers: 0 });
+  lab.fork('formed');
+  const electionTime = (clone: CreatedLab): number => {
+    clone.crash('manager1');
+    clone.until('another leader', () => (clone.leader() ?? 'manager1') !== 'manager1');
+    return clone.seconds;
+  };
+  const expected = electionTime(lab.clone({ seed: 7 }));
+  expect(electionTime(lab.clone())).not.toBe(expected);
+  lab.wait('5s');
+  const clone = lab.clone({ seed: 7 });
+  for (const each of [clone.clone(), clone]) {
+    each.loadWorld('formed');
+    expect(electionTime(each)).toBe(expected);
+  }
+
+  // A fork that the clone makes itself continues as the clone did.
+  clone.loadWorld('formed');
+  clone.wait('5s');
+  clone.fork('formed');
+  const own = electionTime(clone);
+  clone.loadWorld('formed');
+  expect(electionTime(clone)).toBe(own);
+});
