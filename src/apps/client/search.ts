@@ -5,6 +5,7 @@ import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule, type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -150,6 +151,11 @@ export class ClientSearch implements Strategy<ClientOutcome> {
       findings: this.#findings.among(judgement.failed),
       requests: seen && { sent: seen.length, writes: seen.filter(isWrite).length, tried },
     };
+  }
+
+  /** The swarm of the first run, which the setup may have made itself. */
+  get cluster(): ClusterRequest | undefined {
+    return this.#first?.checked.run.session.beginning.cluster;
   }
 
   /** Undefined if there was no run without faults. */

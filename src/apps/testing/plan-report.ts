@@ -31,7 +31,9 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
   const { seed, file = 'the run' } = plan;
   const faults = scheduleText(counterexample.schedule);
   const hasOnlyLines = !checked.run.session.faults.hasSource;
-  const replay = hasOnlyLines ? replayOfLines(counterexample) : replayText(plan, faults, isFlaky);
+  const replay = hasOnlyLines
+    ? replayOfLines(counterexample)
+    : replayText(plan, checked.run.session.beginning.cluster, faults, isFlaky);
   const run: Run = hasOnlyLines
     ? (options) => checkDefinition(subject, { seed }, options)
     : underSchedule(subject, seed, faults);

@@ -103,7 +103,10 @@ async function whyNotTested(
     return `${file} makes a swarm of its own: remove that, or the options managers, workers, nodes and cluster.`;
   const faults = session.faults.hasSource ? fromSchedule(emptySchedule) : undefined;
   const command = await firstUnexplained({ workload, seed, faults }, checked);
-  const replay = faults === undefined ? linesReplayText(plan) : replayText(plan, 'none', /* isFlaky */ false);
+  const replay =
+    faults === undefined
+      ? linesReplayText(plan)
+      : replayText(plan, session.beginning.cluster, 'none', /* isFlaky */ false);
   return command && `${failedCommandText(command)}.\n${replay}`;
 }
 
@@ -133,7 +136,7 @@ export async function testEveryRequest(
   const findings: Finding[] = [];
   for (const finding of result.findings) {
     const { schedule } = finding.outcome;
-    replays.push(replayText(plan, schedule, await search.isFlaky(finding)));
+    replays.push(replayText(plan, search.cluster ?? plan.cluster, schedule, await search.isFlaky(finding)));
     findings.push(
       await withPage(finding, `run ${finding.position}`, underSchedule(subject, plan.seed, schedule)),
     );

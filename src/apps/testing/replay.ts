@@ -16,6 +16,7 @@ import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import { racesMember } from '../../lab/session/races.ts';
 import { recordedSeed } from '../../lab/session/seed-format.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/search/fault-options.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -72,8 +73,16 @@ export function planOfReplay({ seed, lines, ...rest }: LinesReplay): Plan {
   };
 }
 
-/** @param isFlaky whether the same seed and schedule gave another result the second time */
-export function replayText(plan: TestPlan, faults: string, isFlaky: boolean): string {
+/**
+ * @param cluster the swarm of the run. It is not the plan's if the workload has made its own
+ * @param isFlaky whether the same seed and schedule gave another result the second time
+ */
+export function replayText(
+  plan: TestPlan,
+  cluster: ClusterRequest,
+  faults: string,
+  isFlaky: boolean,
+): string {
   return [
     ...(isFlaky
       ? [
@@ -83,12 +92,12 @@ export function replayText(plan: TestPlan, faults: string, isFlaky: boolean): st
       : []),
     ...(plan.chainedValues ?? []).map((value) => `// Call chain on fc.constant(${value}).`),
     '// Add this to the options of plans():',
-    `replay: ${literalOf({ seed: plan.seed, ...sizeOf(plan), faults })},`,
+    `replay: ${literalOf({ seed: plan.seed, ...sizeOf(plan, cluster), faults })},`,
   ].join('\n');
 }
 
-/** Returns the generated parts of the swarm's size, which a replay must state. */
-function sizeOf({ cluster: { managers, workers = 0 }, projectSwarm }: TestPlan): Partial<Replay> {
+/** Returns the parts of the swarm's size that a replay states. */
+function sizeOf({ projectSwarm }: TestPlan, { managers, workers = 0 }: ClusterRequest): Partial<Replay> {
   if (projectSwarm === undefined || projectSwarm.cluster !== undefined) return { managers, workers };
   return projectSwarm.size ?? {};
 }

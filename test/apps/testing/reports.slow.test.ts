@@ -13,6 +13,7 @@ import { errorOf, inFolderWith } from './folder.ts';
 const writer = 'docker service create --name writer --constraint node.role==worker writer:1';
 inFolderWith({
   'writer.sh': `${writer}\n`,
+  'own-swarm.sh': `lab cluster --managers 1 --workers 3\n${writer}\n`,
   'app.yml': 'services: { web: { image: nginx, environment: { TOKEN: "$TOKEN" } } }',
   'twice.sh': 'set -e; docker network create -d overlay back\ndocker network create -d overlay back\n',
   'app.env': 'TOKEN=s3cr3t-t0ken-value\n',
@@ -155,4 +156,14 @@ test('a plan that a user has written is saved as a script, with the files that i
   const [, script = ''] = /npx swarmlab run (\S+)$/.exec(message) ?? [];
   await runScript(script, { seed: '1', out: () => {}, err: (text) => (err += text) });
   expect(err).toContain('"app_web.running >= 1" is violated');
+});
+
+test('a replay has the size of the swarm that the script makes', inFullRun, async () => {
+  const run = reportOf('writer.running <= 1');
+  const report = await run({ file: 'own-swarm.sh', faults });
+  const [, seed = '', schedule = ''] =
+    /replay: \{ seed: '(\d+)', managers: 1, workers: 3, faults: '(.*)' \}/.exec(report) ?? [];
+  expect(schedule, report).not.toBe('');
+  const replay = { seed, managers: 1, workers: 3, faults: schedule };
+  expect(await run({ file: 'own-swarm.sh', replay })).toContain(`faults: '${schedule}'`);
 });
