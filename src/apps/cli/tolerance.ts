@@ -10,7 +10,9 @@ import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import type { Bails } from '../../tools/sweep/sweep.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
+import { causesOf } from '../../tools/tolerance/cause-groups.ts';
 import { type PreparedSearch, prepareSearch } from '../../tools/tolerance/prepare.ts';
+import { reopenSearches } from '../../tools/tolerance/reopen.ts';
 import { diagnosed } from '../../tools/tolerance/report/diagnosis.ts';
 import { type SearchContext, searchText } from '../../tools/tolerance/report/report.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
@@ -111,25 +113,36 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
       throw new ScenarioFailure(messages.join('\n'));
     const outcomesOf = (i: number) => outcomes.filter(({ search }) => search === i);
     const { strict, failOn } = flags;
-    const answers = first.plans.map(async (plan, i) => {
+    const pending = first.plans.map(async (plan, i) => {
       const options = await caveatOptionsOf(plan.file, { ...plan.properties[0]?.flags, strict, failOn });
       return [answerOf(plan, outcomesOf(i), messages), options] as const;
     });
-    const reviewed = reviewedReport(await Promise.all(answers));
+    const answers = await Promise.all(pending);
+    const reviewed = reviewedReport(answers);
     const { report } = reviewed;
-    const context = { required: flags.require, problems: reviewed.problems };
+    const prepared = report.files.some((file) => causesOf(file).length > 0)
+      ? await reopenSearches(first)
+      : [];
+    const options = answers.map(([, each]) => each);
+    const failures = await failuresOf(report, prepared, options, {
+      require: flags.require ?? 0,
+      skipsFixes: flags.json === true && html === undefined,
+      ...stepOptionsOf(flags),
+    });
+    const subjects = prepared.map(({ runner }) => runner.subject);
+    const context = { required: flags.require, problems: reviewed.problems, failures, subjects };
     await printReport(report, context, { ...flags, htmlFile: html });
     return exitCodeOf(reviewed, flags);
   });
 }
 
-type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan'>;
+type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan' | 'spec' | 'options'>;
 
 /** The least time between two lines of progress in a log, in milliseconds. */
 const progressInterval = 60_000;
 
 async function runSearch(
-  { plan, spec, files }: PreparedSearch,
+  { plan, spec, files, options }: PreparedSearch,
   strategy: EverySet,
   flags: ToleranceFlags & { readonly bails: Bails },
   stop: StopControl,
@@ -149,7 +162,7 @@ async function runSearch(
     cases: runs.flatMap((name) => strategy.caseOf(name) ?? []),
   });
   const jobs = { ...searchResults, jobOf };
-  return { plan, ...(await runSweep(strategy, { ...flags, jobs, stop, size, onOutcome })) };
+  return { plan, spec, options, ...(await runSweep(strategy, { ...flags, jobs, stop, size, onOutcome })) };
 }
 
 async function failuresOf(

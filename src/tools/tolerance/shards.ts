@@ -7,6 +7,8 @@ import { withSortedKeys } from '../../lab/base/sorted-keys.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import { masked } from '../io/hiding/masks.ts';
+import type { SourceOptions } from '../project/load/files.ts';
+import { optionsOf } from '../project/source.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
 import {
   held,
@@ -19,17 +21,26 @@ import {
 import type { Shard, ShardRecord } from '../sweep/shard.ts';
 import { type SearchPlan, verdictFor, workloadProperty } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
+import type { SearchOptions } from './search-options.ts';
 
 /** The keys are fixed. */
 export interface ShardJson extends Shard {
   /** A hash of the release, the files and the options: the same for all shards. */
   readonly id: string;
   readonly searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly RunJson[] }[];
+  /** For each search, what a merge needs to run it again. Absent in the shards of releases up to 1.1. */
+  readonly tests?: readonly SearchTest[];
   /** Set if it was interrupted, has lost runs, or has bailed. */
   readonly isUnfinished?: true;
   readonly hasBailed?: true;
   /** A hash of the keys above, by which a damaged record is recognized. */
   readonly checksum: string;
+}
+
+interface SearchTest {
+  /** The `sourceHash` of its file. */
+  readonly source: string;
+  readonly options: SearchOptions & SourceOptions;
 }
 
 interface RunJson extends Omit<RunOutcome, 'properties' | 'workload'> {
@@ -51,12 +62,11 @@ export function searchId(searches: readonly PreparedSearch[]): string {
 export function shardJson(
   { number, of }: Shard,
   id: string,
-  searches: readonly {
-    readonly plan: SearchPlan;
+  searches: readonly (Pick<PreparedSearch, 'plan' | 'spec' | 'options'> & {
     readonly outcomes: readonly RunOutcome[];
     readonly problems: readonly string[];
     readonly hasBailed: boolean;
-  }[],
+  })[],
 ): ShardJson {
   const hasBailed = searches.some((each) => each.hasBailed);
   const content = {
@@ -67,6 +77,7 @@ export function shardJson(
       plan,
       outcomes: outcomes.map((each) => runJson(each, plan)),
     })),
+    tests: searches.map(testOf),
     ...((hasBailed || searches.some(({ problems }) => problems.length > 0)) && {
       isUnfinished: true as const,
     }),
@@ -74,6 +85,15 @@ export function shardJson(
   };
   // The checksum covers the content as it is printed.
   return { ...content, checksum: hashOf(withSortedKeys(JSON.parse(masked(JSON.stringify(content))))) };
+}
+
+function testOf({ spec, options }: Pick<PreparedSearch, 'spec' | 'options'>): SearchTest {
+  // The given object also has the command's other flags, such as the address of a queue.
+  const { properties, upTo, by, spare, fault, inTurn, seeds, momentSeeds, maxRuns } = options;
+  return {
+    source: sourceHash(spec),
+    options: { ...optionsOf(spec), properties, upTo, by, spare, fault, inTurn, seeds, momentSeeds, maxRuns },
+  };
 }
 
 function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {
@@ -98,6 +118,7 @@ export type SearchOutcome = ShardOutcome & { readonly search: number };
 
 export interface SearchRecord extends ShardRecord {
   readonly plans: readonly SearchPlan[];
+  readonly tests: ShardJson['tests'];
 }
 
 export const searchFormat: ShardFormat<SearchOutcome, SearchRecord> = {
@@ -140,6 +161,7 @@ function summaryOf({
   of,
   id,
   searches,
+  tests,
   isUnfinished,
   hasBailed,
 }: ShardJson): SummaryLine<SearchRecord> {
@@ -153,6 +175,7 @@ function summaryOf({
       finished: !isUnfinished,
       ...(hasBailed && { hasBailed }),
       plans,
+      tests,
     },
   };
 }

@@ -10,7 +10,6 @@ import { holds } from '../../support/brief-library.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
-import { withoutOutages } from '../tolerance/without-outages.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();
@@ -296,7 +295,7 @@ test('the shards of a search may stand in one file', async () => {
   const file = write('both.json', (await shard(1)) + (await shard(2)));
   const { code, out } = await captured(() => toleranceMergeCommand([file], { json: true }));
   const whole = JSON.parse((await search([small], { json: true })).out);
-  expect([code, JSON.parse(out)]).toEqual([0, withoutOutages(whole)]);
+  expect([code, JSON.parse(out)]).toEqual([0, whole]);
 });
 
 test('SIGTERM to the process group lets the seeds in progress finish', inFullRun, async () => {

@@ -16,7 +16,6 @@ import { nodeFlags } from '../../support/node-flags.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
-import { withoutOutages } from './without-outages.ts';
 
 const { folder, write } = temporaryFolder();
 afterAll(killAll);
@@ -166,9 +165,24 @@ describe('the answer of one process', () => {
     const partial = await swarmlab('tolerance merge shards');
     expect([partial.code, partial.out]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
     expect(await shard(2)).toBe(0);
-    expect(await reportOf('merge shards')).toEqual(withoutOutages(whole));
+    const merged = await inProcessWith('odds')(['tolerance', 'merge', 'shards', '--json'], folder);
+    expect(JSON.parse(merged.out)).toEqual(whole);
     write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));
     expect((await swarmlab('tolerance merge edited.json')).err).toContain('is not a complete result');
+  });
+
+  test('is printed by a merge too, unless the file has changed', inFullRun, async () => {
+    write('edited.sh', 'lab cluster --managers 1 --workers 1', pinned);
+    const edited = 'tolerance edited.sh --seeds 1 --up-to 1 --spare managers --processes 1';
+    write('edited-shard.json', (await swarmlab(`${edited} --shard 1/1 --json`)).out.trimEnd());
+    const { out } = await swarmlab('tolerance merge edited-shard.json');
+    expect(out).toMatch(/^ +outage /m);
+    expect(out).toBe((await swarmlab(edited)).out);
+    write('edited.sh', 'lab cluster --managers 1 --workers 1');
+    const late = await swarmlab('tolerance merge edited-shard.json');
+    expect(late.err).toContain('edited.sh has changed since the shards ran');
+    expect(late.out).toContain('worker1');
+    expect(late.out).not.toMatch(/^ +outage /m);
   });
 
   test('is that of its shards if only a slow overlay join breaks a limit', inFullRun, async () => {
@@ -185,7 +199,7 @@ describe('the answer of one process', () => {
     const { out } = await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`);
     expect(out).toContain('"joinRace":"lost"');
     write('only.json', out.trimEnd());
-    expect(await reportOf('merge only.json')).toEqual(withoutOutages(unsharded));
+    expect(await reportOf('merge only.json')).toEqual(unsharded);
   });
 
   test.skipIf(!hasRedis)('is that of a queue', inFullRun, async () => {

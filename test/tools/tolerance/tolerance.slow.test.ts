@@ -11,7 +11,6 @@ import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { temporaryFolder } from './files.ts';
-import { withoutOutages } from './without-outages.ts';
 
 const { tolerance } = libraryWith('odds');
 
@@ -188,9 +187,9 @@ test(
     for (const name of [...sweep.handOut()]) sweep.add(await sweep.strategy.run(name));
     const [{ plan }, { outcomes }] = [prepared, sweep];
     expect(outcomes).toHaveLength(40);
-    expect([answerOf(plan, outcomes.toReversed())]).toEqual(
-      withoutOutages((await tolerance(file, { seeds: ['1', '2'] })).files),
-    );
+    expect((await tolerance(file, { seeds: ['1', '2'] })).files).toMatchObject([
+      answerOf(plan, outcomes.toReversed()),
+    ]);
     expect(answerOf(plan, [])).toMatchObject({ tolerates: 0, minimalFailures: [], complete: false });
     expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });
     const singles = answerOf(plan, outcomes.slice(0, 14));
