@@ -8,17 +8,19 @@ import { linkAt, rootLink } from '../origins/links.ts';
 import { originLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
-import type { Request } from './recorded-requests.ts';
+import { graceAdvice } from './grace-advice.ts';
+import type { Incident } from './incident.ts';
 
 /**
  * Undefined unless the end of a container has closed the connection.
  * @param outcome the start of the line
  */
 export function explainAborted(
-  record: RunRecord,
-  { ended, ending }: Request,
+  incident: Incident,
   outcome: Message,
-): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule' | 'youCan'> | undefined {
+  const { past: record, request } = incident;
+  const { ended, ending } = request;
   if (ending.kind !== 'closed') return undefined;
   let exit = record.eventOf(ended.seq);
   while (exit.kind === 'message' && exit.cause > 0) exit = record.eventOf(exit.cause);
@@ -28,10 +30,11 @@ export function explainAborted(
     return { line: msg('sentence', outcome), chain: originLinks(record, exit) };
   const name = record.taskNameOf(body.taskId);
   const signalled = record.eventOf(exit.cause);
-  const { stopping } = containerOf(record.worldAfter(signalled.seq), host, body.taskId) ?? {};
+  const { stopping, behaviour } = containerOf(record.worldAfter(signalled.seq), host, body.taskId) ?? {};
   const isKilled = body.what === 'killed' || (body.what === 'stopped' && stopping?.killed === true);
   const time = duration(exit.at - signalled.at);
   const reason = msg(isKilled ? 'killedAfterGrace' : 'exitsAfterSignal', name, time);
+  const youCan = isKilled ? graceAdvice(incident, body.taskId, behaviour?.serves?.time ?? 0) : undefined;
   return {
     line: fitLine(msg('requestCutOff', reason), msg('sentence', outcome)),
     chain: [
@@ -40,6 +43,7 @@ export function explainAborted(
       linkAt(exit, name, msg('sentence', reason)),
     ],
     rule: { text: msg('ruleGracePeriod'), tag: 'src', reference: 'R-O7' },
+    ...(youCan && { youCan }),
   };
 }
 

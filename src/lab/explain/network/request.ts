@@ -121,7 +121,7 @@ function explainOutcome(record: RunRecord, request: Request): Draft {
     explainHostsEntry(past, request, outcome) ??
     explainForeignAddress(past, request, outcome) ??
     explainRefusal(past, request, outcome) ??
-    explainAborted(past, request, outcome) ??
+    explainAborted(incident, outcome) ??
     explainHostMode(past, request, service, outcome) ??
     explainErrorResponse(past, request, outcome) ??
     explainOutage(incident, outcome) ??

@@ -33,6 +33,7 @@ export const advice = {
   lengthenMonitor: () => 'Set --update-monitor to more than the time that the tasks take to fail.',
   sendKeepalives: (minutes: number) =>
     `Send data on the connection every ${minutes} minutes, for example with TCP keepalive.`,
+  raiseGracePeriod: () => 'Raise the stop grace period, which makes updates and drains slower',
   raiseMtu: (bytes: number, hosts: string) => `Allow packets of ${bytes} bytes between ${hosts}.`,
   stopContainer: () => 'Stop the container',
   copySource: (path: string, from: string, to: string) =>
