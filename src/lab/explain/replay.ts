@@ -8,8 +8,10 @@ import { second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
 import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
+import { whyNoQuorum } from '../observe/blockers.ts';
 import type { Question } from '../observe/cause/cause-of.ts';
 import { createWaitLog, type OutagePhases, phasesOf } from '../observe/outages/phases.ts';
+import { OutageRecorder } from '../observe/outages/recorder.ts';
 import { WaitWatcher } from '../observe/outages/wait-watcher.ts';
 import { waitsOf } from '../observe/outages/waits.ts';
 import { RequestTraces } from '../observe/view-model/network/request-traces.ts';
@@ -44,6 +46,24 @@ export function replayRequests(run: ReplayableRun): RequestTraces {
   const traces = RequestTraces.of({ world });
   feedInputs(world, run, run.handled);
   return traces;
+}
+
+/** Replays `run`, and records the outages of `has quorum` from the time at which it is first true. */
+export function replayQuorum(run: ReplayableRun): OutageRecorder {
+  const world = startingPointOf(run)();
+  const recorder = new OutageRecorder();
+  let swarm = SwarmView.of(world);
+  let wasTrue = false;
+  world.watch({
+    handled: ({ kind, at }) => {
+      if (kind === 'fault') swarm = SwarmView.of(world);
+      const isTrue = whyNoQuorum(swarm) === undefined;
+      wasTrue ||= isTrue;
+      if (wasTrue) recorder.record(isTrue, at);
+    },
+  });
+  feedInputs(world, run, run.handled);
+  return recorder;
 }
 
 /** A shorter outage is over before anyone wonders where its time goes. */

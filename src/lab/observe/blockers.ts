@@ -76,6 +76,19 @@ export function unlessScheduled(swarm: Swarm, blocker: string | undefined): stri
   return blocker === undefined || swarm.hasScheduledInputs ? undefined : blocker;
 }
 
+/** Why `has quorum` is false. A leader that is cut off or frozen cannot commit, long before it steps down. */
+export function whyNoQuorum(swarm: SwarmState): string | undefined {
+  const { world } = swarm;
+  const leader = swarm.leader();
+  if (leader === undefined) return 'there is no leader';
+  if (world.isPaused(leader)) return `${leader} leads and is frozen`;
+  const members = swarm.managerOf(leader)?.members.size ?? 0;
+  const reached = countReachedMembers(swarm, leader);
+  const needed = majority(members);
+  if (reached >= needed) return undefined;
+  return `${leader} leads and reaches ${reached} of ${members} managers, and ${needed} are needed`;
+}
+
 /** Why no leader can be elected: too few managers are running. */
 export function leaderBlocker(swarm: Swarm): string | undefined {
   return unlessScheduled(swarm, managerShortage(swarm));

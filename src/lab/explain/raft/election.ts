@@ -11,12 +11,12 @@ import { lastDisruption } from '../origins/disruptions.ts';
 import { originsOf, withOrigins } from '../origins/fact-origins.ts';
 import { rootLink } from '../origins/links.ts';
 import { originLinks, timerOrigin } from '../origins/origins.ts';
-import { duration, list } from '../phrases.ts';
+import { list } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
 import { deposal, type StepDown, stepDownOf } from './deposal.ts';
 import { followersOf, managerReach } from './manager-reach.ts';
 import { explainNoLeader } from './quorum.ts';
-import { quorumGapBefore } from './quorum-gap.ts';
+import { gapLinks, quorumGapBefore } from './quorum-gap.ts';
 import {
   drawBefore,
   electionTimeoutsOfOthers,
@@ -153,18 +153,20 @@ function withLongOutage(
   managers: readonly string[],
   explanation: Draft,
 ): Draft {
-  const outage = quorumGapBefore(record, won, managers);
+  const outage = quorumGapBefore(record, won);
   // A longer time without a leader than any election timeout must have another cause.
   const [, longest] = timeoutRange(record, [won.host, ...managers]);
   if (outage === undefined || outage.length <= (longest + 1) * second) return explanation;
-  const start = outage.links[0]?.at ?? 0;
+  const links = gapLinks(record, outage, won, managers);
+  const start = links[0]?.at;
+  if (start === undefined) return explanation;
   return {
     ...explanation,
     chain: chainOf([
-      ...outage.links,
+      ...links,
       ...explanation.chain.filter(({ at, root }) => at >= start || root === 'fault'),
     ]),
-    next: msg('unavailableFor', duration(outage.length)),
+    next: outage.text,
   };
 }
 
@@ -269,6 +271,7 @@ function explainHigherTerm(
 ): Draft {
   const { subject, won, voters, members } = election;
   const { links, healed } = deposal(record, previous, deposed);
+  const outage = quorumGapBefore(record, won);
   return {
     subject,
     line: msg(
@@ -288,7 +291,7 @@ function explainHigherTerm(
       tag: 'src',
       reference: 'R-R90',
     },
-    next: msg('unavailableFor', duration(won.at - deposed.at)),
+    ...(outage && { next: outage.text }),
   };
 }
 

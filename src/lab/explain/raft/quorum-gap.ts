@@ -1,69 +1,62 @@
-// For how long before an election no leader had a majority, and why. An outage may end with several elections, and
-// a frozen leader steps down only when it is over, so neither of those times says when it began.
+// For how long before an election the swarm had no quorum, and why. A leader that lasts only a moment ends one
+// outage, and the next begins, so an election may be the end of several.
 
 import { second } from '../../../simulation/model/duration.ts';
-import { majority } from '../../../simulation/raft/quorum.ts';
+import { OutageRecorder } from '../../observe/outages/recorder.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
 import { lastDisruption, lastRecovery } from '../origins/disruptions.ts';
+import { duration } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
-import { type RaftNote, raftNotes, ticksOn } from './raft-facts.ts';
+import { replayQuorum } from '../replay.ts';
+import type { RaftNote } from './raft-facts.ts';
 
-/** A leadership that lasts this long separates two outages. */
+/** Outages do not belong together if a leadership of this length separates them. */
 const stable = 30 * second;
 
 interface QuorumGap {
-  /** Microseconds without a majority. */
+  /** When its first outage began. */
+  readonly from: number;
+  /** Microseconds without a quorum. */
   readonly length: number;
-  /** What took the managers away, oldest first, and the last repair. */
-  readonly links: readonly ChainLink[];
+  /** A sentence with its length. */
+  readonly text: Message;
 }
 
-/** Undefined if no fault or command had taken a manager away when the gap began. */
-export function quorumGapBefore(
+/** A cache, because each recorder takes a replay. */
+const recorders = new WeakMap<RunRecord, OutageRecorder>();
+
+/** Undefined if the election has ended no outage. */
+export function quorumGapBefore(record: RunRecord, won: RaftNote): QuorumGap | undefined {
+  const recorder = recorders.get(record) ?? replayQuorum(record.run);
+  recorders.set(record, recorder);
+  const earlier = recorder.outages.filter(({ from }) => from <= won.at);
+  const first = earlier.findLastIndex(({ from }, i) => from - (earlier[i - 1]?.to ?? -stable) >= stable);
+  const outages = earlier.slice(first);
+  const [start] = outages;
+  if (start === undefined || (outages.at(-1)?.to ?? won.at) < won.at) return undefined;
+  const lengths = new OutageRecorder(outages).lengths(record.world.now);
+  const length = lengths.reduce((sum, each) => sum + each, 0);
+  const text =
+    lengths.length === 1
+      ? msg('unavailableFor', duration(length))
+      : msg('unavailableRepeatedly', duration(Math.max(...lengths)), lengths.length, duration(length));
+  return { from: start.from, length, text };
+}
+
+/** What took the managers away, oldest first, and the last repair. Empty if no fault or command had done so. */
+export function gapLinks(
   record: RunRecord,
+  { from }: QuorumGap,
   won: RaftNote,
   managers: readonly string[],
-): QuorumGap | undefined {
-  // A follower answers each heartbeat, so this much silence is no accident.
-  const silence = (2 + Math.max(1, ...managers.map((host) => ticksOn(record, host).heartbeatTick))) * second;
-  let length = 0;
-  let start = won.at;
-  let next = won.at;
-  for (const contact of majorityContacts(record, won, managers.length, silence).toReversed()) {
-    if (start - next >= stable) break;
-    if (next - contact > silence) {
-      length += next - contact;
-      start = contact;
-    }
-    next = contact;
-  }
-  const begun = record.lastEvent(won.seq, ({ at }) => at <= start + silence)?.seq ?? won.seq;
+): readonly ChainLink[] {
+  const begun = record.lastEvent(won.seq, ({ at }) => at <= from)?.seq ?? won.seq;
   const byTime = (a: ChainLink, b: ChainLink) => a.at - b.at;
   const causes = managers.flatMap((host) => lastDisruption(record, host, begun)?.link ?? []).sort(byTime);
-  if (causes.length === 0) return undefined;
+  if (causes.length === 0) return [];
   const repairs = managers
     .flatMap((host) => lastRecovery(record, host, won.seq)?.link ?? [])
-    .filter(({ at }) => at > start);
-  return { length, links: [...causes, ...repairs.sort(byTime).slice(-1)] };
-}
-
-/** The times before an election at which a leader had recent answers from a majority. */
-function majorityContacts(
-  record: RunRecord,
-  won: RaftNote,
-  members: number,
-  silence: number,
-): readonly number[] {
-  const leaders = new Map(raftNotes(record, 'raft.elected').map(({ term, host }) => [term, host]));
-  const lastAnswers = new Map<string, number>();
-  const contacts: number[] = [];
-  for (const { at, seq, from, to, body } of record.events) {
-    if (seq === won.seq) break;
-    if (body.kind !== 'raft' || leaders.get(body.message.term) !== to) continue;
-    if (body.message.kind !== 'heartbeat-response' && body.message.kind !== 'append-response') continue;
-    lastAnswers.set(from, at).set(to, at);
-    const recent = [...lastAnswers.values()].filter((time) => at - time <= silence);
-    if (recent.length >= majority(members)) contacts.push(at);
-  }
-  return contacts;
+    .filter(({ at }) => at > from);
+  return [...causes, ...repairs.sort(byTime).slice(-1)];
 }

@@ -52,6 +52,8 @@ export const raft = {
   ruleHigherTerm: () =>
     'A leader that sees a higher term becomes a follower; Swarm runs Raft without pre-vote.',
   unavailableFor: (elapsed: string) => `No commands for ${elapsed}; no committed data is lost.`,
+  unavailableRepeatedly: (longest: string, outages: number, total: string) =>
+    `No commands for ${longest} in the longest of ${outages} outages, and ${total} in all. No committed data is lost.`,
   timedOutFirst: () => 'it timed out first',
   timedOutFirstAfter: (previous: string, event: string) => `it timed out first after ${event} (${previous})`,
   lastLeaderContact: (host: string, leader: string) =>
