@@ -9,6 +9,7 @@ import { captured } from '../../apps/cli/captured.ts';
 import { holds } from '../../support/brief-library.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { withSteps } from '../../support/report-steps.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { commandsOnScripts } from './commands.ts';
 
@@ -293,7 +294,7 @@ test('the shards of a search may stand in one file', async () => {
   const shard = async (number: number) =>
     (await search([small], { shard: { number, of: 2 }, json: true })).out;
   const file = write('both.json', (await shard(1)) + (await shard(2)));
-  const { code, out } = await captured(() => toleranceMergeCommand([file], { json: true }));
+  const { code, out } = await captured(() => toleranceMergeCommand([file], { json: true, ...withSteps() }));
   const whole = JSON.parse((await search([small], { json: true })).out);
   expect([code, JSON.parse(out)]).toEqual([0, whole]);
 });
