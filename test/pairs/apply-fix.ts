@@ -19,8 +19,9 @@ export function withFix(script: string, fix: string): string {
 
 function withChange(script: string, change: string): string {
   const [, action = '', flags, isInUpdate] =
-    /^(.*?) \((.*)\)(, also in the update of \S+)?$/.exec(change) ?? [];
+    /^(.*?) \((.*)\)(, also in the update of [^\s,]+)?(?:, which .*)?$/.exec(change) ?? [];
   if (flags === undefined) return editLine(script, /^lab cluster /, (line) => withMachines(line, change));
+  if (flags.startsWith('docker swarm update ')) return withSwarmSetting(script, flags);
   const names = Array.from(script.matchAll(/--name[ =](\S+)/g), ([, name]) => name);
   const service = action.split(/[ ,]+/).find((word) => names.includes(word));
   const [, added = '', removed = ''] = /^(?:remove |(.*) instead of )(.*)$/.exec(flags) ?? [flags, flags];
@@ -38,6 +39,13 @@ function withChange(script: string, change: string): string {
   return editLine(created, /docker service update /, (line) =>
     line.replace(new RegExp(` ${service}(?=$|[; ])`), ` ${added} ${service}`),
   );
+}
+
+/** Runs the command right after `lab cluster`, and gives its value to each later use of its flag. */
+function withSwarmSetting(script: string, command: string): string {
+  const [flag, value] = command.split(' ').slice(-2);
+  const changed = script.replace(new RegExp(`${flag}[ =]\\S+`, 'g'), `${flag} ${value}`);
+  return editLine(changed, /^lab cluster /, (line) => `${line}\n${command}`);
 }
 
 function withMachines(line: string, change: string): string {

@@ -41,11 +41,12 @@ function commandOf({ via, properties, flags: own = [], faults }: Pair, file: str
     const options = JSON.stringify({ properties, faults, seed, numRuns });
     return [...process.execArgv.map(absolute), pathOf('holds.ts'), file, options];
   }
-  const seeds = via === 'campaign' ? numRuns : flags.quick ? 1 : 5;
+  const seeds = via !== 'tolerance' ? numRuns : flags.quick ? 1 : 5;
   return [
     ...[pathOf('../../dist/cli.js'), via, file, ...own],
     ...properties.flatMap((each) => ['--property', each]),
-    ...['--processes', '1', '--seeds', `${seed}..${seed + seeds - 1}`],
+    ...(via === 'run' ? [] : ['--processes', '1']),
+    ...['--seeds', `${seed}..${seed + seeds - 1}`],
   ];
 }
 
@@ -62,8 +63,10 @@ function run(pair: Pair, name: string, script: string, seed: number) {
     cwd,
     encoding: 'utf8',
   });
-  writeFileSync(join(cwd, `${name}-seed-${seed}.txt`), stdout + stderr);
-  return { report: stdout, hasPassed: status === 0 };
+  // `run` prints its report on standard error.
+  const report = stdout + stderr;
+  writeFileSync(join(cwd, `${name}-seed-${seed}.txt`), report);
+  return { report, hasPassed: status === 0 };
 }
 
 const counts = new Map<string, boolean[]>();
