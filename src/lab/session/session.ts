@@ -27,7 +27,7 @@ import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts
 import { RequestSender } from '../observe/traffic.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
-import { Properties } from '../properties/properties.ts';
+import { PortableProperties } from '../properties/portable-properties.ts';
 import { type ClusterRequest, clusterShape } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
@@ -111,6 +111,8 @@ export class Session implements PropertyHost {
   explanations: { refusal?: string | undefined } = {};
   /** The worlds saved by `lab fork`, serialized, by name. */
   readonly forks = new Map<string, string>();
+  /** In a clone with a seed: that seed, by the name of each fork that is older than the clone. */
+  readonly forkSeeds = new Map<string, string>();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */
@@ -391,7 +393,7 @@ export class Session implements PropertyHost {
     );
   }
 
-  readonly properties = new Properties(this);
+  readonly properties = new PortableProperties(this);
   readonly commands = new RunningCommands(this);
 
   // The story.
