@@ -30,6 +30,7 @@ test('the command line is read without the lab', () => {
     'src/apps/cli/flag-groups.ts',
     'src/apps/cli/flag-values.ts',
     'src/apps/cli/help.ts',
+    'src/apps/cli/included-folder.ts',
     'src/apps/cli/options.ts',
     'src/apps/cli/output-option.ts',
     'src/apps/cli/program.ts',

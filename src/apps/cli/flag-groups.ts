@@ -6,7 +6,7 @@ const commonHeading = 'Options:';
 
 /** By the name of the command, in the order of its help. */
 const commonFlags: Readonly<Record<string, readonly string[]>> = {
-  run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet'],
+  run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet', '--help-all'],
   check: ['--diff', '--show', '--env-file', '--swarm', '--verbose', '--html'],
   tolerance: ['--up-to', '--property', '--require', '--fault', '--verbose', '--html'],
   campaign: ['--seeds', '--for', '--property', '--fault-kinds', '--verbose', '--html'],
@@ -77,6 +77,15 @@ const groups: Readonly<Record<string, readonly string[]>> = {
 export function groupFlags(command: Command): void {
   const common = commonFlags[command.name()];
   if (common === undefined) return;
+  // A command that has `--help-all` shows only its common flags without it.
+  let isBrief = common.includes('--help-all');
+  if (isBrief)
+    command
+      .option('--help-all', 'show all flags, such as those for stack files, JSON and HTML')
+      .on('option:help-all', () => {
+        isBrief = false;
+        command.help();
+      });
   const all = Object.entries({ [commonHeading]: [...common, '--help'], ...groups });
   for (const option of command.options) {
     const [heading = 'Other options:'] = all.find(([, flags]) => flags.includes(option.long ?? '')) ?? [];
@@ -88,6 +97,9 @@ export function groupFlags(command: Command): void {
     ...command.configureHelp(),
     visibleOptions: () => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
     // Commander would order the groups as their flags were defined.
-    groupItems: (_, visible, groupOf) => new Help().groupItems(visible, visible, groupOf),
+    groupItems: (_, visible, groupOf) => {
+      const shown = visible.filter((item) => !isBrief || groupOf(item) === commonHeading);
+      return new Help().groupItems(shown, shown, groupOf);
+    },
   });
 }

@@ -1,7 +1,10 @@
 // `swarmlab --help`: the commands by use, each with an example.
 
+import { existsSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { type Command, Help } from 'commander';
 import { groupFlags } from './flag-groups.ts';
+import { includedFolder } from './included-folder.ts';
 
 interface Entry {
   readonly command: string;
@@ -11,12 +14,18 @@ interface Entry {
   readonly example: string;
 }
 
+/** swarmlab's own folder as the user reaches it, so that the examples run as they are printed. */
+const home =
+  ['node_modules/swarmlab/', `${relative('.', join(includedFolder, '..'))}/`].find(
+    (path) => path !== '/' && existsSync(path),
+  ) ?? '';
+
 const uses: Readonly<Record<string, readonly Entry[]>> = {
   'Run a scenario:': [
     {
       command: 'run',
       summary: 'run a scenario in TypeScript or a script in bash',
-      example: 'sim-scenarios/leader-and-worker-lost.ts',
+      example: 'leader-and-worker-lost',
     },
   ],
   'Learn how a swarm behaves:': [
@@ -27,18 +36,18 @@ const uses: Readonly<Record<string, readonly Entry[]>> = {
   'Test failure tolerance:': [
     {
       command: 'check',
-      summary: 'is my site up? Test stack files against common failures',
-      example: 'sim-scenarios/shop',
+      summary: 'what is wrong with my stack files? Lists flaws and fixes',
+      example: `${home}sim-scenarios/shop`,
     },
     {
       command: 'tolerance',
-      summary: 'find which machines you can lose, and how many',
-      example: 'sim-scenarios/shop/data.yml --up-to 1',
+      summary: 'how many machines can I lose? Tries every combination',
+      example: `${home}sim-scenarios/shop/data.yml --up-to 1`,
     },
     {
       command: 'campaign',
-      summary: 'run a script, scenario or stack under random faults',
-      example: 'sim-scenarios/maintenance.sh --seeds 1..20',
+      summary: 'can any fault break my own test? Searches for one',
+      example: `${home}sim-scenarios/maintenance.sh --seeds 1..20`,
     },
   ],
   'Test your own tool:': [
@@ -60,11 +69,10 @@ const uses: Readonly<Record<string, readonly Entry[]>> = {
 
 const footer = `
 For the flags of a command, run: swarmlab COMMAND --help
-For property tests in vitest, import swarmlab/testing: docs/guides/testing.md
-For the manual, start at docs/README.md
+For property tests in vitest, import swarmlab/testing: ${home}docs/guides/testing.md
+For the manual, start at ${home}docs/README.md
 
-These paths are those of a checkout, where swarmlab is \`npm start --\`.
-In your own project, they are under node_modules/swarmlab/.`;
+For swarmlab, type \`npx swarmlab\` in a project, and \`npm start --\` in a checkout.`;
 
 const entries = Object.entries(uses).flatMap(([use, commands]) => commands.map((each) => ({ ...each, use })));
 

@@ -2,24 +2,18 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
-
-/** Above the folder of the bundled chunks, or in a checkout. */
-const folder =
-  ['../../sim-scenarios', '../../../sim-scenarios']
-    .map((path) => fileURLToPath(new URL(path, import.meta.url)))
-    .find((path) => existsSync(path)) ?? '';
+import { includedFolder } from './included-folder.ts';
 
 /** @param name without its extension */
 export function includedScenario(name: string): string | undefined {
   const file = includedFiles().find((each) => parse(each).name === name);
-  return file && join(folder, file);
+  return file && join(includedFolder, file);
 }
 
 function includedFiles(): readonly string[] {
-  return readdirSync(folder).filter((file) => /\.(?:ts|sh)$/.test(file));
+  return readdirSync(includedFolder).filter((file) => /\.(?:ts|sh)$/.test(file));
 }
 
 /**

@@ -67,11 +67,21 @@ const program = new Command('swarmlab')
   .hook('preAction', async (_program, command) => {
     const { checkOutputs } = await import('./check-outputs.ts');
     await checkOutputs(command);
+    noteSingleSeed(command);
   })
   .exitOverride();
 
 let args: readonly string[] = [];
 let exitCode: number = exitCodes.passed;
+
+/** `--seeds 100` is a list of one seed, but reads like a count. */
+function noteSingleSeed(command: Command): void {
+  const [seed = '', ...others]: readonly string[] = command.getOptionValue('seeds') ?? [];
+  if (others.length === 0 && Number(seed) > 1)
+    process.stderr.write(
+      `note: --seeds ${seed} names one seed. To run ${seed} seeds, write --seeds 1..${seed}\n`,
+    );
+}
 
 /**
  * Runs a search, or a merge of searches. The exit code is a failure until the command ends, in case its output is
@@ -165,7 +175,7 @@ addReplayOptions(run)
   .addOption(failOnOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
-  .option('--verbose', 'after a failure, also print the last events, their explanation and all caveats')
+  .option('--verbose', 'also print how the swarm forms, and after a failure the last events and all caveats')
   .option('--quiet', 'print only the outcome')
   .allowExcessArguments()
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {

@@ -41,7 +41,7 @@ interface Display {
   /** The text beside the progress bar, or false for no bar. Default: the counts of the runs. */
   readonly progress?: string | false;
   /** A line to print permanently, unlike the progress bar. */
-  readonly message?: string;
+  readonly message?: string | undefined;
 }
 
 export interface SweepRuns<O> {

@@ -136,9 +136,10 @@ async function runSearch(
 ): Promise<SearchRuns> {
   const size = (): number => strategy.size;
   let printedAt = 0;
-  const onOutcome = (_: RunOutcome, done: number, wall: number) => {
+  const onOutcome = (outcome: RunOutcome, done: number, wall: number) => {
+    const message = strategy.earlyLine(outcome);
     const progress = `${plan.name}: ${done} runs done, at most ${Math.max(0, size() - done)} left`;
-    if (process.stderr.isTTY || wall - printedAt < progressInterval) return { progress };
+    if (message || process.stderr.isTTY || wall - printedAt < progressInterval) return { progress, message };
     printedAt = wall;
     return { message: progress };
   };

@@ -3,7 +3,7 @@
 import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
-import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
+import { caveatCount } from '../../tools/sweep/caveat-text.ts';
 import type { Caveat } from '../../tools/sweep/caveats.ts';
 import type { Review } from '../../tools/sweep/review.ts';
 
@@ -13,11 +13,14 @@ export function problemsText({ problems, caveats, warnings }: Review, remedy = '
   return maskedOutput(() => [messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n'));
 }
 
-/** Tests often share their caveats, so the same text is printed once. */
+/**
+ * Tests often share their caveats, so the same text is printed once. The heading has no verdict, because the
+ * user's test can still fail afterwards.
+ */
 export function printCaveats(title: string, { caveats, warnings }: Review): void {
   const lines = [...caveatLines(caveats), ...warnings];
   if (lines.length > 0)
-    printErrorOnce([withCaveatCount(`swarmlab: ${title}: passed`, caveats), ...lines].join('\n'));
+    printErrorOnce([`swarmlab: ${title}: ${caveatCount(caveats) ?? 'a warning'}`, ...lines].join('\n'));
 }
 
 const printedCaveats = new Set<string>();

@@ -10,6 +10,7 @@ import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { diagnose, type RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { givenRuns } from '../../tools/diagnosis/user-test.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
@@ -157,16 +158,17 @@ async function assertSeeds<Result>(
     const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
     const failure = violation ?? checked.broken;
     if (failure !== undefined) {
+      progress.announce(outcomeOf(seed, checked), seed, scheduleText(session.faults.schedule));
       const subject = { ...test, ...settings, ...stepOptionsOf(given) };
       const diagnosed = await diagnose(subject, checked, failure, {
         ...givenRuns(subject, runs, schedule, caveatOptions),
-        mayContinue: () => progress.step('looking for a fix').then(() => true),
+        mayContinue: () => progress.mayRefine('looking for a fix'),
       });
       throw errorOf(
         name,
         seed,
         checked,
-        await withPage(diagnosed, `${name} with seed ${seed}`, run),
+        await withPage(progress.withTimeoutNote(diagnosed), `${name} with seed ${seed}`, run),
         verdictError,
         guesses,
       );

@@ -16,6 +16,7 @@ import { boolean, options } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { idleFaultId } from '../../lab/operations/idle-faults.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { allInvariants } from '../../simulation/invariants/all.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { fromSaved, savedOutcome } from '../../tools/campaign/saved.ts';
@@ -255,7 +256,7 @@ class PlanTests {
   ): Promise<PlanVerdict['describe']> {
     let describe: PlanVerdict['describe'];
     const record = async (verdict: PlanVerdict): Promise<RunOutcome | undefined> => {
-      const outcome = this.#record(verdict.plan, verdict);
+      const outcome = this.#record(verdict.plan, verdict, expectations);
       ({ describe } = verdict);
       if (describe !== undefined) return undefined;
       passed.push(outcome);
@@ -283,7 +284,9 @@ class PlanTests {
       this.warnings.add(`warning: ${text}`);
       printErrorOnce(`swarmlab: warning: ${text}`);
     };
-    this.#gaps.push(...(await searchPlans(plans, parameters, new Systems(this.#setups), run, search, warn)));
+    const mayShrink = (): boolean => expectations.progress.hasTimeToRefine();
+    const runner = { run, search, warn, mayShrink };
+    this.#gaps.push(...(await searchPlans(plans, parameters, new Systems(this.#setups), runner)));
     requireEvidence(this.#withCaveats(judgeRuns(passed, hasFaults)));
   }
 
@@ -328,7 +331,7 @@ class PlanTests {
     this.#addProject(plan, verdict.deployments);
     this.runs += 1;
     this.#isUnderFaults ||= hasGeneratedFaults(plan);
-    return { ...verdict, outcome: this.#record(planToRun(plan), verdict) };
+    return { ...verdict, outcome: this.#record(planToRun(plan), verdict, expectations) };
   }
 
   /** Replays the counterexamples in the `regressions` file, and returns the verdict of the first to fail. */
@@ -345,7 +348,7 @@ class PlanTests {
     return undefined;
   }
 
-  #record(plan: TestPlan, { checked }: PlanVerdict): RunOutcome {
+  #record(plan: TestPlan, { checked }: PlanVerdict, { progress }: Expectations): RunOutcome {
     const { options } = plan.faults ?? plan.faultLines ?? {};
     const { hasDefaultFaults, listedKinds } = options === undefined ? {} : faultEvidence(checked, options);
     const { workloadCaveats = [], ...observed } = outcomeOf(this.#nextName, checked);
@@ -359,6 +362,8 @@ class PlanTests {
       ...(listedKinds && plan.faults && { listedKinds }),
     };
     this.#outcomes.push(outcome);
+    if (checked.broken !== undefined)
+      progress.announce(outcome, plan.seed, scheduleText(checked.run.session.faults.schedule));
     return outcome;
   }
 

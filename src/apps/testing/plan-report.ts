@@ -4,7 +4,6 @@
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { linesThatWrite } from '../../lab/session/plan/input.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
-import { eventBudget, type MayContinue } from '../../tools/campaign/counterexample.ts';
 import { withOdds } from '../../tools/campaign/odds.ts';
 import { scheduleReport } from '../../tools/campaign/report/counterexample-text.ts';
 import { savedScriptCommand } from '../../tools/campaign/report/plan-text.ts';
@@ -35,17 +34,14 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
   const run: Run = hasOnlyLines
     ? (options) => checkDefinition(subject, { seed }, options)
     : underSchedule(subject, seed, faults);
-  const mayTrySeed: MayContinue = async (events) => {
-    await subject.expectations.progress.step('trying other seeds');
-    return events < eventBudget;
-  };
-  await subject.expectations.progress.step('looking for a fix');
+  const { progress } = subject.expectations;
+  await progress.step('looking for a fix');
   const diagnosed: CheckedFailure = isPaced(plan)
     ? { failure, checked }
     : await diagnose(subject, checked, failure, subject.expectations.userTest(plan));
   // Another seed says nothing about a run that does not repeat, or that has ended at a limit in real time.
   const hasOdds = !isPaced(plan) && !isFlaky && checked.run.failure?.hasTimedOut !== true;
-  const counted = hasOdds ? await withOdds(subject, diagnosed, mayTrySeed) : diagnosed;
+  const counted = hasOdds ? await withOdds(subject, diagnosed, progress.mayTrySeed) : diagnosed;
   const lines = hasOnlyLines ? plan.lines.flatMap(({ type }) => type.split('\n')) : [];
   const kept = await saveCounterexample(counterexample).then(
     (isSaved) => isSaved && `in ${plan.regressions}`,
@@ -58,7 +54,11 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
   ];
   const name = `${file} with seed ${seed}`;
   const log = (): string => scheduleReport(counterexample, replay, diagnosed.outage);
-  const report = runReport(name, await withPage(counted, name, run), { repeat: replay, rows, log });
+  const report = runReport(name, await withPage(progress.withTimeoutNote(counted), name, run), {
+    repeat: replay,
+    rows,
+    log,
+  });
   const cause = checked.run.failure?.cause;
   const text = errorText(failureLine(failure), report);
   return new Error(text, cause === undefined ? {} : { cause });

@@ -30,10 +30,16 @@ export type AssertParameters = Parameters<[TestPlan]> &
     readonly timeLimit?: string | number;
   };
 
-type RunPlan = (plan: TestPlan) => Promise<PlanVerdict>;
 type Describe = NonNullable<PlanVerdict['describe']>;
-/** Resolves to undefined if every case has passed. */
-type SearchSystem = (system: System, limits: SearchLimits) => Promise<Describe | undefined>;
+
+interface PlanRunner {
+  readonly run: (plan: TestPlan) => Promise<PlanVerdict>;
+  /** Resolves to undefined if every case has passed. */
+  readonly search: (system: System, limits: SearchLimits) => Promise<Describe | undefined>;
+  readonly warn: (text: string) => void;
+  /** Whether there is time to try smaller values after a failure. */
+  readonly mayShrink: () => boolean;
+}
 
 /** Defers the costly report: while fast-check shrinks, only the last plan that fails needs a report. */
 class FailedPlan extends Error {
@@ -53,10 +59,9 @@ export async function searchPlans(
   given: Arbitrary<TestPlan>,
   { signal, search: searches = true, timeLimit, ...parameters }: AssertParameters,
   systems: Systems,
-  run: RunPlan,
-  search: SearchSystem,
-  warn: (text: string) => void,
+  runner: PlanRunner,
 ): Promise<readonly Gap[]> {
+  const { run, warn, mayShrink } = runner;
   await fastCheckLoaded;
   checkParameters(parameters);
   if (signal !== undefined) checkSignal('assert.signal', signal);
@@ -69,6 +74,7 @@ export async function searchPlans(
   let hasSkippedPlans = false;
   let latestRun: Promise<PlanVerdict> | undefined;
   let isRunning = false;
+  let hasFailed = false;
   let failedSetup: string | undefined;
   const property = fc.asyncProperty(plans, async (plan) => {
     // This error interrupts fast-check. Any other error would count as a failure and start shrinking.
@@ -80,6 +86,7 @@ export async function searchPlans(
     // (shrink.ts), so fast-check only has to shrink the user's values.
     const setup = planToRun(plan).faults && systems.setups.of(plan);
     if (setup !== undefined && setup === failedSetup) return;
+    if (hasFailed && !mayShrink()) return;
     latestRun = run(plan);
     isRunning = true;
     const { describe, fork } = await latestRun;
@@ -87,7 +94,7 @@ export async function searchPlans(
       isRunning = false;
       return void systems.add(plan, fork);
     }
-    failedSetup = setup;
+    [hasFailed, failedSetup] = [true, setup];
     const error = needsReportEarly(parameters) ? await describe() : new FailedPlan(describe);
     isRunning = false;
     throw error;
@@ -111,7 +118,7 @@ export async function searchPlans(
     wasInterrupted = isTimeUp();
     return wasInterrupted ? timeUp : undefined;
   };
-  for (const system of systems.all) await searchAndShrink(system, plans, search, { reasonToStop });
+  for (const system of systems.all) await searchAndShrink(system, plans, runner, { reasonToStop });
   if (wasInterrupted && settingOf(parameters, 'markInterruptAsFailure') === true)
     throw new Error(`Property interrupted during the runs with chosen faults: ${timeUp.remedy}.`);
   return hasSkippedPlans
@@ -216,16 +223,18 @@ function framelessError(cause: Error, message: string): Error {
 async function searchAndShrink(
   system: System,
   plans: Arbitrary<TestPlan>,
-  search: SearchSystem,
+  runner: PlanRunner,
   limits: SearchLimits,
 ): Promise<void> {
-  const describe = await search(system, limits);
+  const describe = await runner.search(system, limits);
   if (describe === undefined) return;
-  for (const plan of withSmallerValues(plans, system.plan))
-    await searchAndShrink({ ...system, plan, deployed: new Map() }, plans, search, {
+  for (const plan of withSmallerValues(plans, system.plan)) {
+    if (!runner.mayShrink()) break;
+    await searchAndShrink({ ...system, plan, deployed: new Map() }, plans, runner, {
       ...limits,
       isShrinking: true,
     });
+  }
   const lines = ['Property failed after the loss of a machine that it depends on'];
   if (system.plan.chainedValues !== undefined)
     lines.push(`Counterexample: ${fc.stringify([systemPlanOf(system.plan)])}`);

@@ -123,11 +123,10 @@ export async function testEveryRequest(
     );
   const subject = await subjectOf(plan, given);
   const search = await ClientSearch.atEveryRequest(clientTestOf(plan, subject));
+  const sweep = new Sweep(search);
+  sweep.onOutcome = (outcome) => given.progress.announce(outcome, outcome.seed, outcome.schedule);
   const result = search.result(
-    await given.progress.finish(
-      new Sweep(search),
-      (done) => `${count(done, 'run')} with a fault at a request`,
-    ),
+    await given.progress.finish(sweep, (done) => `${count(done, 'run')} with a fault at a request`),
   );
   const replays: string[] = [];
   const findings: Finding[] = [];

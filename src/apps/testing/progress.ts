@@ -1,8 +1,12 @@
 // The pause between two runs of a `swarmlab/testing` test: lets timers fire, stops the test if its signal is
-// aborted, and prints the progress of a long test on stderr.
+// aborted, and prints violations and the progress of a long test on stderr.
 
+import { isRecord } from '../../simulation/model/is-record.ts';
+import { eventBudget, type MayContinue } from '../../tools/campaign/counterexample.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
 import { printError } from '../../tools/io/output.ts';
+import { EarlyLines } from '../../tools/report/early-lines.ts';
+import type { StepErrors } from '../../tools/run/optional-step.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Sweep } from '../../tools/sweep/sweep.ts';
 
@@ -12,7 +16,9 @@ const [firstLineAfter, nextLineAfter] = [5_000, 10_000];
 export class TestProgress {
   readonly signal: AbortSignal | undefined;
   readonly #start = performance.now();
+  readonly #early = new EarlyLines();
   #nextLineAt = firstLineAfter;
+  #isCutShort = false;
 
   constructor(signal: AbortSignal | undefined) {
     this.signal = signal;
@@ -33,6 +39,33 @@ export class TestProgress {
     printError(`swarmlab: ${activity} (${Math.round(elapsed / 1000)} s so far)`);
   }
 
+  /** Prints the violation of a run at once, so that the user sees it even if the test times out. */
+  announce(...run: Parameters<EarlyLines['of']>): void {
+    const line = this.#early.of(...run);
+    if (line !== undefined) printError(line);
+  }
+
+  /** Whether the test's timeout leaves time for work that only improves the report of a failure. */
+  hasTimeToRefine(): boolean {
+    const isNear = isTimeoutNear();
+    this.#isCutShort ||= isNear;
+    return !isNear;
+  }
+
+  /** As `step`, before a run that only improves a report. False means that the run must be left out. */
+  async mayRefine(activity: string): Promise<boolean> {
+    await this.step(activity);
+    return this.hasTimeToRefine();
+  }
+
+  readonly mayTrySeed: MayContinue = async (events) =>
+    events < eventBudget && (await this.mayRefine('trying other seeds'));
+
+  /** Adds a note to a failure whose report the timeout has cut short. */
+  withTimeoutNote<Failure extends StepErrors>(found: Failure): Failure {
+    return this.#isCutShort ? { ...found, stepErrors: [...(found.stepErrors ?? []), timeoutNote] } : found;
+  }
+
   /** Executes all runs of a search. @param activity builds the progress text from the runs so far */
   async finish<Outcome extends RunOutcome>(
     sweep: Sweep<Outcome>,
@@ -42,6 +75,33 @@ export class TestProgress {
     for await (const _ of sweep.steps()) await this.step(activity(++runs));
     return sweep.outcomes;
   }
+}
+
+const timeoutNote =
+  "The test was about to time out, so this report may have unneeded faults, and lack the odds or a fix. For the full report, raise the test's timeout.";
+
+/** The part of a timeout that is kept for writing the report: a quarter, within these bounds in milliseconds. */
+const reserve = { share: 0.25, min: 2_000, max: 10_000 };
+
+/** False if the timeout is unknown. Only Vitest reveals it, and its public API would need an import of Vitest. */
+function isTimeoutNear(): boolean {
+  const worker: unknown = Reflect.get(globalThis, '__vitest_worker__');
+  const test = isRecord(worker) ? worker.current : undefined;
+  // Among concurrent tests, the current one may be another. A test that is run again keeps its first start time.
+  if (!isRecord(test) || test.concurrent === true || !isRecord(test.result)) return false;
+  const { timeout } = test;
+  const { startTime, retryCount, repeatCount } = test.result;
+  if (
+    typeof timeout !== 'number' ||
+    typeof startTime !== 'number' ||
+    timeout <= 0 ||
+    retryCount ||
+    repeatCount
+  )
+    return false;
+  // Tests often replace `Date`.
+  const left = startTime + timeout - (performance.timeOrigin + performance.now());
+  return left < Math.min(reserve.max, Math.max(reserve.min, timeout * reserve.share));
 }
 
 /** Returns a function that tells whether this many milliseconds have passed since this call. */

@@ -50,10 +50,11 @@ async function smallestOf(first: PlanCounterexample): Promise<PlanCounterexample
   const { plan, subject } = first;
   // A plan with a `schedule` comes from the option `replay`, and gets no runs for shrinking.
   const runLimit = plan.schedule === undefined ? maxRuns[isPaced(plan) ? 'paced' : 'other'] : 0;
+  const { progress } = subject.expectations;
   let runs = 0;
   const mayContinue = async (): Promise<boolean> => {
-    await subject.expectations.progress.step(`shrinking a counterexample, after ${count(runs, 'run')}`);
-    return runs++ < runLimit;
+    const activity = `shrinking a counterexample, after ${count(runs, 'run')}`;
+    return runs++ < runLimit && (await progress.mayRefine(activity));
   };
   const withFewestFaults = async (failed: PlanCounterexample): Promise<PlanCounterexample | undefined> => {
     const fewest = await counterexampleOf(failed.subject, { ...failed, seed: failed.plan.seed }, mayContinue);
@@ -61,7 +62,7 @@ async function smallestOf(first: PlanCounterexample): Promise<PlanCounterexample
   };
   const inSameSwarm = await withFewestFaults(first);
   if (inSameSwarm === undefined) return { ...first, isFlaky: true };
-  if (runLimit === 0) return inSameSwarm;
+  if (runLimit === 0 || !progress.hasTimeToRefine()) return inSameSwarm;
   for await (const { checked: run, ...smaller } of runsInSmallerSwarms(inSameSwarm)) {
     const { broken } = run;
     if (broken !== undefined && isSameFailure(broken, inSameSwarm.failure)) {

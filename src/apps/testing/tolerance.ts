@@ -177,13 +177,29 @@ async function search(
   };
   const strategy = new EverySet({ plan, runner });
   const sweep = new Sweep(strategy, isSkipped ? () => true : bail ? strategy.bailsUpTo() : undefined);
+  sweep.onOutcome = (outcome) => {
+    const line = strategy.earlyLine(outcome);
+    if (line !== undefined) printError(line);
+  };
   const outcomes = await progress.finish(sweep, (runs) => `${name}: ${runs} of up to ${strategy.size} runs`);
   const answer = {
     ...answerOf(plan, outcomes, [], sweep.hasBailed),
     ...(needsTypeScript && { needsTypeScript }),
   };
-  for (const [example, run] of await diagnosed(answer, planned, { ...caveatOptions, ...stepOptionsOf(rest) }))
-    failures.set(example, await withPage(run, `${name} with seed ${example.seed}`, runOf(runner, example)));
+  const limits = { mayFix: () => progress.mayRefine('looking for a fix'), mayTrySeed: progress.mayTrySeed };
+  for (const [example, run] of await diagnosed(answer, planned, {
+    ...caveatOptions,
+    ...stepOptionsOf(rest),
+    ...limits,
+  }))
+    failures.set(
+      example,
+      await withPage(
+        progress.withTimeoutNote(run),
+        `${name} with seed ${example.seed}`,
+        runOf(runner, example),
+      ),
+    );
   return answer;
 }
 

@@ -30,7 +30,7 @@ export function propertyTest(
     name: isOneRun ? 'this run only' : generate ? 'the same test' : 'this plan and its search only',
     isPart: !isOneRun && generate === undefined,
     faults: withFaultsBeside(failed).faults?.options,
-    mayContinue: () => expectations.progress.step('looking for a fix').then(() => true),
+    mayContinue: () => expectations.progress.mayRefine('looking for a fix'),
     repeat: async (change, onRun) => {
       const plans = isOneRun || generate === undefined ? [failed] : await generate();
       const changed = { ...expectations, change };

@@ -61,14 +61,13 @@ export class LabListeners extends LabRaft {
       found ??= events.take(kind);
       return found !== undefined;
     }, limit);
-    if (found !== undefined) return found;
+    const what = kind === undefined ? 'the next event' : `the next ${kind} event`;
+    if (found !== undefined) {
+      this.driver.session.onWaitMet?.(what);
+      return found;
+    }
     // An event has no subject, so a report must not blame what was read before the wait.
     namesRead(this.driver.session.swarm.world, () => {});
-    throw new WaitFailure(
-      this.time,
-      kind === undefined ? 'the next event' : `the next ${kind} event`,
-      timeout,
-      undefined,
-    );
+    throw new WaitFailure(this.time, what, timeout, undefined);
   }
 }

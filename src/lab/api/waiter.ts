@@ -14,7 +14,13 @@ import {
 import { blockingTaskError, convergenceBlocker } from '../observe/cause/convergence.ts';
 import { namesRead } from '../observe/cause/reads.ts';
 import { Inspector, isListedAsRunning } from '../observe/inspector.ts';
-import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
+import {
+  noRestart,
+  type PendingRestart,
+  restartOfNode,
+  restartUnder,
+  returnOfReplaced,
+} from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
 import { noteStaleRead, type Read, silentMachines } from '../observe/stale-records.ts';
@@ -197,7 +203,10 @@ export class Waiter extends Inspector {
     const timeout = duration('until', limit);
     driver.events.whileWaiting(() => clients.readOnly(() => driver.runUntil(isOver, timeout)));
     if (restart() !== undefined) throw new WaitFailure(this.time, what, limit, restart());
-    if (this.clients.readOnly(condition)) return;
+    if (this.clients.readOnly(condition)) {
+      driver.session.onWaitMet?.(what);
+      return;
+    }
     // A report looks for the cause among the names that the condition reads.
     namesRead(this.#swarm.world, () => clients.readOnly(condition));
     const reason = blocker();
@@ -227,12 +236,13 @@ export class Waiter extends Inspector {
 
   /**
    * Waits until a service, or every service, has converged ({@link Lab.converged}), and none of its
-   * containers is stopping and none of its machines is restarting.
+   * containers is stopping and none of its machines is restarting or reconnecting.
    */
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     const isConverged = () => this.converged(service);
+    const [restart, surplus] = [restartUnder(this.#swarm, service), returnOfReplaced(this.#swarm, service)];
     this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
-      restart: restartUnder(this.#swarm, service),
+      restart: () => restart() ?? surplus(),
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });

@@ -73,6 +73,7 @@ function* untilCommand(
   for (;;) {
     const { changes } = swarm;
     const { status, errorText, isFatal } = yield* attempt(line, deadline);
+    if (status === 0) session.onWaitMet?.(`\`${line}\` to succeed`);
     if (status === 0 || terminal.interrupted()) return;
     if (isFatal) throw new ScenarioFailure(errorText);
     const next = Math.min(swarm.world.now + pollInterval, deadline);

@@ -3,10 +3,11 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { minute } from '../../simulation/model/duration.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../simulation/model/spec.ts';
 import { type NodeState, TaskState } from '../../simulation/model/state.ts';
-import { cachedUntilChange } from './blockers.ts';
+import { cachedUntilChange, reachesManager } from './blockers.ts';
 import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './converged.ts';
 import { runsOn } from './running.ts';
 
@@ -42,6 +43,35 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
     return task && `a container of ${task.serviceAnnotations.name} is still stopping`;
   });
   return () => restart() ?? stop();
+}
+
+/** A node that can reach the leader, and is still down after this time, is kept out by something else. */
+const reconnectTime = 2 * minute;
+
+/**
+ * For a wait after a cut or a freeze has ended. The node is still marked down, and runs containers whose tasks have
+ * been replaced. It stops them once it has reconnected.
+ */
+export function returnOfReplaced(swarm: Swarm, service: string | undefined): PendingRestart {
+  const { world } = swarm;
+  const deadline = world.now + reconnectTime;
+  const surplus = cachedUntilChange(swarm, () => {
+    const [state, leader] = [swarm.state(), swarm.leader()];
+    if (state === undefined || leader === undefined) return undefined;
+    const isReplaced = (task: Task, machine: string): boolean =>
+      (service ?? task.serviceAnnotations.name) === task.serviceAnnotations.name &&
+      !shouldRun(task) &&
+      runsOn(world, machine, task.id);
+    for (const { id, status, description } of state.list('node')) {
+      const machine = description?.hostname;
+      if (machine === undefined || status.state === 'ready') continue;
+      if (!state.tasksOfNode(id).some((task) => isReplaced(task, machine))) continue;
+      if (!world.isPaused(machine) && !world.isCut(leader, machine) && reachesManager(swarm, machine, leader))
+        return `${machine} has yet to reconnect, and still runs a container that was replaced`;
+    }
+    return undefined;
+  });
+  return () => (world.now < deadline ? surplus() : undefined);
 }
 
 /**

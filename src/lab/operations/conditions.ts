@@ -149,6 +149,7 @@ export function* waitForCondition(session: Session, words: readonly string[], li
       noteStaleRead(session, { kind: 'nodes', nodes: [{ name: condition.node, status: 'ready' }] });
     else noteStaleRecords(condition, session);
     noteUnnoticedFault(condition, session);
+    session.onWaitMet?.(words.join(' '));
     return;
   }
   const reason = impossible() ?? stuck() ?? whyFalse(probe);

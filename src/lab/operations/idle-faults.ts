@@ -79,7 +79,9 @@ export function noteRestart(session: Session, hosts: readonly string[], isDelaye
     command: 'restart',
     hosts,
     reason: `${were(hosts)} ${isFrozen ? 'frozen' : 'on'}, and it only turns machines on`,
-    remedy: isFrozen ? 'use `lab resume`' : 'call `lab crash` first, or use `lab reboot`',
+    remedy: isFrozen
+      ? 'use `lab resume`, or `lab.resume`'
+      : 'call `lab crash` first, or use `lab reboot`; in TypeScript, `lab.crash` or `lab.reboot`',
   });
   if (caveat === undefined) return;
   for (const key of [...keys, ...(isDelayed ? hosts.map(bootKey) : [])])

@@ -15,7 +15,8 @@ import { noteCrash, noteIdleFault, noteRestart, were } from './idle-faults.ts';
 import type { WaitLimit } from './wait.ts';
 import { waitFor } from './wait.ts';
 
-export function crash(session: Session, hosts: readonly string[]): void {
+export function crash(session: Session, targets: readonly string[]): void {
+  const hosts = session.hosts(targets);
   // A crash also keeps a rebooting machine off.
   const staysOff = (host: string): boolean => isOff(session, host) && !session.swarm.world.willRestart(host);
   noteIfAll(session, 'crash', hosts, staysOff, 'already off');
@@ -24,17 +25,19 @@ export function crash(session: Session, hosts: readonly string[]): void {
 }
 
 /** @param boot how long the machines take to boot. Default: they are on at once */
-export function restart(session: Session, hosts: readonly string[], boot?: string): void {
+export function restart(session: Session, targets: readonly string[], boot?: string): void {
+  const hosts = session.hosts(targets);
   const delay = boot === undefined ? undefined : nonNegativeDuration('the boot time', boot);
-  noteRestart(session, session.hosts(hosts), /* isDelayed */ delay !== undefined);
+  noteRestart(session, hosts, /* isDelayed */ delay !== undefined);
   if (delay === undefined) injectOnEach(session, 'restart', hosts);
   else for (const host of hosts) session.swarm.faultLater({ kind: 'restart', host }, delay);
 }
 
 /** Scenarios pick machines at random, so one that is off is a caveat and no error. */
-export function pause(session: Session, hosts: readonly string[]): void {
+export function pause(session: Session, targets: readonly string[]): void {
+  const hosts = session.hosts(targets);
   const { world } = session.swarm;
-  const state = session.hosts(hosts).every((host) => isOff(session, host)) ? 'off' : 'frozen or stopped';
+  const state = hosts.every((host) => isOff(session, host)) ? 'off' : 'frozen or stopped';
   noteIfAll(session, 'pause', hosts, (host) => !world.isUp(host) || world.isPaused(host), state);
   injectOnEach(
     session,
@@ -51,7 +54,7 @@ function noteIfAll(
   isUnchanged: (host: string) => boolean,
   state: string,
 ): void {
-  if (!session.hosts(hosts).every(isUnchanged)) return;
+  if (!hosts.every(isUnchanged)) return;
   const [reason, remedy] =
     hosts.length === 0
       ? ['its list of machines was empty', 'name at least one']
@@ -68,8 +71,9 @@ function isOff({ swarm: { world } }: Session, host: string): boolean {
   return !world.isUp(host) && !world.hasExited(host);
 }
 
-export function wipe(session: Session, hosts: readonly string[]): void {
-  const on = session.hosts(hosts).find((host) => session.swarm.world.isUp(host));
+export function wipe(session: Session, targets: readonly string[]): void {
+  const hosts = session.hosts(targets);
+  const on = hosts.find((host) => session.swarm.world.isUp(host));
   if (on !== undefined) throw new ScenarioFailure(`${on} is on: \`lab crash ${on}\` turns it off first`);
   noteIfAll(session, 'wipe', hosts, (host) => session.swarm.world.diskOf(host).length === 0, 'already empty');
   injectOnEach(session, 'wipe', hosts);
@@ -80,7 +84,7 @@ function injectOnEach(
   kind: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe',
   hosts: readonly string[],
 ): void {
-  for (const host of session.hosts(hosts)) session.swarm.fault({ kind, host });
+  for (const host of hosts) session.swarm.fault({ kind, host });
 }
 
 export function requireOn(session: Session, hosts: readonly string[]): void {
@@ -101,7 +105,7 @@ export function restartGracefully(
   what: 'machine' | 'daemon',
 ): void {
   if (names.length === 0) throw new ScenarioFailure('name at least one machine to restart');
-  const machines = names.map((name) => session.machine(name));
+  const machines = names.map((name) => session.machine(session.targetName(name)));
   const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
   if (silent !== undefined)
     throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
@@ -109,7 +113,8 @@ export function restartGracefully(
 }
 
 /** Restarts an engine, which exits in the middle of removing an overlay (R-N25). */
-export function leaveVxlan(session: Session, machine: string, name: string): void {
+export function leaveVxlan(session: Session, target: string, name: string): void {
+  const machine = session.machine(session.targetName(target));
   text('the name of a network', name);
   const networks = session.swarm.state()?.list('network') ?? [];
   const network = networks.find(({ spec }) => spec.name === name && !spec.ingress);
@@ -119,24 +124,30 @@ export function leaveVxlan(session: Session, machine: string, name: string): voi
       `${name} is no overlay network for services: name one from \`docker network ls\`, other than ingress`,
     );
   restartGracefully(session, [machine], 'daemon');
-  session.swarm.fault({ kind: 'leave-device', host: session.machine(machine), device });
+  session.swarm.fault({ kind: 'leave-device', host: machine, device });
 }
 
-export function kill(session: Session, service: string, machine: string): void {
+export function kill(session: Session, service: string, target: string): void {
   text('the name of a service', service);
-  if (!killContainer(session.swarm, session.machine(machine), service))
+  if (target === undefined)
+    throw new ScenarioFailure(
+      "lab.kill takes a service and a machine, as in lab.kill('web', 'worker1'). To turn a machine off, use lab.crash",
+    );
+  const machine = session.machine(session.targetName(target));
+  if (!killContainer(session.swarm, machine, service))
     throw new ScenarioFailure(
       `no container of ${service} runs on ${machine}: \`docker service ps ${service}\` shows where they do`,
     );
 }
 
-export function slowDisk(session: Session, hosts: readonly string[], latency: string): void {
+export function slowDisk(session: Session, targets: readonly string[], latency: string): void {
+  const hosts = session.hosts(targets);
   const syncLatency = nonNegativeDuration('the latency of a disk', latency);
   const isAsSlow = (host: string): boolean =>
     session.swarm.world.diskStateOf(host).syncLatency === syncLatency;
   if (syncLatency !== defaultSyncLatency)
     noteIfAll(session, 'slow-disk', hosts, isAsSlow, 'already that slow');
-  for (const host of session.hosts(hosts)) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
+  for (const host of hosts) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
 }
 
 export function race(session: Session, name: string, mode: string): void {
@@ -145,11 +156,11 @@ export function race(session: Session, name: string, mode: string): void {
 }
 
 /** Waits until a machine writes to its disk, and cuts the power in the middle of that write. */
-export function* tearWrite(session: Session, host: string, limit: WaitLimit): Fiber<void> {
+export function* tearWrite(session: Session, target: string, limit: WaitLimit): Fiber<void> {
   const { swarm } = session;
+  const host = session.host(target);
   // A machine that is booting, or that a fault schedule will repair, may still write.
-  if (swarm.hasScheduledInputs || session.faults.isRunning) session.host(host);
-  else requireOn(session, [host]);
+  if (!swarm.hasScheduledInputs && !session.faults.isRunning) requireOn(session, [host]);
   if (yield* waitFor(session, `${host} to write to its disk`, () => swarm.world.isWriting(host), limit))
     swarm.fault({ kind: 'crash', host, torn: true });
 }
@@ -163,8 +174,8 @@ export interface ClockOptions {
 
 const checkClock = options<ClockOptions>({ percent: number, offset: time });
 
-export function clock(session: Session, host: string, given: ClockOptions): void {
-  session.host(host);
+export function clock(session: Session, target: string, given: ClockOptions): void {
+  const host = session.host(target);
   checkClock('clock', given);
   const { percent = 100, offset = '0s' } = given;
   if (!(percent > 0)) throw new ScenarioFailure(`clock.percent must be more than 0, not ${percent}`);

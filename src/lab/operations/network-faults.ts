@@ -14,8 +14,9 @@ import { noteIdleFault } from './idle-faults.ts';
 
 type Group = readonly string[];
 
-export function isolate(session: Session, hosts: Group): void {
-  const sides = session.hosts(hosts).map((host) => [[host], othersThan(session, [host])]);
+export function isolate(session: Session, targets: Group): void {
+  const hosts = session.hosts(targets);
+  const sides = hosts.map((host) => [[host], othersThan(session, [host])]);
   cutLinks(
     session,
     'isolate',
@@ -47,7 +48,7 @@ function cutLinks(session: Session, command: string, hosts: Group, faults: reado
     const [reason, remedy] =
       hosts.length === 0
         ? ['its list of machines was empty', 'name at least one']
-        : ['those links were already cut', 'name other machines, or call `lab heal` first'];
+        : ['those links were already cut', 'name other machines, or call `lab heal`, or `lab.heal()`, first'];
     noteIdleFault(session, { command, hosts, reason, remedy });
   }
   for (const fault of faults) inject(session, fault);
@@ -96,8 +97,8 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
 }
 
 /** @param port such as `4789/udp`; without a protocol, both TCP and UDP */
-export function setPort(session: Session, host: string, port: string, kind: 'close' | 'open'): void {
-  session.host(host);
+export function setPort(session: Session, target: string, port: string, kind: 'close' | 'open'): void {
+  const host = session.host(target);
   checkPort(port);
   const faults = firewallPorts(port).map((each): Fault => ({ kind, host, port: each }));
   if (kind === 'close' && !faults.some((fault) => isHit(session, fault)))

@@ -118,6 +118,8 @@ export function addLoadBalancer(session: Session, name: string, given: LoadBalan
   const config = balancerConfig(given);
   for (const backend of given.backends) checkPort(backend);
   session.hosts(config.backends.map(({ host }) => host));
+  if (config.backends.some(({ host }) => session.targetName(host) !== host))
+    throw new ScenarioFailure('a backend is a fixed machine, so it cannot be `leader`: name the machine');
   swarm.addLoadBalancer(name, config);
   return new LoadBalancer(session, name);
 }

@@ -243,17 +243,28 @@ export class Session implements PropertyHost {
   }
 
   /**
-   * Returns `name` if it can be the target of a fault: a machine, the registry or a load balancer.
-   * @throws ScenarioFailure otherwise
+   * The target of a fault: a machine, the registry, a load balancer, or for `leader` the manager that leads now.
+   * @throws ScenarioFailure if there is none
    */
   host(name: string): string {
-    return requireMachine(this.#swarm.world.hostNames(), name);
+    return requireMachine(this.#swarm.world.hostNames(), this.targetName(name));
+  }
+
+  /**
+   * Replaces `leader` with the name of the leader, unless a machine has that name.
+   * @throws ScenarioFailure if there is no leader
+   */
+  targetName(name: string): string {
+    if (name !== 'leader' || this.#swarm.world.hostNames().includes(name)) return name;
+    const leader = this.#swarm.leader();
+    if (leader !== undefined) return leader;
+    throw new ScenarioFailure('no manager is the leader now: wait for an election, or name a machine');
   }
 
   /** As `host`, for each name. */
   hosts(names: readonly string[]): readonly string[] {
     const known = this.#swarm.world.hostNames();
-    return names.map((name) => requireMachine(known, name));
+    return names.map((name) => requireMachine(known, this.targetName(name)));
   }
 
   /** Replaces the world with a new one. */
@@ -444,6 +455,9 @@ export class Session implements PropertyHost {
   addStoryLine(kind: StoryKind, who: string, text: string): void {
     this.#story.addLine(this.#swarm.world.now, kind, who, text);
   }
+
+  /** Called when a wait of the workload is met. That is no line of the story, which is saved and printed as JSON. */
+  onWaitMet: ((what: string) => void) | undefined;
 
   /** Set while the run is recorded as chapters. */
   narrator: Narrator | undefined;

@@ -4,12 +4,17 @@ import type { LinkSettings } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { nonNegativeDuration, number, options, time } from '../base/validate.ts';
 
-/** The options of `lab.link`. Durations are strings such as `50ms`. Percentages range from 0 to 100. */
+/** The options of `lab.link`. Durations are strings such as `50ms`. Percentages range from 0 to 100. An option that you leave out keeps its value. */
 export interface LinkOptions {
+  /** The one-way delay of each message. A healthy link has 0.2 ms. */
   readonly latency?: string;
+  /** The largest random delay that is added to the latency of a message. */
   readonly jitter?: string;
+  /** The percentage of messages that are lost. */
   readonly lossPercent?: number;
+  /** The percentage of messages that are delivered twice. */
   readonly duplicatePercent?: number;
+  /** The percentage of messages that may arrive out of order. Each takes up to four further latencies. */
   readonly reorderPercent?: number;
   /**
    * The largest packet that passes, in bytes. Overlay packets have up to 1,500, unless the network's driver

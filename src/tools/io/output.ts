@@ -5,6 +5,7 @@ import type { Outcome } from '../../lab/api/scenario.ts';
 import { encodingProblem } from '../../lab/base/file-text.ts';
 import { colourCodes, escapeControls, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
+import { count } from '../../lab/base/wording.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import { guessNote, hasHiddenGuess, masked } from './hiding/masks.ts';
 
@@ -19,8 +20,15 @@ export function painter(stream: NodeJS.WriteStream): Paint {
  * The outcome of a run in one line.
  *
  * @param wall the wall-clock time of the run, in milliseconds
+ * @param metWaits how many waits for a condition were met
  */
-export function outcomeText(name: string, outcome: Outcome, wall: number, paint: Paint): string {
+export function outcomeText(
+  name: string,
+  outcome: Outcome,
+  wall: number,
+  paint: Paint,
+  metWaits = 0,
+): string {
   const verdict = outcome.passed ? paint('green', 'passed') : paint('red', 'FAILED');
   const facts = [
     `seed ${outcome.seed}`,
@@ -30,11 +38,14 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
     // A run that never started has no digest.
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
-  const held = `${outcome.assertions} ${outcome.assertions === 1 ? 'check' : 'checks'} held`;
+  const { assertions, timedOutWaits = 0 } = outcome;
+  const counts = [
+    ...(assertions > 0 || metWaits === 0 ? [`${count(assertions, 'check')} held`] : []),
+    ...(metWaits > 0 ? [`${count(metWaits, 'wait')} met`] : []),
+    ...(timedOutWaits > 0 ? [`${count(timedOutWaits, 'wait')} timed out`] : []),
+  ];
   const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
-  const { timedOutWaits: count } = outcome;
-  const waits = count === undefined ? '' : `, ${count} ${count === 1 ? 'wait' : 'waits'} timed out`;
-  return `${name}: ${verdict}, ${held}${waits} (${facts.join(', ')})${unchecked}`;
+  return `${name}: ${verdict}, ${counts.join(', ')} (${facts.join(', ')})${unchecked}`;
 }
 
 /** Writes the output of a script to the real streams, byte for byte. */

@@ -105,7 +105,7 @@ function raceCaveats(outcomes: Evidence['outcomes']): readonly Caveat[] {
       kind: 'not tested',
       ...(subject !== undefined && { subject }),
       text: `the race in which ${races[name].harm(subject)}`,
-      remedy: `try it with \`${raceLine({ name, mode: 'always' })}\``,
+      remedy: `try it with \`${raceLine({ name, mode: 'always' })}\`, or in TypeScript \`lab.race('${name}', 'always')\``,
     }));
 }
 
@@ -115,7 +115,8 @@ function bootCaveats(evidence: Evidence['properties']): readonly Caveat[] {
   );
   if (properties.length === 0) return [];
   const text = `${listOf(properties, 3)}: assumes ${assumedTime}`;
-  const remedy = 'state the real one with `lab cluster --boot`, or `boot` in swarmlab.yml';
+  const remedy =
+    'state the real one with `lab cluster --boot`, or `boot` in swarmlab.yml or in the options of the cluster';
   return [{ id: 'boot-time', kind: 'guess', properties, text, remedy }];
 }
 

@@ -12,6 +12,7 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { EarlyLines } from '../report/early-lines.ts';
 import { type Case, caseOf } from '../search/case.ts';
 import { type FailureSet, runsOf } from '../search/cases/named-sets.ts';
 import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from '../search/near-misses.ts';
@@ -35,6 +36,7 @@ export class EverySet implements Strategy<RunOutcome> {
   /** For each run of phase 1, whether it belongs to this shard. */
   readonly #isOwn: readonly boolean[];
   /** The cases so far, by run name. Two sets share a run if a machine of one is yet to join the swarm. */
+  readonly #early = new EarlyLines();
   readonly #handedOut = new Map<string, SetCase>();
   /** How many runs are planned for the sets in this shard. */
   readonly planned: number;
@@ -75,6 +77,12 @@ export class EverySet implements Strategy<RunOutcome> {
 
   caseOf(name: string): Case | undefined {
     return this.#handedOut.get(name);
+  }
+
+  /** The line that announces the run's violation, unless an earlier run has had it. */
+  earlyLine(outcome: RunOutcome): string | undefined {
+    const chosen = this.caseOf(outcome.run);
+    return chosen && this.#early.of(outcome, chosen.seed, outcome.schedule ?? chosen.schedule);
   }
 
   run(name: string): Promise<RunOutcome> {

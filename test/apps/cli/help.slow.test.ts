@@ -54,12 +54,19 @@ test.each(['run', 'check', 'tolerance', 'campaign'])('%s shows a few common flag
     .map(flagsIn)
     .filter(({ length }) => length > 0);
   expect(common).toContain('--verbose');
-  expect(common.length).toBeLessThanOrEqual(7);
+  expect(common.length).toBeLessThanOrEqual(command === 'run' ? 8 : 7);
   expect(groups.length).toBeGreaterThan(2);
 });
 
+test('`run --help` has only the common flags, and names the flag that shows all', async () => {
+  expect(flagsIn((await swarmlab('run', '--help')).out).join(' ')).toBe(
+    '--seed --seeds --faults --property --verbose --quiet --help-all --help',
+  );
+  expect(await swarmlab('run', '--help-all')).toMatchObject({ code: 0, out: helpOf('run') });
+});
+
 test('`help COMMAND` and `check merge` still work', async () => {
-  expect((await swarmlab('help', 'run')).out).toBe(helpOf('run'));
+  expect((await swarmlab('help', 'check')).out).toBe(helpOf('check'));
   expect((await swarmlab('check', 'merge', '--help')).out).toContain('Usage: swarmlab check merge');
 });
 

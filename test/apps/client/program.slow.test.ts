@@ -129,7 +129,9 @@ test('the final state is checked after a program that keeps running, too', inFul
 
 test('the search tells of each way of failing once, before its end', async () => {
   const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], workers: 2 });
-  expect(err.match(/^Run .*/gm)).toEqual([expect.stringMatching(/^Run 2 has failed .* it exits with 3$/)]);
+  expect(err.match(/^swarmlab: .*/gm)).toEqual([
+    expect.stringMatching(/it exits with 3\) with seed 1 and the faults: /),
+  ]);
 });
 
 test('the search prints a line of JSON for each run', async () => {

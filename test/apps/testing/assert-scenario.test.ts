@@ -101,7 +101,7 @@ test.each([
 test('what is not simulated is a warning, or an error if the run is strict', async () => {
   const unknown = scenario((lab) => void lab.rejection(() => lab.docker('plugin ls')));
   const { err } = await captured(() => assertScenario(unknown).then(() => 0));
-  expect(err).toContain('Shop: passed; 1 caveat\nNot simulated:\n  docker plugin ls');
+  expect(err).toContain('Shop: 1 caveat\nNot simulated:\n  docker plugin ls');
   await expect(assertScenario(unknown, { strict: true })).rejects.toThrow('not simulated');
 });
 

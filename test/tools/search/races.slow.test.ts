@@ -76,7 +76,7 @@ describe.each(cases)('$race', (each) => {
       expect.objectContaining({
         id: caveat,
         subject: 'web',
-        remedy: `try it with \`lab race ${race} always\``,
+        remedy: `try it with \`lab race ${race} always\`, or in TypeScript \`lab.race('${race}', 'always')\``,
       }),
     );
   });

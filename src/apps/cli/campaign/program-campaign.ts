@@ -13,6 +13,7 @@ import { print, printError } from '../../../tools/io/output.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
+import { EarlyLines } from '../../../tools/report/early-lines.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import type { ClientOptions, HostProgram } from '../../../tools/run/client.ts';
 import { workloadFlags } from '../../../tools/run/command-line.ts';
@@ -140,15 +141,13 @@ async function runAll(
     printError(
       `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--processes).`,
     );
-  const onOutcome = (outcome: ClientOutcome, done: number) => {
-    const { broken } = outcome;
-    if (json === true) {
-      print(outcomeLine(outcome));
-      return { progress: false } as const;
-    }
-    // Print each new failure at once: a search takes minutes, but its first failures come in seconds.
-    if (broken === undefined || done === total || !search.isNewFailure(outcome)) return {};
-    return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.property}: ${broken.found}` };
+  const onOutcome = (outcome: ClientOutcome) => {
+    // A program can fail in several ways, so the search decides which failures are new.
+    const isNew = outcome.broken !== undefined && search.isNewFailure(outcome);
+    const message = isNew ? new EarlyLines().of(outcome, outcome.seed, outcome.schedule) : undefined;
+    if (json !== true) return { message };
+    print(outcomeLine(outcome));
+    return { progress: false, message } as const;
   };
   const { outcomes, hasBailed, problems } = await runSweep(search, {
     workers,

@@ -63,13 +63,15 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
   const isShard = summary.run !== undefined && 'shard' in summary.run && summary.run.shard.of > 1;
   // Shrinking takes a while, and the process may be killed meanwhile.
   junitFile?.writeDraft(junitText(summary, replayer.command));
+  const start = performance.now();
   const failures = await counterexamplesOf(outcomes, replayer, {
     shrinking: json === true ? (isTerminated || isShard ? 'skip' : 'examine') : isTerminated ? 'stop' : 'run',
     playground: json !== true || html !== undefined ? playground : undefined,
   });
   const shrunk = (outcome: SeedOutcome): SeedOutcome =>
     failures.find((each) => each.outcome.run === outcome.run)?.outcome ?? outcome;
-  const report = campaignReport(summary, failures, { replayOf: replayer.command, wall, facts });
+  const wholeWall = wall && wall + performance.now() - start;
+  const report = campaignReport(summary, failures, { replayOf: replayer.command, wall: wholeWall, facts });
   if (json === true) {
     print(summaryLine(summary, wall, failures));
     for (const { message } of notes) printError(`note: ${message}`);

@@ -3,7 +3,7 @@
 
 import { count } from '../../../lab/base/wording.ts';
 import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
-import { isSaved, type SeedOutcome, withFailedCase } from '../../../tools/campaign/outcome.ts';
+import { isSaved, replaySeed, type SeedOutcome, withFailedCase } from '../../../tools/campaign/outcome.ts';
 import { Tally } from '../../../tools/campaign/progress.ts';
 import type { NotTried, RunRecord } from '../../../tools/campaign/record.ts';
 import type { PreparedCampaign } from '../../../tools/campaign/setup.ts';
@@ -13,6 +13,7 @@ import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { yieldToTimers } from '../../../tools/io/event-loop.ts';
 import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
+import { EarlyLines } from '../../../tools/report/early-lines.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { nearMissSeedsBeside } from '../../../tools/search/near-misses.ts';
 import { emptyPlan, planCases, planFirstCases, type Windows } from '../../../tools/search/plan.ts';
@@ -66,6 +67,7 @@ export async function runSeeds(
       `${record.file}: ${announcement(search, saved.length, time === undefined ? seeds.length : undefined)}`,
     );
   const tally = new Tally(coveragePoints);
+  const early = new EarlyLines();
   const caseOutcomes: SeedOutcome[] = [];
   const addLine = (line: SeedOutcome): void => {
     if (json === true) printReplayable(outcomeLine({ ...line, campaign: record.campaign }));
@@ -93,16 +95,18 @@ export async function runSeeds(
     size: time === undefined ? size : { time },
     noun: subject === undefined ? 'seed' : 'run',
     onOutcome: (outcome, done, elapsed) => {
+      const message = early.of(outcome, replaySeed(outcome), outcome.schedule);
       if (outcome.case !== undefined) {
         caseOutcomes.push(outcome);
         return {
+          message,
           progress:
             json !== true && `${done} of at most ${saved.length + search.size} runs before the random seeds`,
         };
       }
       // The cases have run first. If one with this seed has failed, it replaces a random run that passed.
       addLine(withFailedCase(outcome, search.counted(caseOutcomes)));
-      return { progress: json !== true && tally.text(elapsed) };
+      return { message, progress: json !== true && tally.text(elapsed) };
     },
   }).finally(stop.end);
   const outcomes = all.filter((each) => each.case === undefined);

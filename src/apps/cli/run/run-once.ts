@@ -64,6 +64,7 @@ interface FinishedRun {
   /** The diagnosis of its failure. */
   readonly report: string | undefined;
   readonly wallMilliseconds: number;
+  readonly metWaits: number;
 }
 
 /**
@@ -84,25 +85,31 @@ export async function runOnce(
   const writer = new StreamWriter();
   const start = performance.now();
   const output = outputOf(program, flags, writer);
+  let metWaits = 0;
   let recorder: ChapterRecorder | undefined;
   const { outcome, checked } = await runWithProgress(request, flags, {
     ...options,
     ...output,
     onSession: (session) => {
       output.onSession?.(session);
+      session.onWaitMet = (what) => {
+        metWaits += 1;
+        if (hasStory)
+          output.onLine?.({ at: session.swarm.world.now, kind: 'kept', who: '', text: `waited for ${what}` });
+      };
       if (flags.chapters || onPage || flags.plan !== undefined) recorder = new ChapterRecorder(session);
     },
   });
-  const wallMilliseconds = performance.now() - start;
 
   const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
   const result = reviewedResult(outcome.result, review);
   const report = checked && isForReader ? await failureReport(request, checked, review, flags) : undefined;
+  const wallMilliseconds = performance.now() - start;
   writer.endLine();
   const chapters = recorder?.chapters(failureLines({ ...outcome, result })) ?? [];
   if (flags.chapters) await printChapters(program, chapters, flags);
   if (hasStory || flags.chapters) print('');
-  const finished = { request, outcome, review, result, report, wallMilliseconds };
+  const finished = { request, outcome, review, result, report, wallMilliseconds, metWaits };
   if (flags.isTour && result.passed)
     print(textsFor(flags).tourPassed(result.assertions, Math.round(result.time / second)));
   else printOutcome(finished, flags);
@@ -117,7 +124,7 @@ export async function runOnce(
 }
 
 async function pageOf(
-  { request, outcome, result, review, wallMilliseconds }: FinishedRun,
+  { request, outcome, result, review, wallMilliseconds, metWaits }: FinishedRun,
   checked: CheckedRun | undefined,
   chapters: readonly RecordedChapter[],
   flags: RunFlags,
@@ -131,7 +138,8 @@ async function pageOf(
     title: titleOf(request.program, flags),
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
     summary:
-      outcomeText(name, withFullSeed(result, request), wallMilliseconds, noColour) + handledText(result),
+      outcomeText(name, withFullSeed(result, request), wallMilliseconds, noColour, metWaits) +
+      handledText(result),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
     timeline: [
@@ -175,13 +183,13 @@ function withFullSeed(result: ScriptOutcome, { seed }: RunRequest): ScriptOutcom
 }
 
 function printVerdict(
-  { request, outcome, review, result, wallMilliseconds }: FinishedRun,
+  { request, outcome, review, result, wallMilliseconds, metWaits }: FinishedRun,
   { json, keepGoing }: RunFlags,
 ): void {
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
     withCaveatCount(
-      outcomeText(program.name, withFullSeed(result, request), wallMilliseconds, painter(stream)) +
+      outcomeText(program.name, withFullSeed(result, request), wallMilliseconds, painter(stream), metWaits) +
         handledText(result),
       review.caveats,
     );
@@ -262,7 +270,7 @@ async function savePlan(
 /** What is printed during the run. */
 function outputOf(
   program: Runnable,
-  { json, quiet, chapters }: RunFlags,
+  { json, quiet, chapters, verbose }: RunFlags,
   { out, err }: StreamWriter,
 ): CheckOptions {
   if (!isScenario(program)) {
@@ -278,13 +286,26 @@ function outputOf(
   const lineText = storyFormatter(painter(process.stdout));
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
+  const printLine = (line: StoryLine): void =>
+    print(
+      json
+        ? JSON.stringify(line)
+        : wrapped(masked(lineText({ ...line, text: masked(String(line.text)) })), columns),
+    );
+  if (json || verbose) return { onLine: printLine };
+  // The lab forms the swarm before it hands over the session. One line stands for the events until then.
+  let isFormed = false;
   return {
-    onLine: (line: StoryLine) =>
-      print(
-        json
-          ? JSON.stringify(line)
-          : wrapped(masked(lineText({ ...line, text: masked(String(line.text)) })), columns),
-      ),
+    onLine: (line) => {
+      if (isFormed) printLine(line);
+    },
+    onSession: ({ swarm }) => {
+      isFormed = true;
+      const leader = swarm.leader();
+      if (leader === undefined) return;
+      const text = `forms a swarm of ${count(swarm.machines.length, 'machine')}, and ${leader} leads`;
+      printLine({ at: swarm.world.now, kind: 'command', who: 'operator', text });
+    },
   };
 }
 

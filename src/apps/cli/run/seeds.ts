@@ -10,6 +10,7 @@ import { assert } from '../../../simulation/sim/assert.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
+import { EarlyLines } from '../../../tools/report/early-lines.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
 import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
 import { repeatRow } from '../../../tools/report/repeat.ts';
@@ -71,11 +72,16 @@ export async function runSeeds(
       }),
     ),
   );
-  const { outcomes, wall } = await runSweep(
+  const start = performance.now();
+  const early = new EarlyLines();
+  const { outcomes } = await runSweep(
     { runs: () => requests.keys(), run: (name) => runSeed(requests.get(name), flags) },
-    { size: () => requests.size },
+    {
+      size: () => requests.size,
+      onOutcome: (outcome) =>
+        flags.quiet ? {} : { message: early.of(outcome, outcome.result.seed, flags.faults) },
+    },
   );
-  const wallMilliseconds = Math.round(wall);
   const judgement = await judgeRuns(
     { file, guesses: programs[0]?.guesses },
     [...requests.keys()],
@@ -89,6 +95,7 @@ export async function runSeeds(
   const lacksEvidence = judgement.problems.length > 0;
   const failed = distinctRuns(lacksEvidence ? outcomes : judgement.failed);
   if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), ran, flags);
+  const wallMilliseconds = Math.round(performance.now() - start);
   if (ran.length < new Set(seeds).size) {
     printError(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
@@ -171,7 +178,9 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
     out,
     err,
   });
-  const output = [...stdout.trimEnd().split('\n').slice(-outputLines), stderr].join('\n').trim();
+  // If swarmlab knows why the run failed, stdout adds only noise, such as the IDs of services.
+  const lastLines = outcome.problems.length > 0 ? [] : stdout.trimEnd().split('\n').slice(-outputLines);
+  const output = [...lastLines, stderr].join('\n').trim();
   const { json, faults, repair = true } = flags;
   const schedule = faults === undefined ? undefined : parseSchedule('--faults', faults);
   const outages =

@@ -117,7 +117,7 @@ function unpushedImage({ swarm: { world }, container }: Site): Simplification | 
     id: 'image-never-pushed',
     subject: image,
     what: `${image} runs although it was never pushed, but a real registry of your own would not have it`,
-    remedy: `push it, or declare it with \`lab image ${image}\``,
+    remedy: `push it, or declare it with \`lab image ${image}\` or \`lab.image('${image}')\``,
   };
 }
 

@@ -74,8 +74,13 @@ export function campaignReport(
   const unshown = violations.filter((group) => failures.every((found) => groupOf(found) !== group));
   const addresses = campaignAddresses(summary);
   const hasFailed = failed.length > 0;
+  // After `--bail`, the seeds that have run are no sample.
+  const extent =
+    summary.notTried === undefined
+      ? `${failedSeeds.length} of ${count(seeds.length + summary.furtherSeeds, 'seed')}`
+      : 'stopped at the first violation';
   const result = hasFailed
-    ? `${failedSeeds.length} of ${count(seeds.length + summary.furtherSeeds, 'seed')}, ${count(causes.length, 'cause')}`
+    ? `${extent}, ${count(causes.length, 'cause')}`
     : `${count(outcomes.length, 'run')} with faults`;
   const hasReplays = verdict === 'violated' || slowestRun(summary, replayOf).length > 0;
   return {

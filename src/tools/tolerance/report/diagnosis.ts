@@ -2,6 +2,7 @@
 // fixes.
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
+import type { MayContinue } from '../../campaign/counterexample.ts';
 import { outageMembers, withOdds } from '../../campaign/odds.ts';
 import { diagnose, type RunFailure, withOutage } from '../../diagnosis/diagnose.ts';
 import type { UserTest } from '../../diagnosis/user-test.ts';
@@ -22,6 +23,12 @@ export interface DiagnosedRun extends RunFailure {
   readonly failsAlone: boolean;
 }
 
+/** A test stops these steps before its timeout. */
+interface Steps extends StepOptions {
+  readonly mayFix?: () => Promise<boolean>;
+  readonly mayTrySeed?: MayContinue;
+}
+
 /** Each diagnosis costs further runs. */
 const maxDiagnosed = 3;
 
@@ -32,8 +39,7 @@ const maxDiagnosed = 3;
 export async function diagnosed(
   file: FileTolerance,
   search: RepeatedSearch,
-  options: CaveatOptions &
-    StepOptions & { readonly require?: number | undefined; readonly skipsFixes?: boolean },
+  options: CaveatOptions & Steps & { readonly require?: number | undefined; readonly skipsFixes?: boolean },
 ): Promise<readonly (readonly [Counterexample, DiagnosedRun])[]> {
   const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
@@ -64,7 +70,7 @@ async function diagnoseExample(
   runner: Runner,
   violated: string,
   example: Counterexample,
-  steps: StepOptions,
+  steps: Steps,
 ): Promise<DiagnosedRun | undefined> {
   const checked = await runner.check(caseOf(example.seed, example.faults));
   const failure =
@@ -76,9 +82,12 @@ async function diagnoseExample(
   const found =
     test === undefined
       ? await withOutage(subject, { checked, failure })
-      : await diagnose(subject, checked, failure, test);
+      : await diagnose(subject, checked, failure, {
+          ...test,
+          ...(steps.mayFix && { mayContinue: steps.mayFix }),
+        });
   return {
-    ...(await withOdds({ ...subject, ...(await runner.deadline(example.seed)) }, found)),
+    ...(await withOdds({ ...subject, ...(await runner.deadline(example.seed)) }, found, steps.mayTrySeed)),
     failsAlone: test !== undefined && (await failsAlone(runner, example, failure)),
   };
 }

@@ -1,0 +1,69 @@
+// A test shows its violation before the report, and ends the report before its timeout.
+
+import { assertScenario, holds, type Lab, plans, tolerance, toleranceText } from 'swarmlab/testing';
+import { expect, onTestFinished, type TestContext, test } from 'vitest';
+import * as brief from '../../support/brief-library.ts';
+import { captured } from '../cli/captured.ts';
+
+const cluster = { managers: 1, workers: 2 };
+const property = 'db.running = 1 within 10s';
+
+function setup(lab: Lab): void {
+  lab.service.create('db', { image: 'nginx', constraints: ['node.hostname==worker1'] });
+  lab.untilConverged();
+}
+
+const swarms = plans({ cluster, setup, faults: { kinds: ['crash'], targets: ['worker1'] } });
+const scenario = { title: 'Pinned', cluster, script: setup };
+
+function searches(library: Pick<typeof brief, 'holds' | 'assertScenario' | 'tolerance'>) {
+  const properties = [property];
+  return {
+    holds: () =>
+      library
+        .holds(property)
+        .assert(swarms, { numRuns: 3, seed: 1 })
+        .catch(({ cause }) => cause.message),
+    assertScenario: () =>
+      library
+        .assertScenario(scenario, { properties, faults: 'crash worker1 for 1m' })
+        .catch(({ message }) => message),
+    tolerance: async () =>
+      toleranceText(
+        await library.tolerance(scenario, { properties, upTo: 1, seeds: [1], spare: ['manager1'] }),
+      ),
+  };
+}
+
+const names = ['holds', 'assertScenario', 'tolerance'] as const;
+
+test.each(names)('%s first prints the property, the seed and the faults, once', async (name) => {
+  const { err } = await captured(() =>
+    searches(brief)
+      [name]()
+      .then(() => 0),
+  );
+  expect(err.match(/^swarmlab: ".*/gm)).toEqual([
+    expect.stringMatching(
+      /^swarmlab: "db.running = 1 within 10s" is violated with seed \w+ and the faults: crash worker1/,
+    ),
+  ]);
+});
+
+/** Moves the recorded start of the test back by its timeout. The runner's own timer is not affected. */
+function useUpTimeout({ task: { result, timeout } }: TestContext): void {
+  if (result?.startTime === undefined) throw new Error('Vitest no longer records the start of a test');
+  const { startTime } = result;
+  result.startTime -= timeout;
+  onTestFinished(() => {
+    result.startTime = startTime;
+  });
+}
+
+test.for(names)('near the timeout, %s reports without further runs, and says so', async (name, context) => {
+  useUpTimeout(context);
+  const report = await searches({ holds, assertScenario, tolerance })[name]();
+  expect(report).toContain('crash of worker1');
+  expect(report).toContain('about to time out');
+  expect(report).not.toMatch(/^ {2}odds |Tested in/m);
+});
