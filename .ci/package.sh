@@ -158,15 +158,15 @@ run_property_test() {
   configure_vitest
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and prints an option with which it fails in the same way.
-  sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts
-  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run >report 2>&1
+  sed -i 's/>= 1 within 10s/>= 3/' example.slow.test.ts
+  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run -t 'swarmlab chooses' >report 2>&1
   replay=$(grep -o -m 1 'replay: {.*},' report)
   sed -i "s/plans({/& $replay/" example.slow.test.ts
-  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run >replayed 2>&1
+  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run -t 'swarmlab chooses' >replayed 2>&1
   grep -m 1 -F "$(grep -o -m 1 'web.running >= 3: violated at.*' report)" replayed
 }
 
-# The examples of the testing guide compile and pass. `.ci/full` runs `sizes`, a larger case of the README's test.
+# The examples of the testing guide and its reference compile and pass. `.ci/full` runs `sizes`, a larger case of the README's test.
 # Needs the packages of link_test_packages.
 run_typed_examples() {
   cp -r "$checkout/test/apps/testing/examples" .

@@ -22,6 +22,7 @@ export interface StepContext {
   readonly properties: readonly Pick<Property, 'text' | 'operator' | 'condition'>[];
   /** The length of `lab faults outlast`, in microseconds. */
   readonly outlastingTime: number;
+  readonly machines: readonly string[];
 }
 
 export const noHandOver = 'Docker cannot choose its leader, so the script only checks who leads';
@@ -77,6 +78,12 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (printingCommands.includes(command))
     return { action: skip, note: `${line} is left out: it prints nothing` };
   const kind = Object.hasOwn(faultCommands, command) ? faultCommands[command] : undefined;
+  const namesLeader =
+    rest.some((word) => word.split(',').includes('leader')) && !context.machines.includes('leader');
+  if (namesLeader && (kind !== undefined || repairCommands.includes(command)))
+    throw new ScenarioFailure(
+      `${line} cannot be exported: name the machine, or inject the fault with --faults`,
+    );
   if (!hasFlags && kind !== undefined) return { kind };
   if (!hasFlags && repairCommands.includes(command)) return {};
   if (command === 'registry')

@@ -104,7 +104,7 @@ function translate(request: ExportRequest, prediction: Prediction): TranslatedTe
   const workload =
     source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source, machines, request);
 
-  const context = { properties, outlastingTime: faults.outlastingTime };
+  const context = { properties, outlastingTime: faults.outlastingTime, machines };
   const labCalls = [...workload.labCalls, ...prediction.labCalls];
   const steps = new Map(labCalls.map((args) => [args.join(' '), labStep(args, context)]));
   const kinds = [...new Set([...schedule.faults, ...steps.values()].flatMap(({ kind }) => kind ?? []))];

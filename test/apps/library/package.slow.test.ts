@@ -16,7 +16,7 @@ import { findChromium, serveFolder } from '../web/page/browser.ts';
 const executablePath = findChromium();
 const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', executablePath !== undefined);
 
-const guide = codeBlocks(readFileSync(join(root, 'docs/guides/testing.md'), 'utf8'));
+const guide = codeBlocks(readFileSync(join(root, 'docs/reference/scenario-api.md'), 'utf8'));
 
 const stated = `
 import { readFile } from 'node:fs/promises';
@@ -91,7 +91,7 @@ test.skipIf(!hasBrowser).each([
   ],
   ['vite', ['node_modules/vite/bin/vite.js', 'build', '--outDir', 'vite']],
 ])(
-  'a bundle of %s runs in Chromium as in Node.js, and draws the example of the guide',
+  'a bundle of %s runs in Chromium as in Node.js, and draws the example of the reference',
   inFullRun,
   async (folder, args) => {
     expect(node(...args).stderr).not.toContain('externalized');

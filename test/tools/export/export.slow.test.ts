@@ -30,6 +30,7 @@ test.each([
     {},
     '`lab cluster --fresh` cannot be exported',
   ],
+  ['a fault on the leader', 'a.sh', `${web}lab crash leader`, {}, '`lab crash leader` cannot be exported'],
   ['two swarms', 'a.sh', web + web, {}, 'calls `lab cluster` more than once'],
   [
     'a restart of the local engine',

@@ -57,7 +57,7 @@ describe.concurrent('swarmlab run', () => {
     expect(err).toBe('');
     const lines = out.split('\n');
     expect(lines[0]).toBe('Small');
-    expect(lines[1]).toBe('00:00.000  operator     on manager1: docker swarm init');
+    expect(lines[1]).toBe('00:02.005  operator     forms a swarm of 1 machine, and manager1 leads');
     expect(out).toContain('\n\n00:02.005  Hello.\n00:02.005  \u2713 all is well\n\n');
     expect(lines.at(-2)).toMatch(
       /^good\.ts: passed, 1 check held \(seed 1, 00:02\.005 virtual, \d+\.\d\d s wall, \d+ events, digest [0-9a-f]{16}\)$/,
