@@ -72,7 +72,7 @@ For the flags of a command, run: swarmlab COMMAND --help
 For property tests in vitest, import swarmlab/testing: ${home}docs/guides/testing.md
 For the manual, start at ${home}docs/README.md
 
-For swarmlab, type \`npx swarmlab\` in a project, and \`npm start --\` in a checkout.`;
+For swarmlab, type \`npx swarmlab\` in a project, or \`npm start --\` in a checkout.`;
 
 const entries = Object.entries(uses).flatMap(([use, commands]) => commands.map((each) => ({ ...each, use })));
 

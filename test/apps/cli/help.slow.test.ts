@@ -66,7 +66,7 @@ test('`run --help` has only the common flags, and names the flag that shows all'
 });
 
 test('`help COMMAND` and `check merge` still work', async () => {
-  expect((await swarmlab('help', 'check')).out).toBe(helpOf('check'));
+  expect((await swarmlab('help', 'shell')).out).toBe(helpOf('shell'));
   expect((await swarmlab('check', 'merge', '--help')).out).toContain('Usage: swarmlab check merge');
 });
 
