@@ -25,6 +25,8 @@ export interface FollowedOutage {
   readonly waits: WaitLog;
   /** `drained`: the nodes whose drain was an injected fault, which the repair has undone. */
   repair?: { readonly worldBefore: SwarmWorld; readonly drained: readonly string[] };
+  /** The last cause after the repair. */
+  causeAfterRepair?: Cause | undefined;
   /** It has not ended, and the swarm has stopped changing. */
   isEndless?: boolean;
 }
@@ -123,7 +125,8 @@ export class Follower {
         continue;
       }
       const cause = currentCause(stated, session);
-      if (cause !== undefined && followed.repair === undefined) readings.push(cause);
+      if (followed.repair !== undefined) followed.causeAfterRepair = cause;
+      else if (cause !== undefined) readings.push(cause);
       if (now <= this.#deadline) continue;
       quiescence ??= new Quiescence(swarm);
       followed.isEndless = quiescence.isReached() && this.#isWorkloadOver;

@@ -3,7 +3,7 @@
 // makes the same run again, without the limit and with the faults left in force.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { longestCause } from '../../lab/observe/cause/outage-causes.ts';
+import { causeKeyOf, longestCause } from '../../lab/observe/cause/outage-causes.ts';
 import { type Phase, phasesOf } from '../../lab/observe/outages/phases.ts';
 import { quietPeriod } from '../../lab/observe/quiescence.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
@@ -44,6 +44,8 @@ export interface WholeOutage {
   readonly length: OutageLength;
   /** What took most of its time. */
   readonly cause: Cause | undefined;
+  /** Why the repair does not end it, if that is another cause. */
+  readonly causeAfterRepair?: Cause | undefined;
   /** The sentences of `lab explain` about its election, if that took a large part of it. */
   readonly election?: string | undefined;
   /** At its end, or before the repair that it waits for. */
@@ -141,7 +143,9 @@ async function describe(
     ...(awaited && { repair: awaited }),
     phases: phasesOf(waits, from, world.now, false),
   };
-  return { from, length, cause, world };
+  const after = to === undefined ? followed.causeAfterRepair : undefined;
+  const isOther = after !== undefined && causeKeyOf(after) !== (cause && causeKeyOf(cause));
+  return { from, length, cause, causeAfterRepair: isOther ? after : undefined, world };
 }
 
 async function electionOf(phases: readonly Phase[], world: SwarmWorld, from: number, to: number) {

@@ -144,11 +144,16 @@ function causeRows(
       ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
       ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
     ];
+  const afterRepair = outage?.causeAfterRepair;
   const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');
   const rows = [
     ...listRows(
       'why',
-      [why, outage?.election].flatMap((each) => each || []),
+      [
+        why,
+        outage?.election,
+        afterRepair && `After a repair, ${render(causeText(afterRepair).clause, english)}.`,
+      ].flatMap((each) => each || []),
     ),
     ...row('fix', fix),
     ...row('no fix', noFix),

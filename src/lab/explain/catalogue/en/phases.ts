@@ -19,7 +19,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     'container start': `the container of ${task} starts`,
     'program start': `the program of ${task} starts`,
     dependency: `${task} waits for ${awaited}`,
-    'failed health checks': `${task} fails its health checks`,
+    'failed health checks': `${task} runs, but does not pass its health check yet`,
     'health check': `${task} waits for its next health check`,
     paused: `the container of ${task} is paused`,
     hang: `the program of ${task} hangs`,

@@ -21,7 +21,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     'container start': zh`${task} 的容器启动`,
     'program start': zh`${task} 的程序启动`,
     dependency: zh`${task} 等待 ${awaited}`,
-    'failed health checks': zh`${task} 没有通过健康检查`,
+    'failed health checks': zh`${task} 在运行，但还没有通过健康检查`,
     'health check': zh`${task} 等待下一次健康检查`,
     paused: zh`${task} 的容器已暂停`,
     hang: zh`${task} 的程序卡住`,
