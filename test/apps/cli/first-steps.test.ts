@@ -18,6 +18,7 @@ const files = {
   'db.sh': `lab cluster --managers 1 --workers 2
     docker service create -q --name db --constraint node.hostname==worker1 nginx
     lab property 'db.running = 1 within 10s'`,
+  'seeded.sh': 'lab cluster --managers 1 --workers 0 --seed 7',
   'login.sh': `docker service create -q --name db -e DB_PASSWORD=hunter2hunter2 nginx
     lab expect 'image db hunter2hunter2'`,
 };
@@ -71,4 +72,9 @@ test('after --bail, the headline gives no share of seeds', async () => {
 
 test('--seeds with one number says how to run that many', async () => {
   expect((await swarmlab('run crash.mjs --seeds 100')).err).toContain('--seeds 1..100');
+});
+
+test('--seed gets a warning only if the script replaces it', async () => {
+  expect((await swarmlab('run seeded.sh --seed 3')).err).toContain('--seed is ignored');
+  expect((await swarmlab('run seeded.sh --seed 7')).err).not.toContain('--seed is ignored');
 });

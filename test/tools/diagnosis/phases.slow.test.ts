@@ -32,7 +32,8 @@ function simulate(system: System, poll: (containers: readonly RunningContainer[]
     poll(ContainerTracker.of(session.swarm).list('web'));
     lab.wait(`${pollInterval}s`);
   }
-  const [{ seconds, isOver, phases = [] } = expect.unreachable()] = measurement.outages;
+  // A new leader does not wait for an old task to stop, so an update can have no outage.
+  const { seconds = 0, isOver = true, phases = [] } = measurement.outages[0] ?? {};
   expect(isOver).toBe(true);
   return { lab, seconds, phases };
 }
@@ -65,6 +66,7 @@ describe.each(sample.map((system, i) => ({ i, system })))('system $i', inBothTie
       if (!containers.some(({ isHealthy }) => isHealthy)) polled.notRunning += pollInterval;
       if (!containers.some(isServing)) polled.notServing += pollInterval;
     });
+    if (polled.notRunning + seconds === 0) return;
     const script = (each: Lab): void => {
       deploy(each, system);
       each.property(`${condition} within 10ms`);

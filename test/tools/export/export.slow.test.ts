@@ -94,6 +94,11 @@ lab property 'web keeps its data'`;
   }
 });
 
+test('carries an assertion over', async () => {
+  const { err, script } = await new Folder().export('a.sh', `${web}lab expect has quorum\n`, { faults });
+  expect([err, script]).toEqual([expect.not.stringContaining('lab expect'), expect.any(String)]);
+});
+
 // Real engines violated the first (update-24 in the conformance suite), and confirmed the second.
 test.each([
   [
