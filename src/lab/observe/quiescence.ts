@@ -128,6 +128,7 @@ export class Quiescence {
     return (
       quietFor >= Math.max(quietPeriod, stepDownTime) + pause &&
       now > this.#wakeAt + second &&
+      quietFor > balancerCatchUpTime(swarm) &&
       containers.every(({ proxy }) => proxy === undefined || quietFor > catchUpTime(proxy)) &&
       containers.every(
         ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
@@ -139,6 +140,16 @@ export class Quiescence {
 /** A proxy learns of a change at its next poll, and then checks the new backends. Requests need a moment to show that. */
 function catchUpTime(proxy: ProxyState): number {
   return (proxy.settings?.interval ?? 0) + longestCheckTime(proxy) + 5 * second;
+}
+
+/** An external load balancer drops or takes back a backend only after several checks in a row. */
+function balancerCatchUpTime({ world }: Swarm): number {
+  const times = world.hostNames().map((name) => {
+    const config = world.configOf(name);
+    if (config.role !== 'load-balancer') return 0;
+    return Math.max(config.rise, config.fall) * config.checkEvery + config.timeout + 5 * second;
+  });
+  return Math.max(0, ...times);
 }
 
 export function isUpdating({ updateStatus }: Service): boolean {

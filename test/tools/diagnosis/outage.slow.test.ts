@@ -63,6 +63,17 @@ describe('the outage', () => {
     expect(text).toMatch(/outage 2m1\ds, and it needs no repair/);
   });
 
+  test('needs no repair if a load balancer with rare checks will drop the lost machine', async () => {
+    const script = [
+      small,
+      `${onWorkers} --mode global -p mode=host,published=8080,target=80 nginx`,
+      'lab balancer lb worker1:8080 worker2:8080 --health-interval 30s --retries none',
+    ];
+    const text = await run(script, 'web responds via lb within 20s', 'crash worker1 at 5s for 3m');
+    expect(text).toMatch(/outage 1m[\d.]+s, and it needs no repair/);
+    expect(text).toContain('the external load balancer uses a lost machine');
+  });
+
   test('is not called endless while a program starts, which changes nothing in the swarm', async () => {
     const script = [
       small,

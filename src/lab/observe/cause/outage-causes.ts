@@ -67,6 +67,7 @@ export function causeKeyOf(cause: Cause): string {
 /** Equal for the readings of one phase. The restart delays and starts of a crash loop are one phase. */
 function phaseOf(cause: Cause): unknown {
   if (cause.kind === 'no quorum') return [cause.kind, isLasting(cause)];
+  if (cause.kind === 'not serving') return [cause.service.id, cause.kind, cause.how];
   const step =
     cause.kind === 'shortfall' &&
     cause.obstacle.kind === 'starting' &&
