@@ -13,7 +13,7 @@ export type AgentWait =
   | NextProbe;
 
 /** The probe for which a container waits that is not healthy yet. */
-export interface NextProbe {
+interface NextProbe {
   readonly kind: 'probe';
   /** How many probes have ended. */
   readonly number: number;

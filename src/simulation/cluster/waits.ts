@@ -7,7 +7,7 @@ import type { UpdateFailure } from '../manager/orchestrator/update.ts';
 import { readClock } from '../sim/clock.ts';
 import type { SwarmState } from './swarm-view.ts';
 
-export { missedDependency, type NextProbe } from '../agent/waits.ts';
+export { missedDependency } from '../agent/waits.ts';
 export type { UpdateFailure };
 
 /** A wait that a timer ends. */

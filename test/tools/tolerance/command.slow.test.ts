@@ -205,7 +205,8 @@ describe('the answer of one process', () => {
   test.skipIf(!hasRedis)('is that of a queue', inFullRun, async () => {
     const { address } = await TestRedis.start();
     await startWorker(address);
-    expect(await reportOf(`${search} --queue ${address}`)).toEqual(whole);
+    const args = splitCommandLine(`tolerance ${search} --queue ${address} --json`);
+    expect(JSON.parse((await inProcessWith('odds')(args, folder)).out)).toEqual(whole);
   });
 });
 
