@@ -99,6 +99,7 @@ export const mayAwait: readonly string[] = [
   'src/apps/testing/plan-subject.ts',
   'src/tools/tolerance/baseline.ts',
   'src/tools/tolerance/prepare.ts',
+  'src/tools/tolerance/reopen.ts',
   'src/tools/tolerance/runs.ts',
   'src/tools/tolerance/search.ts',
   'src/apps/testing/tolerance.ts',
