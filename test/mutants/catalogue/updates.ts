@@ -90,7 +90,7 @@ export const updates: readonly Mutant[] = [
     id: 'S-57',
     title: 'start-first never stops the old task',
     file: 'src/simulation/manager/orchestrator/update-worker.ts',
-    anchor: 'for (const task of stoppable(tx, slot)) raiseDesired(tx, task.id, TaskState.Shutdown);',
+    anchor: 'for (const task of stoppable(tx, slot)) stop(task.id);',
     replacement: '',
   },
   {
