@@ -6,6 +6,7 @@ import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { oneFile } from './bundling/one-file.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
+import { trimmedLibraries } from './bundling/trimmed-libraries.ts';
 import { trimmedModules } from './bundling/trimmed-modules.ts';
 
 const licensePlugins = licenses();
@@ -16,14 +17,23 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build, trimmedModules(), lessonTexts(), ruleTexts(), oneFile()],
+  plugins: [
+    licensePlugins.build,
+    trimmedModules(),
+    trimmedLibraries(),
+    lessonTexts(),
+    ruleTexts(),
+    oneFile(),
+  ],
   worker: {
     format: 'es',
-    plugins: () => [licensePlugins.worker, trimmedModules()],
+    plugins: () => [licensePlugins.worker, trimmedModules(), trimmedLibraries()],
     // These keep the download within its budget. The licenses are in a file of their own.
     rolldownOptions: {
       checks: { bundlerTimings: false },
       optimization: { inlineConst: { mode: 'all' } },
+      // No library is imported for its side effects, so a module of which nothing is used can go.
+      treeshake: { moduleSideEffects: [{ test: /node_modules/, sideEffects: false }] },
       output: {
         minify: true,
         comments: false,
