@@ -13,7 +13,6 @@ import { formatBytes } from '../../simulation/model/encoding/size.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
-import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
 import { timeText } from '../base/time.ts';
 import type {
@@ -59,7 +58,10 @@ export function causeText(cause: Cause, hasPhases = false): CauseText {
   const { service, running, wanted } = cause;
   const { name, mode } = service.spec;
   // Omit the task count while an update stops a container: that container still counts as running.
-  const isStopping = cause.kind === 'shortfall' && cause.loss?.kind === 'update' && running >= wanted;
+  const isStopping =
+    cause.kind === 'shortfall' &&
+    [cause.loss, cause.other?.loss].some((loss) => loss?.kind === 'update') &&
+    running + (cause.other ? cause.names.length + cause.other.names.length : 1) > wanted;
   const summary = isJob(mode) || isStopping ? name : msg('serviceSummary', name, running, wanted);
   const [clause, ...details] = serviceParts(cause, hasPhases);
   return {
@@ -129,15 +131,17 @@ function quorumParts({ votes, locked, absent, hasNoManager }: QuorumCause): Part
 function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
   const { spec, updateStatus } = cause.service;
   switch (cause.kind) {
-    case 'shortfall':
+    case 'shortfall': {
+      const ofLosses = hasPhases ? firstLossParts(cause) : undefined;
       return [
-        ...((hasPhases && firstLossParts(cause)) || shortfallParts(cause)),
+        ...(ofLosses ?? shortfallParts(cause)),
         ...(updateStatus?.state === 'paused' && cause.obstacle.kind === 'no node'
           ? [msg('updateIsPausedToo')]
           : []),
-        ...otherLossDetails(cause),
+        ...otherLossDetails(cause, ofLosses !== undefined),
         ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
       ];
+    }
     case 'replaced':
       return [
         msg('wasReplaced', cause.task, lossClause(cause.loss, msg('itsPredecessor'))),
@@ -213,16 +217,34 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
 
 /** Undefined if the slots have had no task before, or if their wait never ends. */
 function firstLossParts(cause: Shortfall & ServiceCount): Parts | undefined {
-  const { names, loss, obstacle, hasHealthCheck } = cause;
+  const { names, loss, other, obstacle, hasHealthCheck } = cause;
   if (loss === undefined || isBlocked({ obstacle })) return undefined;
   const details = lossDetails(loss, cause);
+  const clause = titleClause(loss, names, cause);
   const isUnchecked = obstacle.kind === 'program starts' && !hasHealthCheck;
-  const isSaid = details.some(({ id }) => id === 'readyWithoutCheck');
+  const isSaid = [...details, ...otherLossDetails(cause, true)].some(({ id }) => id === 'readyWithoutCheck');
   return [
-    lossClause(loss, names[0] ?? ''),
+    other ? msg('andAlso', titleClause(other.loss, other.names, cause), clause) : clause,
     ...details,
     ...(isUnchecked && !isSaid ? [msg('readyWithoutCheck')] : []),
   ];
+}
+
+/** A loss, with the setting or placement that has let it cause an outage. */
+function titleClause(loss: Loss, names: readonly string[], cause: Shortfall & ServiceCount): Message {
+  if (loss.kind === 'machine' && cause.crowding?.places[1]?.tasks === 0)
+    return msg('ranAllReplicas', lossClause(loss, ''));
+  if (loss.kind !== 'update') return lossClause(loss, names[0] ?? '');
+  const rollout = rolloutOf(cause.service);
+  const { order, parallelism = 1 } = cause.service.spec[rollout] ?? {};
+  const clause = lossClause(loss, list(names, 3));
+  if (order === 'start-first')
+    return cause.hasHealthCheck ? clause : msg('uncheckedUpdateStops', list(names, 3));
+  const isBatch = parallelism !== 1 && cause.wanted > 1;
+  const flag = isBatch
+    ? `stop-first, --${rollout}-parallelism ${parallelism}`
+    : `--${rollout}-order stop-first`;
+  return msg('withFlag', clause, flag);
 }
 
 /**
@@ -321,10 +343,11 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   }
 }
 
-function otherLossDetails(cause: Shortfall & ServiceCount): readonly Message[] {
-  const { otherLoss: loss } = cause;
-  if (loss === undefined) return [];
-  return [msg('inAnotherSlot', lossClause(loss, taskName(loss.task))), ...lossDetails(loss, cause)];
+function otherLossDetails(cause: Shortfall & ServiceCount, isInTitle: boolean): readonly Message[] {
+  if (cause.other === undefined) return [];
+  const { loss, names } = cause.other;
+  const details = lossDetails(loss, cause);
+  return isInTitle ? details : [msg('inAnotherSlot', lossClause(loss, names[0] ?? '')), ...details];
 }
 
 /** Says where the replicas ran, and why there. */
@@ -416,6 +439,8 @@ export function lossClause(loss: Loss, who: string | Message): Message {
     case 'unhealthy':
       if (loss.mistake) return msg('testMistake', loss.mistake);
       return msg('healthCheckOpen', who, loss.command === '' ? '' : quote(loss.command), true);
+    case 'registry':
+      return msg('lacksRegistry', who, shortImage(loss.task.spec.container.image));
     case 'out of memory':
       return msg('runsOutOfMemory', who);
     case 'exit':
@@ -430,6 +455,7 @@ export function lossClause(loss: Loss, who: string | Message): Message {
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return updateDetails(cause);
+  if (loss.kind === 'registry' && cause.noRollback === 'action') return updateDetails(cause);
   if (loss.kind === 'new leader') return [msg('keepsOnlyNewTask')];
   if (loss.kind === 'error' && loss.unpushed) return [msg('pushElsewhere')];
   if (loss.kind === 'unhealthy') return [msg(loss.mistake ? 'testForms' : 'unhealthyIsStopped')];

@@ -26,14 +26,18 @@ export function phaseLines(
   const { shown, rest } = mainPhases(phases);
   const last = isEndless ? phases.at(-1) : undefined;
   const lengthOf = (seconds: number): string => timeText(Math.round(seconds) * second);
-  const lineOf = (length: string, { kind, task = '', awaited = '', setting, value = 0 }: Phase) => {
-    const flag = setting === undefined ? '' : `${setting} ${timeText(Math.round(value * second))}`;
-    return [length, catalogue.phase(kind, task, awaited, flag)] as const;
+  const textOf = ({ kind, task = '', awaited = '', setting, value = '' }: Phase): string => {
+    const argument = typeof value === 'string' ? value : timeText(Math.round(value * second));
+    return catalogue.phase(kind, task, awaited, setting === undefined ? '' : `${setting} ${argument}`);
   };
-  const lines = [
-    ...shown.flatMap((phase) => (phase.kind === last?.kind ? [] : [lineOf(lengthOf(phase.seconds), phase)])),
+  const { otherSlot } = phases.at(-1) ?? {};
+  const lines: readonly (readonly [length: string, text: string])[] = [
+    ...shown.flatMap((phase) =>
+      phase.kind === last?.kind ? [] : [[lengthOf(phase.seconds), textOf(phase)] as const],
+    ),
     ...(shown.length > 0 && rest >= 1 ? [[lengthOf(rest), catalogue.otherPhases()] as const] : []),
-    ...shown.flatMap((phase) => (phase.kind === last?.kind ? [lineOf('then', phase)] : [])),
+    ...shown.flatMap((phase) => (phase.kind === last?.kind ? [['then', textOf(phase)] as const] : [])),
+    ...(otherSlot ? [['', catalogue.otherSlot(textOf(otherSlot))] as const] : []),
   ];
   const width = Math.max(...lines.map(([length]) => length.length));
   return lines.map(([length, text]) => `${length.padStart(width)}  ${text}`);

@@ -70,6 +70,10 @@ export const edits = {
     ...spec,
     update: { ...defaultUpdateConfig, ...spec.update, ...change },
   }),
+  rollback: (change: Partial<UpdateConfig>) => (spec) => ({
+    ...spec,
+    rollback: { ...defaultUpdateConfig, ...spec.rollback, ...change },
+  }),
   /** Also for rollbacks, which would otherwise still run two tasks side by side. */
   stopFirst: () => (spec) => ({
     ...spec,

@@ -62,3 +62,14 @@ export function missedDependency({ phase, lacks, exitCode, behaviour }: Containe
   const hasExited = phase === 'exited' && exitCode === dependencyExitCode;
   return hasExited && behaviour.needs?.without === 'exits' ? lacks : undefined;
 }
+
+/** Whether a container that has ended as unhealthy would have passed its health check with more time. */
+export function wouldHavePassed({
+  behaviour: { health, serves },
+  startedAt,
+  finishedAt,
+}: Container): boolean {
+  const readyAfter =
+    health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
+  return readyAfter !== undefined && readyAfter > finishedAt - startedAt;
+}

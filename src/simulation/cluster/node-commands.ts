@@ -10,6 +10,7 @@ import type { Availability } from '../model/state.ts';
 import { assert } from '../sim/assert.ts';
 import type { World } from '../sim/world.ts';
 import { SwarmView } from './swarm-view.ts';
+import type { LoadBalancerConfig } from './traffic/load-balancer.ts';
 import type { RequestsNote, Stream } from './traffic/requests.ts';
 import type { NodeAnswer, NodeCommand, SwarmTypes, WithoutId } from './types.ts';
 
@@ -35,6 +36,8 @@ export class NodeCommands extends SwarmView {
   amendService: ((spec: ServiceSpec, isNew: boolean) => ServiceSpec) | undefined;
   /** The same for the settings of the swarm that a client updates. */
   amendSwarm: ((spec: ClusterSpec) => ClusterSpec) | undefined;
+  /** The same for each load balancer that is added. */
+  amendBalancer: ((config: LoadBalancerConfig) => LoadBalancerConfig) | undefined;
   /** Called with each command that expects an answer, before it enters the world. */
   onCommand: ((command: NodeCommand) => void) | undefined;
 

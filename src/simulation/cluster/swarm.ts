@@ -258,8 +258,8 @@ export class Swarm extends NodeCommands {
   }
 
   addLoadBalancer(name: string, config: Omit<LoadBalancerConfig, 'role' | 'addr'>): void {
-    const addr = this.#outsideAddress();
-    this.#apply({ kind: 'add', host: name, config: { role: 'load-balancer', addr, ...config } });
+    const given = { role: 'load-balancer', addr: this.#outsideAddress(), ...config } as const;
+    this.#apply({ kind: 'add', host: name, config: this.amendBalancer?.(given) ?? given });
   }
 
   /** The next address in order, unless a machine has changed to it. */

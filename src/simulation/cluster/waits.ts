@@ -4,10 +4,11 @@
 import { type AgentWait, waitOfTask } from '../agent/waits.ts';
 import type { Orchestrator, StopReason } from '../manager/orchestrator/orchestrator.ts';
 import type { UpdateFailure } from '../manager/orchestrator/update.ts';
+import { defaultUpdateMonitor } from '../model/defaults.ts';
 import { readClock } from '../sim/clock.ts';
 import type { SwarmState } from './swarm-view.ts';
 
-export { missedDependency } from '../agent/waits.ts';
+export { missedDependency, wouldHavePassed } from '../agent/waits.ts';
 export type { UpdateFailure };
 
 /** A wait that a timer ends. */
@@ -45,18 +46,27 @@ export function heartbeatWaitOf(swarm: SwarmState, nodeId: string): TimedWait | 
 }
 
 /** The updater's own pause: between two slots, or at its end, when it monitors the new tasks. */
-export function updaterWaitOf(
-  swarm: SwarmState,
-  serviceId: string,
-):
-  | { readonly kind: 'delay' | 'monitor'; readonly setting: number; readonly isRollback: boolean }
-  | undefined {
+export interface UpdaterWait {
+  readonly kind: 'delay' | 'monitor';
+  /** A delay that is at least as long as the monitor period prolongs that period. */
+  readonly decidedBy: 'delay' | 'monitor';
+  /** The value of that setting, in microseconds. */
+  readonly setting: number;
+  readonly isRollback: boolean;
+}
+
+export function updaterWaitOf(swarm: SwarmState, serviceId: string): UpdaterWait | undefined {
   const [update] = orchestratorsOf(swarm).flatMap(({ updates }) => updates.active.get(serviceId) ?? []);
   if (update === undefined) return undefined;
   const { phase, lanes, config, monitoringPeriod, rollingBack: isRollback } = update;
-  if (phase === 'monitoring') return { kind: 'monitor', setting: monitoringPeriod, isRollback };
-  const isDelaying = [...lanes.values()].some((lane) => lane.phase === 'delaying');
-  return isDelaying ? { kind: 'delay', setting: config.delay, isRollback } : undefined;
+  const byDelay = { decidedBy: 'delay', setting: config.delay, isRollback } as const;
+  if (phase === 'monitoring')
+    return monitoringPeriod === (config.monitor ?? defaultUpdateMonitor)
+      ? { kind: 'monitor', decidedBy: 'monitor', setting: monitoringPeriod, isRollback }
+      : { kind: 'monitor', ...byDelay };
+  return [...lanes.values()].some((lane) => lane.phase === 'delaying')
+    ? { kind: 'delay', ...byDelay }
+    : undefined;
 }
 
 export function agentWaitOf(swarm: SwarmState, machine: string, taskId: string): AgentWait | undefined {

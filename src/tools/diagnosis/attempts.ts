@@ -221,6 +221,8 @@ function amendmentOf(
           const amendSwarm = (): void => {
             session.swarm.amendSwarm = (given) =>
               changes.reduce((spec, each) => each.swarm?.(spec) ?? spec, given);
+            session.swarm.amendBalancer = (given) =>
+              changes.reduce((config, each) => each.balancer?.(config) ?? config, given);
           };
           amendSwarm();
           session.onWorldReplaced(amendSwarm);

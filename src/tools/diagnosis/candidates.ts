@@ -1,7 +1,8 @@
 // Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
 // more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
-import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/cause/cause.ts';
+import type { Cause, NoNode, ServiceCause, ServiceCount, Shortfall } from '../../lab/observe/cause/cause.ts';
+import { rolloutOf } from '../../lab/observe/quiescence.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -84,6 +85,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
   const spread = machines.zoneLabels.map(edit.spread);
   const loss = 'loss' in cause ? cause.loss : undefined;
   if (loss?.kind === 'out of memory') return [edit.moreMemory];
+  if (loss?.kind === 'registry') return [edit.startFirst, edit.oneMoreReplica];
   // `times` counts the consecutive tasks of a slot that ended in the same way, as in a crash loop.
   if (
     loss !== undefined &&
@@ -124,7 +126,10 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
           edit.higherFailureRatio(cause.failure),
       ];
     case 'not serving':
-      return [cause.how === 'hangs' && edit.healthCheck, cause.how === 'host port' && edit.ingress];
+      return [
+        (cause.how === 'hangs' || cause.how === 'early') && edit.healthCheck,
+        cause.how === 'host port' && edit.ingress,
+      ];
     case 'silent manager':
       return [edit.offManagers];
     case 'unreachable':
@@ -137,7 +142,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
 }
 
 function shortfallChanges(
-  { obstacle, loss, otherLoss }: Shortfall,
+  { obstacle, loss, other, service }: Shortfall & ServiceCount,
   edit: ServiceCandidates,
   spread: Candidates,
 ): Candidates {
@@ -145,11 +150,13 @@ function shortfallChanges(
   if ('mistake' in obstacle || (loss && 'mistake' in loss)) return [];
   if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
   if (obstacle.kind === 'no address') return [];
+  const isUpdate = loss?.kind === 'update' || other?.loss.kind === 'update';
   return [
     obstacle.kind === 'restart delay' && edit.restartDelay(defaultRestartDelay),
     obstacle.kind === 'program starts' && edit.healthCheck,
-    loss?.kind === 'update' && edit.oneAtATime,
-    (loss?.kind === 'update' || otherLoss?.kind === 'update') && edit.startFirst,
+    ...(isUpdate && rolloutOf(service) === 'rollback' ? edit.gentlerRollbacks : []),
+    isUpdate && edit.oneAtATime,
+    isUpdate && edit.startFirst,
     ...spread,
     edit.oneMoreReplica,
     edit.onePerNode,

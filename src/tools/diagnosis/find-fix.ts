@@ -47,9 +47,10 @@ export async function findFix(
     const cause = causeOfFailure(failed);
     const againstRaces = racesBehind(failed).flatMap((race) => changesAgainst(race, session));
     const ofCause = cause ? changesFor(cause, session, machines, service) : [];
-    // A shorter phase that is not enough by itself can still complete another change.
-    const ofPhases = changes.length > 0 ? savings.map(({ change }) => change) : [];
-    for (const change of [...againstRaces, ...ofPhases, ...ofCause])
+    const ofPhases = savings.map(({ change }) => change);
+    // A shorter phase that seems not to be enough by itself is likelier to complete another change.
+    const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
+    for (const change of [...againstRaces, ...others])
       enqueue(withChange(changes, change), [...replays, replay]);
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);

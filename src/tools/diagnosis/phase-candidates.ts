@@ -4,6 +4,7 @@ import { groupsOf } from '../../lab/base/groups.ts';
 import { byDescending } from '../../lab/base/order.ts';
 import { timeText } from '../../lab/base/time.ts';
 import type { Phase } from '../../lab/observe/outages/phases.ts';
+import { balancerInterval } from '../../lab/observe/outages/waits.ts';
 import { graceNormal } from '../../simulation/manager/dispatcher/nodes.ts';
 import {
   defaultClusterSpec,
@@ -29,6 +30,7 @@ function usualValues(
     ['--health-interval', [5 * second, edit.healthInterval]],
     ['--stop-grace-period', [defaultStopGracePeriod, edit.stopGracePeriod]],
     ['--dispatcher-heartbeat', [defaultClusterSpec.dispatcherHeartbeat, heartbeatPeriod]],
+    [balancerInterval, [2 * second, balancerChecks]],
     ['--update-delay', [0, () => edit.noUpdateDelay]],
     ['--update-monitor', [defaultUpdateMonitor, edit.monitor]],
   ]);
@@ -43,14 +45,23 @@ function heartbeatPeriod(period: number): Candidate {
   };
 }
 
+function balancerChecks(interval: number): Candidate {
+  return {
+    setting: balancerInterval,
+    text: `let the load balancer check more often (${balancerInterval} ${timeText(interval)})`,
+    balancer: (config) => ({ ...config, checkEvery: Math.min(interval, config.checkEvery) }),
+  };
+}
+
 /** The changes that shorten the phases, the largest saving first. */
 export function savingsIn(phases: readonly Phase[], edit: ServiceCandidates): readonly Saving[] {
   const usual = usualValues(edit);
-  return groupsOf(phases, ({ setting }) => setting ?? '')
+  const waits = phases.flatMap((phase) => [phase, ...(phase.otherSlot ? [phase.otherSlot] : [])]);
+  return groupsOf(waits, ({ setting }) => setting ?? '')
     .flatMap((alike) => {
       const [target = 0, changeTo] = usual.get(alike[0].setting ?? '') ?? [];
-      const saved = alike.map(({ seconds, value = 0 }) =>
-        value * second > target ? seconds * (1 - target / second / value) : 0,
+      const saved = alike.map(({ seconds, value }) =>
+        typeof value === 'number' && value * second > target ? seconds * (1 - target / second / value) : 0,
       );
       const seconds = saved.reduce((sum, each) => sum + each, 0);
       const change = seconds > 0 && changeTo?.(target);

@@ -10,6 +10,7 @@ import type { Typo } from '../../lab/observe/cause/cause.ts';
 import type { SettingKey } from '../../lab/observe/service-settings.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
+import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import type { UpdateFailure } from '../../simulation/cluster/waits.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
@@ -31,6 +32,7 @@ export interface Candidate {
   readonly text: string;
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly swarm?: (spec: ClusterSpec) => ClusterSpec;
+  readonly balancer?: (config: LoadBalancerConfig) => LoadBalancerConfig;
   /** What the change costs, as a clause. */
   readonly price?: string;
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
@@ -108,6 +110,10 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       editsAgainst(race, spec).map((edit) => offer(`keep ${name} out of the race ${race}`, edit)),
     stopFirst: offer(`update ${name} stop-first`, edits.stopFirst()),
     oneAtATime: offer(`update one task of ${name} at a time`, edits.update({ parallelism: 1 })),
+    gentlerRollbacks: [
+      offer(`roll back one task of ${name} at a time`, edits.rollback({ parallelism: 1 })),
+      isMovable && offer(`roll ${name} back start-first`, edits.rollback({ order: 'start-first' })),
+    ],
     noUpdateDelay: offer(`update ${name} without a delay`, edits.update({ delay: 0 })),
     // The long monitor period catches a version that fails only after a while.
     rollBack: offer(

@@ -251,7 +251,7 @@ describe('the odds', () => {
       faults: 'crash workers',
     });
     expect(unwrapped(String(await test.catch(inspect)))).toMatch(
-      /outage until worker1.* back, and then \d+s more .* waits for a suitable node why/,
+      /outage until worker1.* back, and then \d+s more .* waits for a suitable node .* why/,
     );
   });
 

@@ -24,6 +24,7 @@ import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
 import type {
   Cause,
+  Loss,
   Obstacle,
   ServiceCause,
   ServiceCount,
@@ -34,7 +35,7 @@ import type {
 import { crowdingOf } from './crowding.ts';
 import { faultLoss, lossOf, machineLoss } from './losses.ts';
 import { whyNoRollback } from './no-rollback.ts';
-import { gapOf } from './obstacles.ts';
+import { gapOf, ownObstacleOf } from './obstacles.ts';
 import { machineOutage, outagesOf } from './outages.ts';
 import { findUnreported } from './silence.ts';
 import {
@@ -219,15 +220,24 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[]): Shortfall | u
   }));
   const shared = loss?.kind === 'machine' ? { ...loss, outages } : loss;
   const tasks = [task, ...others.map((gap) => gap.task)] as const;
-  const otherLoss = loss && gaps.find((gap) => gap.loss !== undefined && gap.loss.kind !== loss.kind)?.loss;
+  const [other, ...alike] = gaps.filter((gap) => loss && gap.loss && !isSameEvent(gap.loss, loss));
+  const otherTasks = [other, ...alike].flatMap((gap) =>
+    gap && gap.loss?.kind === other?.loss?.kind ? gap.task : [],
+  );
   return {
     kind: 'shortfall',
     tasks,
     names: namesOf(scope, tasks),
     obstacle,
     ...(shared && { loss: shared }),
-    ...(otherLoss && { otherLoss }),
+    ...(other?.loss && { other: { loss: other.loss, names: namesOf(scope, otherTasks) } }),
   };
+}
+
+/** A lost machine is first unavailable, and its tasks count as given up once it is back. */
+export function isSameEvent(one: Loss, other: Loss): boolean {
+  const kindOf = ({ kind }: Loss): string => (kind === 'given up' ? 'machine' : kind);
+  return kindOf(one) === kindOf(other);
 }
 
 function withCrowding(
@@ -365,6 +375,8 @@ function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
 function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
   const containers = running.flatMap((task) => containerOf(scope, task) ?? []);
   if (containers.some(({ behaviour }) => behaviour.serves?.loopback)) return 'loopback';
+  const isEarly = (task: Task): boolean => ownObstacleOf(scope, task, [task])?.kind === 'program starts';
+  if (running.filter(shouldRun).some(isEarly)) return 'early';
   if (containers.some((container) => hangs(scope.swarm.world.now, container))) return 'hangs';
   if (containers.some(({ behaviour }) => behaviour.serves?.fails?.num)) return 'errors';
   const isBehindFirewall = (task: Task): boolean => {
@@ -373,21 +385,24 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
     return [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port));
   };
   if (running.some(isBehindFirewall)) return 'firewall';
-  if (hasDeadBackend(scope.swarm)) return 'balancer';
+  if (balancerWithDeadBackend(scope.swarm)) return 'balancer';
   const hasHostPort = scope.service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   return hasHostPort && running.length < scope.state.list('node').length ? 'host port' : undefined;
 }
 
-/** Whether an external load balancer has yet to notice that one of its machines is off or frozen. */
-function hasDeadBackend({ world }: SwarmState): boolean {
-  return world.hostNames().some((name) => {
+/** An external load balancer that has yet to notice that one of its machines is off or frozen. */
+export function balancerWithDeadBackend({
+  world,
+}: SwarmState): { name: string; checkEvery: number } | undefined {
+  for (const name of world.hostNames()) {
     const [config, memory] = [world.configOf(name), world.stateOf(name)];
-    if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') return false;
-    return config.backends.some(
-      ({ host }, i) =>
-        memory.backends[i]?.up && world.hasHost(host) && (!world.isUp(host) || world.isPaused(host)),
-    );
-  });
+    if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') continue;
+    const isLost = (host: string): boolean =>
+      world.hasHost(host) && (!world.isUp(host) || world.isPaused(host));
+    if (config.backends.some(({ host }, i) => memory.backends[i]?.up && isLost(host)))
+      return { name, checkEvery: config.checkEvery };
+  }
+  return undefined;
 }
 
 function unmountedPath({ service }: ServiceScope): { readonly unmounted?: string } {

@@ -53,7 +53,7 @@ export type ServiceCause = ServiceCount &
     /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
     | {
         readonly kind: 'not serving';
-        readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
+        readonly how: 'loopback' | 'early' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
       }
     /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
@@ -93,8 +93,8 @@ export interface Shortfall {
   readonly loss?: Loss;
   readonly obstacle: Obstacle;
   readonly crowding?: Crowding;
-  /** Why the tasks of further empty slots have ended, if that is another kind of loss. */
-  readonly otherLoss?: Loss;
+  /** Further empty slots, whose tasks have ended for another reason. */
+  readonly other?: { readonly loss: Loss; readonly names: readonly string[] } | undefined;
 }
 
 /** The replicas were spread so unevenly that the lost machines had more than their share. */
@@ -137,6 +137,8 @@ export interface UnreportedTask extends Silence {
 export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
   | { readonly kind: 'node left' | 'update' | 'out of memory' }
+  /** Its machine lacks the image, and the registry is down. */
+  | { readonly kind: 'registry' }
   | { readonly kind: 'exit'; readonly code: number }
   /** The task was stopped for a reason that no longer applies. `restart`: of its machine or engine. */
   | { readonly kind: 'given up'; readonly machine: string; readonly why?: 'node down' | 'drain' | 'restart' }

@@ -1,6 +1,7 @@
 // Why a task has ended, or was told to stop: its "loss". The orchestrator and the agent say why, as long as they
 // remember it (cluster/waits.ts).
 
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { missedDependency, stopReasonOf } from '../../../simulation/cluster/waits.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -50,6 +51,13 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   if (address !== undefined) return { ...base, kind: 'dependency', address };
   const removed = removedFile(scope, task);
   if (removed !== undefined) return { ...base, kind: 'removed file', ...removed };
+  if (
+    state === TaskState.Rejected &&
+    container === undefined &&
+    machineOf(scope, task) !== '' &&
+    lacksRegistry(scope, task)
+  )
+    return { ...base, kind: 'registry' };
   const unpushed =
     state === TaskState.Rejected ? findUnpushed(scope.swarm.world, task.spec.container.image) : undefined;
   if (unpushed && !unpushed.machines.includes(machineOf(scope, task)))
@@ -89,6 +97,13 @@ export function machineLoss(scope: ServiceScope, task: Task): Loss | undefined {
     return { kind: 'node left', task, times: 1 };
   const outages = outagesOf(swarm, [node]).filter((outage) => outage.state !== 'paused');
   return outages.length === 0 ? undefined : { kind: 'machine', task, times: 1, outages };
+}
+
+function lacksRegistry(scope: ServiceScope, task: Task): boolean {
+  const { swarm } = scope;
+  const registry = swarm.world.configOf(registryHost);
+  const hasPulled = swarm.memoryOf(machineOf(scope, task))?.agent?.tasks.get(task.id)?.pull === 'ended';
+  return hasPulled && registry.role === 'registry' && registry.state.down;
 }
 
 function removedFile({ state }: ServiceScope, { spec: { container } }: Task) {

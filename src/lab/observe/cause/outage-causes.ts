@@ -4,18 +4,21 @@
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import type { Cause } from './cause.ts';
-import { isBlocked } from './cause-of.ts';
+import { isBlocked, isSameEvent } from './cause-of.ts';
 
 /**
  * The cause that the most readings have. Of those readings, it returns the latest with the fewest running tasks.
  * @param readings at equal intervals, oldest first
  */
 export function longestCause(readings: readonly Cause[]): Cause | undefined {
+  const hasFailedRequests = readings.some(({ kind }) => kind === 'not serving');
   const [longest] = groupsOf(readings.toReversed(), phaseOf).toSorted(
     byDescending(
       ([{ kind }]) => kind !== 'unknown',
       // A finished replacement is only history, which a condition with a window goes on seeing.
       ([{ kind }]) => kind !== 'replaced',
+      // That an update is in progress says less than how its requests have failed.
+      ([{ kind }]) => kind !== 'updating' || !hasFailedRequests,
       ({ length }) => length,
     ),
   );
@@ -28,8 +31,9 @@ export function longestCause(readings: readonly Cause[]): Cause | undefined {
   const crowding = earlier.find((each) => each.crowding !== undefined)?.crowding;
   // The loss is what went wrong first, unless the tasks keep ending in one way.
   const first = earlier.find(({ names, loss }) => loss && names.some((name) => worst.names.includes(name)));
-  const loss = isCrashLoop(worst) ? undefined : first?.loss;
-  return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }) };
+  const loss = (isCrashLoop(worst) ? undefined : first?.loss) ?? worst.loss;
+  const other = [first?.other, worst.other].find((each) => each && loss && !isSameEvent(each.loss, loss));
+  return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }), other };
 }
 
 /** The cause of an outage that goes on. If its last cause will not pass by itself, that one takes the most time. */
@@ -43,7 +47,7 @@ export function isLasting(cause: Cause): boolean {
   if (cause.kind === 'no quorum')
     return cause.hasNoManager ?? (cause.votes !== undefined && cause.absent.length > 0);
   if (cause.kind === 'shortfall') return isBlocked(cause);
-  if (cause.kind === 'not serving') return cause.how !== 'balancer';
+  if (cause.kind === 'not serving') return cause.how !== 'balancer' && cause.how !== 'early';
   if (cause.kind === 'updating') return cause.lost !== undefined;
   return cause.kind !== 'replaced' && cause.kind !== 'unknown';
 }

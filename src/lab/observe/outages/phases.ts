@@ -30,7 +30,10 @@ export type PhaseKind =
   | 'paused'
   | 'hang'
   | 'short run'
+  | 'crash loop'
+  | 'registry'
   | 'routing'
+  | 'load balancer'
   | 'update delay'
   | 'update monitor'
   | 'update stopped'
@@ -42,12 +45,14 @@ export interface Phase {
   readonly seconds: number;
   /** The flag that decides its length, such as `--restart-delay`. Absent if no setting does. */
   readonly setting?: string;
-  /** The value of that setting, in seconds. */
-  readonly value?: number;
+  /** The value of that setting: a number of seconds, or a string if it is no duration. */
+  readonly value?: number | string;
   /** The task that waits, such as `web.1`. Absent if the wait is not that of one task. */
   readonly task?: string;
   /** The machine, image or address that is waited for. */
   readonly awaited?: string;
+  /** Only in the last phase: the longest wait of another slot that is still empty, and could have ended the outage. */
+  readonly otherSlot?: Phase;
 }
 
 /** An outage that has ended, or the part of one that has been observed. */
@@ -58,7 +63,7 @@ export interface OutagePhases {
 }
 
 /** Something that a service is waiting for at one moment. */
-export interface Wait extends Omit<Phase, 'seconds'> {
+export interface Wait extends Omit<Phase, 'seconds' | 'otherSlot'> {
   /** The waits of one slot follow each other. Empty for a wait of the whole service. */
   readonly slot: string;
   /** Tells it from other waits of its kind, such as the ID of its task. */
@@ -95,8 +100,9 @@ export function logWaits(log: WaitLog, waits: readonly Wait[], { world }: SwarmS
   log.open = waits.map((wait) => {
     const key = `${wait.kind} ${wait.slot} ${wait.id}`;
     const known = log.latest.get(key);
-    // A new leader continues a restart delay, so that delay has run beside the election.
-    const isKnown = known !== undefined && (before.has(known) || wait.kind === 'restart delay');
+    // A new leader continues a restart delay, so that delay has run beside the election. A loop outlasts short runs.
+    const isKnown =
+      known !== undefined && (before.has(known) || wait.kind === 'restart delay' || isLoop(wait));
     const span = isKnown ? known : { wait, from: world.now, to: world.now, dueAt: undefined };
     if (!isKnown) log.spans.push(span);
     if (wait.timer !== undefined && (!isKnown || wait.timer !== span.wait.timer))
@@ -111,27 +117,69 @@ export function logWaits(log: WaitLog, waits: readonly Wait[], { world }: SwarmS
 }
 
 /** @param to the end of the outage or, unless it `isOver`, of its observation */
-export function phasesOf({ spans }: WaitLog, from: number, to: number, isOver: boolean): readonly Phase[] {
+export function phasesOf(log: WaitLog, from: number, to: number, isOver: boolean): readonly Phase[] {
+  const spans = log.spans.filter(({ wait }) => !isLoop(wait));
   const path: Phase[] = [];
   let next: Span | undefined;
+  let lastOfSlot: Span | undefined;
   for (let end = to; end > from; ) {
-    const isLast = end === to;
-    const [span] = spans
+    const isOpen = end === to && !isOver;
+    const [step] = spans
       .filter((each) => each.from < end && each.to >= end)
       .sort(
         byDescending(
           ({ wait }) => wait.slot === next?.wait.slot,
-          ({ wait }) => isLast && !isOver && wait.isLasting === true,
+          ({ wait }) => isOpen && wait.isLasting === true,
           (each) => each.to === end,
           ({ wait }) => wait.slot === '',
           (each) => -each.from,
         ),
       );
-    const start = Math.max(from, startOf(span, spans, end, isLast && !isOver));
+    const loop = isOpen ? loopAround(step, log.spans) : undefined;
+    const span = loop ?? step;
+    const start = Math.max(from, loop?.from ?? startOf(span, spans, end, isOpen));
     addBefore(path, { ...describe(span, next, end), seconds: (end - start) / second });
+    if (span?.wait.slot !== '') lastOfSlot ??= span;
     [next, end] = [span, start];
   }
-  return path;
+  const last = path.at(-1);
+  const otherSlot = lastOfSlot && otherSlotOf(spans, lastOfSlot.wait.slot, path, from, to);
+  return last && otherSlot ? path.with(-1, { ...last, otherSlot }) : path;
+}
+
+/** A loop is a phase only while it goes on. Once it has ended, its single waits have decided when. */
+function isLoop({ kind }: Wait): boolean {
+  return kind === 'crash loop' || kind === 'registry';
+}
+
+/** The loop in which a wait is only one step. */
+function loopAround(step: Span | undefined, spans: readonly Span[]): Span | undefined {
+  if (step === undefined || step.wait.isLasting) return undefined;
+  const { slot, kind } = step.wait;
+  return spans.findLast(
+    ({ wait, to }) =>
+      isLoop(wait) &&
+      (wait.slot === slot || kind === 'short run') &&
+      !spans.some((each) => each.wait.slot === wait.slot && each.to > to),
+  );
+}
+
+/** Undefined unless a setting that no phase names has kept another slot empty for most of the outage, and to its end. */
+function otherSlotOf(
+  spans: readonly Span[],
+  slot: string,
+  path: readonly Phase[],
+  from: number,
+  to: number,
+): Phase | undefined {
+  const empty = new Set(spans.flatMap((each) => (each.from < to && each.to >= to ? each.wait.slot : [])));
+  const lengthOf = (span: Span): number => Math.min(to, span.to) - Math.max(from, span.from);
+  const [longest] = spans
+    .filter(({ wait }) => wait.slot !== slot && wait.slot !== '' && empty.has(wait.slot))
+    .filter(({ wait }) => wait.setting !== undefined && !path.some(({ setting }) => setting === wait.setting))
+    .filter((each) => 2 * lengthOf(each) > to - from)
+    .sort(byDescending(lengthOf));
+  return longest && { ...describe(longest, undefined, to), seconds: lengthOf(longest) / second };
 }
 
 /**

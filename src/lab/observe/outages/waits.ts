@@ -15,7 +15,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import type { Obstacle } from '../cause/cause.ts';
-import { type Question, serviceCause, wantedSlots } from '../cause/cause-of.ts';
+import { balancerWithDeadBackend, type Question, serviceCause, wantedSlots } from '../cause/cause-of.ts';
 import { ownObstacleOf, restartObstacle } from '../cause/obstacles.ts';
 import { isLasting } from '../cause/outage-causes.ts';
 import { machineOutage } from '../cause/outages.ts';
@@ -23,7 +23,16 @@ import { silenceOf } from '../cause/silence.ts';
 import { containerOf, machineOf, type ServiceScope, type Slot, slotsOf } from '../cause/slots.ts';
 import { quorumCause } from '../cause/votes.ts';
 import { shouldRun } from '../converged.ts';
+import {
+  constraintSetting,
+  crashLoopWait,
+  nodeWait,
+  restartWait,
+  stoppedUpdateWait,
+} from './lasting-waits.ts';
 import type { Wait } from './phases.ts';
+
+export const balancerInterval = 'lab balancer --health-interval';
 
 type Step = Omit<Wait, 'slot' | 'id'> & { readonly id?: string };
 
@@ -40,19 +49,30 @@ export function waitsOf(swarm: SwarmState, question: Question): readonly Wait[] 
   const ofService = (step: Step | undefined): Wait[] => (step ? [{ ...step, slot: '', id: '' }] : []);
   if (state === undefined || service === undefined) return ofService(quorum);
   const scope = { swarm, state, service, quorum, about: question.about };
+  if (scope.about === 'surplus') return ofService(surplusStep(scope, question));
   const slots = wantedSlots(scope, slotsOf(scope)).map((slot) => slotWaits(scope, slot));
   const waits = slots.flatMap((each) => each.waits);
   if (scope.about === 'requests' && slots.some(({ serves }) => serves))
     // While a task serves, requests fail only at tasks that get them too early or too long.
     return waits.some(({ kind }) => kind === 'program start' || kind === 'dependency' || kind === 'hang')
       ? waits
-      : [...waits, ...ofService({ kind: 'routing' })];
+      : [...waits, ...ofService(routingStep(swarm))];
   return waits.length > 0 ? waits : ofService(serviceStep(scope, question));
 }
 
 function quorumStep(swarm: SwarmState): Step | undefined {
   const cause = quorumCause(swarm);
   return cause && (isLasting(cause) ? { kind: 'no quorum', isLasting: true } : { kind: 'election' });
+}
+
+function routingStep(swarm: SwarmState): Step {
+  const balancer = balancerWithDeadBackend(swarm);
+  if (balancer === undefined) return { kind: 'routing' };
+  return {
+    kind: 'load balancer',
+    awaited: balancer.name,
+    ...settingOf(balancerInterval, balancer.checkEvery),
+  };
 }
 
 function settingOf(setting: string, microseconds: number): Pick<Step, 'setting' | 'value'> {
@@ -62,15 +82,30 @@ function settingOf(setting: string, microseconds: number): Pick<Step, 'setting' 
 /** What a service waits for while none of its tasks does. */
 function serviceStep(scope: Scope, question: Question): Step | undefined {
   const cause = serviceCause(scope, question);
-  if (cause.kind === 'too few wanted') return { kind: 'no node', isLasting: true };
-  if (cause.kind === 'update stopped') return { kind: 'update stopped', isLasting: true };
+  const { mode, task } = scope.service.spec;
+  if (cause.kind === 'too few wanted')
+    return {
+      kind: 'no node',
+      isLasting: true,
+      ...(mode.kind === 'global' && constraintSetting(task.placement.constraints)),
+    };
+  if (cause.kind === 'update stopped') return stoppedUpdateWait(cause);
   if (cause.kind === 'silent manager') return { kind: 'silent manager', awaited: cause.machine };
-  if (cause.kind === 'updating' && cause.lost) return { kind: 'machine', isLasting: true };
+  const [awaited] = (cause.kind === 'updating' && cause.lost?.outages[0]?.machines) || [];
+  if (awaited !== undefined) return { kind: 'machine', awaited, isLasting: true };
   const pause = updaterWaitOf(scope.swarm, scope.service.id);
   if (pause === undefined)
     return scope.quorum ?? (cause.kind === 'updating' ? { kind: 'scheduling' } : undefined);
-  const flag = `--${pause.isRollback ? 'rollback' : 'update'}-${pause.kind}`;
+  const flag = `--${pause.isRollback ? 'rollback' : 'update'}-${pause.decidedBy}`;
   return { kind: `update ${pause.kind}`, ...settingOf(flag, pause.setting) };
+}
+
+/** What keeps a container running that the service has too many. */
+function surplusStep(scope: Scope, question: Question): Step | undefined {
+  const cause = serviceCause(scope, question);
+  if (cause.kind !== 'surplus') return undefined;
+  if (cause.isCutOff) return { kind: 'machine', awaited: cause.machine, isLasting: true };
+  return { task: cause.name, ...(stopStep(scope, cause.task) ?? scope.quorum ?? { kind: 'scheduling' }) };
 }
 
 function slotWaits(scope: Scope, slot: Slot): { readonly serves: boolean; readonly waits: readonly Wait[] } {
@@ -82,14 +117,17 @@ function slotWaits(scope: Scope, slot: Slot): { readonly serves: boolean; readon
   const serves = tasks.some(({ steps }) => steps.length === 0);
   // The new task of a start-first update adds nothing to the count of its slot.
   const counted = serves && scope.about === undefined ? [] : tasks;
+  const waitOf = (task: Task, step: Step, id: string): Wait => ({
+    task: taskName(task, machineOf(scope, task)),
+    ...step,
+    slot: String(task.slot || task.nodeId),
+    id,
+  });
   const waits = counted.flatMap(({ task, steps }) =>
-    steps.map((step) => ({
-      task: taskName(task, machineOf(scope, task)),
-      ...step,
-      slot: String(task.slot || task.nodeId),
-      id: `${task.id} ${step.id ?? ''}`,
-    })),
+    steps.map((step) => waitOf(task, step, `${task.id} ${step.id ?? ''}`)),
   );
+  const loop = serves ? undefined : crashLoopWait(scope, slot);
+  if (loop !== undefined) waits.push(waitOf(slot[0], loop, String(slot[0].specVersion)));
   return { serves, waits };
 }
 
@@ -139,8 +177,10 @@ function ownStep(scope: Scope, task: Task, obstacle: Obstacle): Step | undefined
   const agent = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
   switch (obstacle.kind) {
     case 'no node':
-    case 'no address':
+      return nodeWait(scope, task);
     case 'not restarted':
+      return restartWait(task);
+    case 'no address':
     case 'paused':
       return { kind: obstacle.kind, isLasting: true };
     case 'not retried':

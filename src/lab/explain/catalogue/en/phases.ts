@@ -24,7 +24,10 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     paused: `the container of ${task} is paused`,
     hang: `the program of ${task} hangs`,
     'short run': 'the condition holds, but only briefly',
-    routing: 'a task serves, but requests do not reach it',
+    'crash loop': `${task} fails and is restarted, again and again`,
+    registry: `${task} waits for the registry`,
+    'load balancer': `${awaited} has yet to notice a lost machine`,
+    routing: 'a task serves, but requests do not succeed reliably',
     'update delay': 'the update pauses between tasks',
     'update monitor': 'the update monitors its new tasks',
     'update stopped': 'the update is paused or rolled back',
@@ -36,6 +39,7 @@ export const phases = {
   /** @param flag the setting with its value; empty if there is none */
   phase: (kind: PhaseKind, task: string, awaited: string, flag: string) =>
     `${clauses(task, awaited)[kind]}${flag && ` (${flag})`}`,
+  otherSlot: (wait: string) => `in another slot, ${wait}`,
   otherPhases: () => 'other steps',
   outageLine: (length: string, isOver: boolean) =>
     isOver ? `Last outage, ${length}:` : `No task has served for ${length}:`,

@@ -28,6 +28,7 @@ const absences = {
 
 const notServing = {
   loopback: 'its program listens only on 127.0.0.1',
+  early: 'a new task gets requests before its program listens, because no health check holds it back',
   hangs: 'its program accepts connections, and does not respond',
   errors: 'its program answers requests with an error',
   firewall: 'a firewall on its machine blocks the ports of overlay networks',
@@ -137,6 +138,11 @@ export const reasons = {
       'no preference': `Swarm ignores zones without --placement-pref spread=${label}`,
       'never moved': 'Swarm does not move running tasks to a machine that becomes available',
     })[why],
+  andAlso: (one: string, other: string) => `${one}, and ${other}`,
+  withFlag: (clause: string, flag: string) => `${clause} (${flag})`,
+  uncheckedUpdateStops: (tasks: string) => `an update without a health check has stopped ${tasks}`,
+  ranAllReplicas: (clause: string) => `${clause}, and ran all its replicas`,
+  lacksRegistry: (task: string, image: string) => `${task} cannot pull ${image} while the registry is down`,
   inAnotherSlot: (loss: string) => `Another slot is empty too, because ${loss}.`,
   startsSlowly: (task: string) => `the container of ${task} is starting`,
   pullsImage: (task: string, image: string) => `${task} waits for the pull of ${image}`,

@@ -26,7 +26,10 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     paused: zh`${task} 的容器已暂停`,
     hang: zh`${task} 的程序卡住`,
     'short run': '条件成立，但只持续了一会儿',
-    routing: '有任务在提供服务，但请求到不了它',
+    'crash loop': zh`${task} 反复失败并重启`,
+    registry: zh`${task} 等待镜像仓库`,
+    'load balancer': zh`${awaited} 还没有发现有机器已失联`,
+    routing: '有任务在提供服务，但请求还不能稳定成功',
     'update delay': '更新在任务之间等待',
     'update monitor': '更新监控新任务',
     'update stopped': '更新已暂停或已回滚',
@@ -36,6 +39,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
 
 export const phases: typeof english = {
   phase: (kind, task, awaited, flag) => `${clauses(task, awaited)[kind]}${flag && `（${flag}）`}`,
+  otherSlot: (wait) => zh`在另一个槽位，${wait}`,
   otherPhases: () => '其他步骤',
   outageLine: (length, isOver) =>
     isOver ? zh`上一次中断，${length}：` : zh`已有 ${length} 没有任务提供服务：`,

@@ -25,6 +25,7 @@ const absences = {
 
 const notServing = {
   loopback: '它的程序只监听 127.0.0.1',
+  early: '没有健康检查把关，新任务在程序开始监听之前就收到了请求',
   hangs: '它的程序接受连接，但不响应',
   errors: '它的程序对请求返回错误',
   firewall: '它所在机器的防火墙挡住了 overlay 网络的端口',
@@ -118,6 +119,11 @@ export const reasons: typeof english = {
       'no preference': zh`没有 --placement-pref spread=${label} 时，Swarm 不考虑区域`,
       'never moved': 'Swarm 不会把运行中的任务移到新近可用的机器上',
     })[why],
+  andAlso: (one, other) => zh`${one}，而且${other}`,
+  withFlag: (clause, flag) => `${clause}（${flag}）`,
+  uncheckedUpdateStops: (tasks) => zh`没有健康检查的更新停止了 ${tasks}`,
+  ranAllReplicas: (clause) => `${clause}，而它的所有副本都在那里`,
+  lacksRegistry: (task, image) => zh`镜像仓库不可用，${task} 无法拉取 ${image}`,
   inAnotherSlot: (loss) => zh`还有一个槽位也是空的，因为${loss}。`,
   startsSlowly: (task) => zh`${task} 的容器正在启动`,
   pullsImage: (task, image) => zh`${task} 在等待拉取 ${image}`,
