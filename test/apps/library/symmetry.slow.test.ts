@@ -125,3 +125,14 @@ test('the four workers start their tasks in every order', inBothTiers, () => {
   }
   expect(orders.size).toBe(24);
 });
+
+test('each service of a stack can be the one that gets the only room', () => {
+  const service = '{ image: nginx, deploy: { resources: { reservations: { memory: 5G } } } }';
+  const winnerWith = (seed: number): string => {
+    const lab = createLab({ managers: 1, workers: 0, seed });
+    lab.docker('stack deploy -c - s', { stdin: `services: { a: ${service}, b: ${service} }` });
+    lab.wait('10s');
+    return ['s_a', 's_b'].filter((name) => lab.alive(name).length === 1).join();
+  };
+  expect(new Set(Array.from({ length: 12 }, (_, i) => winnerWith(2 + i)))).toEqual(new Set(['s_a', 's_b']));
+});
