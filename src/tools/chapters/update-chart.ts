@@ -82,10 +82,17 @@ function statesIn(bars: readonly Bar[], from: number, to: number): readonly (rea
   );
 }
 
-/** A failure, a gap or an overlap fills its cell however short it is, because it is what tells updates apart. */
-function cellOf(bars: readonly Bar[], from: number, to: number): Cell {
-  if (bars.some(({ verdict, ended = from }) => verdict !== undefined && ended > from && ended <= to))
-    return 'failed';
+function failsIn(bars: readonly Bar[], from: number, to: number): boolean {
+  return bars.some(({ verdict, ended = from }) => verdict !== undefined && ended > from && ended <= to);
+}
+
+/**
+ * A failure, a gap or an overlap fills its cell however short it is, because it is what tells updates apart.
+ * @param next the end of the next cell. If a failure fills that, this cell shows the overlap that it would hide
+ */
+function cellOf(bars: readonly Bar[], from: number, to: number, next: number): Cell {
+  if (failsIn(bars, from, to)) return 'failed';
+  if (failsIn(bars, to, next) && statesIn(bars, to, next).some(({ length }) => length > 1)) return 'both';
   const counts = statesIn(bars, from, to).map(({ length }) => length);
   const [task] = runningAt(bars, to);
   if (task === undefined || counts.includes(0)) return 'none';
@@ -121,7 +128,9 @@ export function updateChart(
   const first = Math.floor((from - start) / step);
   const slots = lanes.map(({ name, tasks }) => ({
     name,
-    cells: Array.from({ length }, (_, i) => (i < first ? 'earlier' : cellOf(tasks, edge(i - 1), edge(i)))),
+    cells: Array.from({ length }, (_, i) =>
+      i < first ? 'earlier' : cellOf(tasks, edge(i - 1), edge(i), edge(i + 1)),
+    ),
   }));
   const bars = lanes.flatMap(({ tasks }) => tasks);
   const counts = statesIn(bars, from, to).map((running) => running.length);

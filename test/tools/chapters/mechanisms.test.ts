@@ -259,3 +259,27 @@ test('a pre-vote is named, and a repair without effect is left out', () => {
   });
   expect(last).toMatch(/Look\s+\+0.0s manager2 is cut off.*manager2 holds a pre-vote/s);
 });
+
+test('a new task that exits at once is still drawn beside the old one', () => {
+  const { rows } = update('--update-order start-first', '--exit 1 --after 0s');
+  expect(rows).toContainEqual(expect.stringMatching(/^-+~*\+x/));
+});
+
+test.each([
+  ['has not reported to the new leader yet', '', /leads in term(?:(?!no node fits).)*web 4\/4/s],
+  [
+    'never reports',
+    'lab crash worker3',
+    /mark worker3 as down\.\s+(\+\S+ )?Tasks of web are pending: no node fits/,
+  ],
+])('after an election, a task is pending only if no node fits: its node %s', (_, fault, expected) => {
+  const { last } = storyOf(`lab cluster --managers 2 --workers 3
+    docker service create --name web --replicas 3 --constraint node.hostname==worker3 nginx:1
+    lab crash manager2
+    docker service scale -d web=4 || true
+    sleep 30
+    ${fault}
+    lab say Return; lab restart manager2; sleep 70`);
+  expect(last).toMatch(expected);
+  expect(last).not.toMatch(/no node fits.*as down/s);
+});

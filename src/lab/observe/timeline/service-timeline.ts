@@ -4,7 +4,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
-import { isUnusable } from '../../../simulation/manager/orchestrator/placement.ts';
+import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -55,6 +55,8 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
   readonly #lastFailureAt = new Map<string, number>();
   /** The IDs of services with tasks for which no node fits. */
   readonly #pending = new Set<string>();
+  /** The IDs of services with such tasks, for which a node may fit once the leader has heard from it. */
+  readonly #awaitingNodes = new Set<string>();
   /** The services whose last entry says that a task is pending. */
   readonly #wasPending = new Set<string>();
 
@@ -197,6 +199,11 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
     this.#log.record({ what: 'moved', from, to: [to], tasks: [name] });
   }
 
+  /** Call it when a node is marked down. */
+  loseNode(): void {
+    for (const id of this.#awaitingNodes) this.#touched.add(id);
+  }
+
   touchAll(): void {
     for (const { id } of storesOf(this.#swarm).flatMap((state) => state.list('service')))
       this.#touched.add(id);
@@ -215,7 +222,9 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
       }
       const tasks = state.tasksOfService(id);
       const wanted = countTasks(service, tasks).desired;
+      this.#awaitingNodes.delete(id);
       if (!tasks.some((task) => isUnschedulable(state, task))) this.#pending.delete(id);
+      else if (awaitsNode(state, service)) this.#awaitingNodes.add(id);
       else if (!this.#pending.has(id)) {
         this.#pending.add(id);
         this.#wasPending.add(id);
@@ -259,6 +268,18 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
 /** The store of each swarm that the managers form. */
 export function storesOf(swarm: Swarm): readonly Reader[] {
   return raftGroups(swarm).map(({ state }) => state);
+}
+
+/** After an election, every node is unknown until it reports to the new leader. */
+function awaitsNode(state: Reader, { spec }: Service): boolean {
+  return state
+    .list('node')
+    .some(
+      (node) =>
+        node.status.state === 'unknown' &&
+        node.spec.availability === 'active' &&
+        meetsConstraints(spec.task.placement.constraints, node),
+    );
 }
 
 function hostOf(state: Reader, { nodeId }: Task): string {

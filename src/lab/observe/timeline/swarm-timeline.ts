@@ -175,7 +175,10 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
   }
 
   #record(entry: UntimedEvent): void {
-    if (entry.what === 'believed' && entry.belief === 'down') this.losses += 1;
+    if (entry.what === 'believed' && entry.belief === 'down') {
+      this.losses += 1;
+      this.#services.loseNode();
+    }
     const event = { at: this.#log.now, ...entry };
     this.#log.entries.push(event);
     this.onEvent(event);
