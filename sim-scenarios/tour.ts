@@ -33,10 +33,13 @@ export default {
     const leader = lab.untilLeader();
     lab.expectEqual('the number of managers', lab.managers().length, 3);
 
-    lab.say('A service keeps copies of a container running. Each copy is a task, and web gets four.', {
-      subject: 'service web',
-      zh: '服务让一个容器的若干副本保持运行。每个副本是一个任务，web 有四个。',
-    });
+    lab.say(
+      'A service keeps copies of a container running. Each copy is a task, and web gets four. The managers first copy the command into their logs, so that a crash cannot lose it.',
+      {
+        subject: 'service web',
+        zh: '服务让一个容器的若干副本保持运行。每个副本是一个任务，web 有四个。管理节点先把这条命令复制到各自的日志中，这样宕机也不会丢失它。',
+      },
+    );
     lab.service.create('web', { image: 'nginx:1.27', replicas: 4, update: { delay: '4s' } });
     lab.untilConverged('web');
     lab.expectEqual(
@@ -128,6 +131,7 @@ export default {
     lab.expect('web.running = 4');
 
     lab.say(`${leader} returns as a follower in the new term. It gets its global task, but no task of web.`, {
+      subject: ['service agent', 'service web'],
       zh: `${leader} 恢复后成为新任期中的跟随者。它得到全局服务的任务，但 web 的任务不会迁回。`,
     });
     const beforeReturn = webTasks();

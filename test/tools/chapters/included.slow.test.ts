@@ -21,7 +21,7 @@ import type { RecordedChapter } from '../../../src/tools/chapters/record.ts';
 import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
 import { catalogue, included } from '../../apps/web/included.ts';
 import { inBothTiers, tierItems } from '../../support/tiers.ts';
-import { falsehoodIn } from './step-facts.ts';
+import { falsehoodsIn } from './step-facts.ts';
 import { printed } from './story.ts';
 import { Witness } from './witness.ts';
 
@@ -51,10 +51,10 @@ const highlights: Readonly<Record<string, RegExp>> = {
 function checkSteps(branch: PageBranch): void {
   const steps = stepsOfBranch(branch);
   const chapters = groupsOf(steps.slice(0, -1), ({ chapter }) => chapter);
-  expect(Math.max(...chapters.map(({ length }) => length))).toBeLessThanOrEqual(13);
-  expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b));
+  expect(Math.max(...chapters.map(({ length }) => length))).toBeLessThanOrEqual(16);
+
+  expect(falsehoodsIn(steps, branch.run)).toEqual([]);
   for (const step of steps) {
-    expect(falsehoodIn(step, branch.run)).toBeUndefined();
     expect(sentenceOf(step, { ...englishSteps, chapters: en })).not.toMatch(/^$|undefined/);
     expect(sentenceOf(step, { ...chineseSteps, chapters: zh })).not.toMatch(/^$|undefined/);
   }

@@ -1,4 +1,4 @@
-// The steps of a run. included.slow.test.ts checks the number and the facts of the steps of included scenarios.
+// The steps of a run. generated-steps.slow.test.ts and included.slow.test.ts check their facts.
 
 import { assert, expect, test } from 'vitest';
 import type { WorldSource } from '../../../src/apps/web/protocol.ts';
@@ -9,7 +9,7 @@ import { subjectLine } from '../../../src/lab/observe/view-model/subject.ts';
 import { chapterTexts } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
 import { stepTexts } from '../../../src/tools/chapters/catalogue/en/steps.ts';
 import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
-import type { Step } from '../../../src/tools/chapters/steps/step.ts';
+import { machinesOf, type Step } from '../../../src/tools/chapters/steps/step.ts';
 import { storyOf } from './story.ts';
 
 async function stepsIn(
@@ -91,7 +91,7 @@ test('repeated failures are counted over the run, and then decide the placement'
     lab say Fail; docker service scale -d web=2; sleep 60
     lab say Avoid; lab kill web manager1; sleep 10`);
   expect(sentences(steps).join(' ')).toMatch(
-    /web.2 on worker1 has failed 5 times by now.*avoids nodes on which web has failed repeatedly, and places web.\d on manager1/,
+    /web.2 on worker1 has failed again \(5 times by now\).*avoids nodes on which web has failed repeatedly, and places web.\d on manager1/,
   );
 });
 
@@ -103,4 +103,30 @@ test('a run without chapters has steps, also as a saved session', async () => {
   expect(kinds(steps)).toBe('start no-leader timeout asks voted leads end');
   const text = (await runOf(plan)).session.save();
   expect(await stepsIn({ kind: 'file', name: 'saved', text })).toEqual(steps);
+});
+
+test('a task on a dead node, the outage of a service and a task that runs twice each get a sentence', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 2
+    docker service create --name db --constraint node.hostname==worker1 postgres
+    docker service create --name web --replicas 2 --constraint node.role==worker nginx
+    lab say Crash; lab crash worker1; docker service scale -d web=4; sleep 30
+    lab say Split; lab restart worker1; sleep 10; lab isolate worker2; sleep 30`);
+  expect(sentences(steps).join('\n')).toMatch(
+    /db is down: it falls to 0 of 1 task.*worker1 is off, but not marked as down yet.*now run twice: worker2 is marked as down/s,
+  );
+  const lost = steps.find(({ event }) => event.what === 'tasks-lost');
+  expect(lost?.subjects.map(subjectLine)).toEqual(['service db', 'service web']);
+  const twice = steps.findLast(({ event }) => event.what === 'started');
+  expect(twice && machinesOf(twice)).toEqual(['worker1', 'worker2']);
+});
+
+test('a caption shows the services that it mentions, once they exist', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 0
+    lab say 'web comes first.'; docker service create --name web nginx
+    lab say 'db starts beside web.'; docker service create --name db postgres; sleep 5`);
+  const captions = steps.filter(({ event }) => event.what === 'opening' || event.what === 'caption');
+  expect(captions.slice(-2).map(({ subjects }) => subjects.map(({ name }) => name))).toEqual([
+    [],
+    ['db', 'web'],
+  ]);
 });

@@ -1,17 +1,20 @@
 // Reduces the events of a chapter to about a dozen groups, one for each step.
 //
-// Events of one kind that happen together form a group. Of groups that repeat, the first stays, and the others
-// become one. So a rolling update of ten slots has a stop and a start for its first slot, and one step for the other
-// nine. If there are still too many groups, the least important ones are left out.
+// Only neighbours are merged, and never across a turning point. So each event of a step has happened since the step
+// before it, and the steps are in the order of their causes. Leaving a group out can make its neighbours meet: a
+// rolling update of ten slots has a stop and a start for its first slot, and without the later stops, one step for the
+// other nine starts.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { compareStrings } from '../../../lab/base/wording.ts';
+import { isInProgress } from '../../../lab/observe/view-model/update-view.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { isEntryEvent, isTaskEvent, type StepEvent } from './step.ts';
 
 type Kinds = readonly StepEvent['what'][];
 
-/** With its caption at the start and the end, a chapter has at most 13 steps. */
-export const maxGroups = 11;
+/** With its caption at the start and the end, a chapter has at most 16 steps. */
+export const maxGroups = 14;
 
 export const faults: Kinds = [
   'power-lost',
@@ -23,79 +26,195 @@ export const faults: Kinds = [
   'fault',
 ];
 const faultEffects: Kinds = ['steps-down', 'no-leader', 'quorum-lost', 'quorum-back', 'tasks-lost'];
-/** Only the first group of each is shown. */
-const shownOnce: Kinds = ['excluded', 'placed', 'stopped', 'refused'];
-const repeating: Kinds = ['timeout', 'split', 'started', 'failed', 'finished', 'result'];
-/** The kinds that are left out when there are too many groups, in this order. */
+/** What follows one of these is news, even if the same has happened earlier in the chapter. */
+const causes: Kinds = [
+  ...faults,
+  'leads',
+  'elected',
+  'believed',
+  'availability',
+  'labels',
+  'scaled',
+  'update-started',
+  'rolled-back',
+];
+const turningPoints: Kinds = [
+  ...causes.filter((kind) => kind !== 'believed'),
+  'unhealthy',
+  'failed',
+  'outage',
+];
+/** Each shares the step of the event that has led to it, if that is of one of these kinds. */
+const results: Partial<Record<StepEvent['what'], Kinds>> = {
+  outage: ['unhealthy', 'stopped', 'failed', 'finished'],
+  pending: ['excluded'],
+};
+/** Their repetitions are never shown. */
+const shownOnce: Kinds = ['excluded', 'placed', 'checking', 'stopped', 'refused'];
+/** With too many groups, repetitions of these kinds are left out in this order, and then their other groups. */
 const dispensable: readonly Kinds[] = [
-  ['note', 'placed', 'object', 'labels', 'container'],
-  ['stopped', 'asks', 'created', 'follows'],
-  ['excluded', 'voted', 'refused', 'started', 'finished', 'split'],
-  ['timeout', 'believed', 'result', 'failed', 'pending'],
+  ['note', 'object', 'container', 'asks', 'follows'],
+  ['stopped', 'excluded', 'checking', 'appended', 'copied'],
+  ['placed', 'voted', 'split'],
+  ['started', 'finished', 'timeout', 'result'],
+  ['refused', 'committed', 'unhealthy', 'failed', 'outage', 'pending'],
 ];
 
-/** Events with the same key can share a sentence. */
-function keyOf(event: StepEvent): unknown {
-  const { what } = event;
-  if (isTaskEvent(event)) return [what, event.service, event.image, event.error];
-  if (isEntryEvent(event)) return [what, event.index, event.term];
-  if (faults.includes(what) || faultEffects.includes(what)) return 'fault';
-  switch (event.what) {
-    case 'timeout':
-      return [what, event.machine];
-    case 'voted':
-      return [what, event.candidate, event.term];
-    case 'refused':
-      return [what, event.candidate, event.refusal.reason];
-    case 'excluded':
-    case 'update-started':
-      return [what, event.service];
-    case 'result':
-      return [what, event.line];
-    case 'leads':
-    case 'note':
-      return event;
-    default:
-      return what;
-  }
+/** Neighbouring events that become one step. */
+interface Run {
+  readonly events: [StepEvent, ...StepEvent[]];
+  /** The number of turning points up to its last event. */
+  phase: number;
+  /** Whether earlier runs have had all its topics, since the last cause. */
+  isRepetition: boolean;
 }
 
-function burstsOf(alike: Group<StepEvent>): Group<StepEvent>[] {
-  const window = isTaskEvent(alike[0]) ? 2 * second : 50 * millisecond;
-  const bursts: [StepEvent, ...StepEvent[]][] = [];
-  for (const event of alike) {
-    const burst = bursts.at(-1);
-    if (burst !== undefined && event.at - burst[0].at < window) burst.push(event);
-    else bursts.push([event]);
-  }
-  const [first, next, ...rest] = bursts;
-  if (first === undefined || next === undefined) return bursts;
-  if (shownOnce.includes(first[0].what)) return [first];
-  return repeating.includes(first[0].what) ? [first, [...next, ...rest.flat()]] : bursts;
-}
-
-export function lastOf(group: Group<StepEvent>): StepEvent {
+export function lastOf<T>(group: Group<T>): T {
   return group.at(-1) ?? group[0];
 }
 
-/** @param events in order of time @returns the groups in the order of their last events */
-export function merge(events: readonly StepEvent[]): readonly Group<StepEvent>[] {
-  const order = new Map(events.map((event, i) => [event, i]));
-  const position = (group: Group<StepEvent>): number => order.get(lastOf(group)) ?? 0;
-  return groupsOf(events, keyOf)
-    .flatMap(burstsOf)
-    .sort((a, b) => position(a) - position(b));
+/** Events with the same topic differ only in their machine, task or term, so that one sentence can state them. */
+export function topicOf(event: StepEvent): string {
+  const details = (): unknown => {
+    if (isTaskEvent(event)) return [event.service, event.image, event.error];
+    if (isEntryEvent(event)) return [event.index, event.term];
+    switch (event.what) {
+      case 'excluded':
+      case 'outage':
+        return event.service;
+      case 'refused':
+        return [event.candidate, event.refusal.reason];
+      case 'result':
+        return event.line;
+      case 'tasks-lost':
+      case 'timeout':
+      case 'split':
+        return '';
+      default:
+        return { ...event, at: 0, machine: '' };
+    }
+  };
+  return JSON.stringify([event.what, details()]);
 }
 
-/** Within a rank, the middle of a chapter is left out first. */
-export function mostImportant(groups: readonly Group<StepEvent>[]): readonly Group<StepEvent>[] {
-  const weighted = groups.map((group, i) => {
-    const rank = dispensable.findIndex((kinds) => kinds.includes(group[0].what));
-    return { group, i, rank: rank < 0 ? dispensable.length : rank, edge: Math.min(i, groups.length - 1 - i) };
+/** A task that is placed on a dead machine, or that runs twice, is never a mere repetition of another. */
+function isRemarkable(event: StepEvent): boolean {
+  return isTaskEvent(event) && (event.unnoticed ?? event.duplicateOn) !== undefined;
+}
+
+/** Events of one kind can share a step. */
+function kindOf(event: StepEvent): string {
+  const { what } = event;
+  if (faults.includes(what) || faultEffects.includes(what)) return 'fault';
+  if (what === 'timeout' || what === 'leads' || what === 'result') return JSON.stringify(event);
+  const isAnyService = ['checking', 'started', 'stopped', 'finished', 'created', 'removed'].includes(what);
+  return isAnyService ? what : topicOf(event);
+}
+
+function areClose(earlier: StepEvent, later: StepEvent): boolean {
+  const isSlow = isTaskEvent(later) || ['believed', 'created', 'removed'].includes(later.what);
+  return later.at - earlier.at < (isSlow ? 2 * second : 50 * millisecond);
+}
+
+function runsOf(events: readonly StepEvent[]): readonly Run[] {
+  const runs: Run[] = [];
+  let phase = 0;
+  for (const event of events) {
+    const run = runs.at(-1);
+    if (turningPoints.includes(event.what)) phase += 1;
+    const continues =
+      run !== undefined &&
+      areClose(lastOf(run.events), event) &&
+      (kindOf(run.events[0]) === kindOf(event) || results[event.what]?.includes(run.events[0].what));
+    if (continues) {
+      run.events.push(event);
+      run.phase = phase;
+    } else runs.push({ events: [event], phase, isRepetition: false });
+  }
+  return runs;
+}
+
+/** A timeout that leads to a win, or to a refusal because of an old log, is a cause and no mere repetition. */
+function campaignOutcomes(runs: readonly Run[]): (event: StepEvent) => string | undefined {
+  const outcomes = new Map<string, string>();
+  for (const event of runs.flatMap(({ events }) => events)) {
+    if (event.what === 'leads' || event.what === 'elected')
+      outcomes.set(`${event.machine} ${event.term}`, 'won');
+    if (event.what === 'refused' && event.refusal.reason === 'old log')
+      outcomes.set(`${event.candidate} ${event.term}`, 'refused');
+  }
+  return (event) => (event.what === 'timeout' ? outcomes.get(`${event.machine} ${event.term}`) : undefined);
+}
+
+/** The timeouts of different managers repeat each other. */
+function actorOf(event: StepEvent): string {
+  if (isTaskEvent(event) && event.rule !== 'global') return event.task;
+  return 'machine' in event && event.what !== 'timeout' ? event.machine : '';
+}
+
+/** Marks the repetitions. Of those that tell the same about the same task or machine, it keeps only the last. */
+function withoutRepeats(runs: readonly Run[]): readonly Run[] {
+  const outcomeOf = campaignOutcomes(runs);
+  const seen = new Set<string>();
+  let [cause, update]: readonly (StepEvent | undefined)[] = [];
+  const keyed = runs.map((run) => {
+    const [first] = run.events;
+    // The nodes of a rack are marked down one by one, which counts as one cause.
+    const isSameCause = cause && topicOf(cause) === topicOf(first) && first.at - cause.at < 10 * second;
+    if (causes.includes(first.what) && !isSameCause) cause = first;
+    if (first.what === 'update-started' || first.what === 'rolled-back') update = first;
+    const topics = run.events.map((event) => {
+      const since = isTaskEvent(event) && isInProgress(event.update) ? update : cause;
+      return `${since?.at} ${topicOf(event)} ${isRemarkable(event)} ${outcomeOf(event)}`;
+    });
+    run.isRepetition = topics.every((topic) => seen.has(topic));
+    for (const topic of topics) seen.add(topic);
+    const isRestart = first.what === 'started' && first.nth > 1;
+    return { run, key: [topics, run.events.map(actorOf).sort(compareStrings), isRestart] };
   });
-  return weighted
-    .sort((a, b) => b.rank - a.rank || a.edge - b.edge)
-    .slice(0, maxGroups)
-    .sort((a, b) => a.i - b.i)
-    .map(({ group }) => group);
+  const kept = new Set(groupsOf(keyed, ({ key }) => key).flatMap((same) => [same[0].run, lastOf(same).run]));
+  return runs.filter(
+    (run) => kept.has(run) && !(run.isRepetition && run.events.every(({ what }) => shownOnce.includes(what))),
+  );
+}
+
+/** Joins the runs that have become neighbours. */
+function joined(runs: readonly Run[]): readonly Run[] {
+  const result: Run[] = [];
+  for (const run of runs) {
+    const earlier = result.at(-1);
+    const continues =
+      earlier?.phase === run.phase &&
+      kindOf(earlier.events[0]) === kindOf(run.events[0]) &&
+      ((earlier.isRepetition && run.isRepetition) || areClose(earlier.events[0], lastOf(run.events)));
+    if (!continues) result.push(run);
+    else
+      result[result.length - 1] = {
+        events: [...earlier.events, ...run.events],
+        phase: run.phase,
+        isRepetition: earlier.isRepetition && run.isRepetition,
+      };
+  }
+  return result;
+}
+
+function importanceOf({ events, isRepetition }: Run): number {
+  const last = lastOf(events);
+  const rank = dispensable.findIndex((kinds) => kinds.includes(last.what));
+  if (rank < 0) return 2 * dispensable.length;
+  // The later slots of an update are the cause of what happens to them next.
+  const isProgress = last.what === 'started' && isInProgress(last.update) && !last.isOutdated;
+  if (isRepetition && !isProgress) return rank;
+  return dispensable.length + (events.some(isRemarkable) ? dispensable.length - 1 : rank);
+}
+
+/** @param events in order of time @returns at most `max` groups, in the same order */
+export function merge(events: readonly StepEvent[], max = maxGroups): readonly Group<StepEvent>[] {
+  let runs = joined(withoutRepeats(runsOf(events)));
+  while (runs.length > max) {
+    // Among equals, the middle of a chapter is left out first.
+    const weights = runs.map((run, i, { length }) => importanceOf(run) * length + Math.abs(i - length / 2));
+    runs = joined(runs.toSpliced(weights.indexOf(Math.min(...weights)), 1));
+  }
+  return runs.map((run) => run.events);
 }

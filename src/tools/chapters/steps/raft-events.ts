@@ -1,6 +1,8 @@
-// Reports election timeouts and votes, and follows the log entry of each docker command until it is committed.
+// Reports election timeouts, votes and wins, and follows the log entry of each docker command until it is committed.
 
+import { machineOutage } from '../../../lab/observe/cause/outages.ts';
 import { commandOfEntry } from '../../../lab/observe/raft/entry-command.ts';
+import { reachableFrom } from '../../../lab/observe/raft/groups.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -9,6 +11,10 @@ import type { RaftEvent } from './step.ts';
 
 type OnEvent = (event: RaftEvent) => void;
 
+function reachOf(swarm: Swarm, machine: string, manager: ManagerState) {
+  return { managers: manager.members.size, reachable: reachableFrom(swarm, machine, manager) };
+}
+
 export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
   const { world } = swarm;
   const currentTerms = () => new Map(swarm.managers().map(([host, { raft }]) => [host, raft.term]));
@@ -16,12 +22,29 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
   /** The last term in which each manager knew a leader. */
   const followed = currentTerms();
   const wins = new Map<number, { readonly leader: string; readonly at: number }>();
+  const candidates = new Set<string>();
   let isFirst = true;
   swarm.watch({
-    note: (leader, note) => {
-      if (note.kind !== 'raft.announced') return;
-      wins.set(note.term, { leader, at: world.now });
+    note: (machine, note) => {
+      if (note.kind !== 'raft.elected' && note.kind !== 'raft.announced') return;
+      const manager = swarm.managerOf(machine);
+      if (manager === undefined) return;
+      const win = { at: world.now, machine, term: note.term };
+      if (note.kind === 'raft.elected') {
+        const votes = swarm
+          .managers()
+          .filter(([, { raft }]) => raft.term === note.term && raft.vote === manager.raft.id).length;
+        onEvent({ what: 'elected', ...win, votes, managers: manager.members.size });
+        return;
+      }
+      wins.set(note.term, { leader: machine, at: world.now });
       isFirst = true;
+      for (const { host: rival, raftId } of manager.members.values()) {
+        const raft = swarm.managerOf(rival)?.raft;
+        // A former leader that is still connected steps down within milliseconds.
+        if (raft?.id === raftId && raft.role === 'leader' && machineOutage(swarm, rival) !== undefined)
+          onEvent({ what: 'two-leaders', ...win, rival, rivalTerm: raft.term });
+      }
     },
     sent: (machine, candidate, body) => {
       if (body.kind !== 'raft' || body.message.kind !== 'vote-response') return;
@@ -34,9 +57,12 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
       const { term, role, leader } = manager.raft;
       if (body.kind === 'manager.tick' && role === 'candidate' && term !== terms.get(machine)) {
         const isRace = swarm.leader() === undefined && swarm.managers().length > 1;
-        onEvent({ what: 'timeout', at, machine, term, isFirst: isFirst && isRace });
+        const facts = { isFirst: isFirst && isRace, isRepeated: candidates.has(machine) };
+        onEvent({ what: 'timeout', at, machine, term, ...facts, ...reachOf(swarm, machine, manager) });
         isFirst = false;
       }
+      if (role === 'candidate') candidates.add(machine);
+      else candidates.delete(machine);
       terms.set(machine, term);
       if (!leader || followed.get(machine) === term) return;
       const win = wins.get(term);
@@ -77,7 +103,14 @@ export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
       for (const entry of open) {
         const { holders, ...facts } = entry;
         const report = (what: 'appended' | 'copied' | 'committed'): void =>
-          onEvent({ what, at, machine, ...facts, holders: holders.size, managers: manager.members.size });
+          onEvent({
+            what,
+            at,
+            machine,
+            ...facts,
+            holders: holders.size,
+            ...reachOf(swarm, machine, manager),
+          });
         const isHeld = termAt(log, entry.index) === entry.term;
         if (!isHeld) holders.delete(machine);
         else if (!holders.has(machine)) report(holders.add(machine).size === 1 ? 'appended' : 'copied');

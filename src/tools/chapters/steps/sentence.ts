@@ -1,79 +1,73 @@
 // Turns a step into its sentence, in the language of a catalogue.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { plain } from '../../../lab/base/sentence.ts';
+import type { SwarmEvent } from '../../../lab/observe/timeline/swarm-event.ts';
+import { isInProgress } from '../../../lab/observe/view-model/update-view.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import type { ChapterTexts } from '../catalogue/en/chapters.ts';
 import type { StepTexts, TaskGroup } from '../catalogue/en/steps.ts';
-import {
-  isEntryEvent,
-  isOnMajority,
-  isTaskEvent,
-  machinesOf,
-  printedBy,
-  type Step,
-  type StepEvent,
-  type TaskEvent,
-} from './step.ts';
+import { lastOf, topicOf } from './merge.ts';
+import { isOnMajority, isTaskEvent, printedBy, type Step, type StepEvent, type TaskEvent } from './step.ts';
 
 type Texts = StepTexts & { readonly chapters: Pick<ChapterTexts, 'event' | 'translated'> };
 
-/** Of more events in one step, only the first are stated. */
-const maxSentences = 3;
+/** Of more topics in one step, only the first are stated. */
+const maxSentences = 4;
 
-export function sentenceOf(step: Step, t: Texts): string {
-  const sentences = new Set(
-    step.merged.length > 1 && isMergedByKind(step.event)
-      ? [wordsOf(step.event, step, t)]
-      : step.merged.map((event) => wordsOf(event, step, t)),
-  );
-  return t.sentences([...sentences].slice(0, maxSentences), Math.max(0, sentences.size - maxSentences));
+export function sentenceOf({ merged }: Step, t: Texts): string {
+  const topics = groupsOf(merged, topicOf);
+  const sentences = topics.slice(0, maxSentences).flatMap((events) => wordsOf(events, t));
+  const others = topics.slice(maxSentences).flat().length;
+  return t.sentences(sentences, others);
 }
 
-/** Whether the sentence of the last event covers the earlier ones. */
-function isMergedByKind(event: StepEvent): boolean {
-  return (
-    isTaskEvent(event) ||
-    isEntryEvent(event) ||
-    ['timeout', 'voted', 'follows', 'split', 'result', 'excluded'].includes(event.what)
-  );
-}
+const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort(compareNatural);
 
-function wordsOf(event: StepEvent, step: Step, t: Texts): string {
+/** @param events those of one topic */
+function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[] {
+  const event = lastOf(events);
+  const machines = sorted(events.flatMap((each) => ('machine' in each ? each.machine : [])));
   switch (event.what) {
     case 'placed':
+    case 'checking':
     case 'started':
+    case 'unhealthy':
     case 'stopped':
     case 'finished':
     case 'failed':
-      return t.tasks[event.what](taskGroupOf(event, step));
+      return taskSentences(event, events.filter(isTaskEvent), t);
     case 'timeout':
-      return step.merged.length > 1
-        ? t.timeouts(event.machine, step.merged.length, event.term)
-        : t.timeout(event.machine, event.term, event.isFirst);
-    case 'asks':
-      return event.isPreVote ? plain(t.chapters.event(event)) : t.asks(event.machine, event.term);
+      return t.timeout(event, isOnMajority({ holders: event.reachable, managers: event.managers }));
     case 'voted':
-      return t.voted(machinesOf(step), event.candidate, event.term);
+      return t.voted(machines, event.candidate, event.term);
     case 'follows':
-      return t.follows(machinesOf(step), event.leader, event.term);
-    case 'leads': {
-      const { voters = [], of = 1 } = event.votes ?? {};
-      // A voter may have lost power before its candidate starts to lead.
-      const hasMajority = isOnMajority({ holders: voters.length, managers: of });
-      return hasMajority
-        ? t.wins(event.machine, event.term, voters.length, of)
-        : plain(t.chapters.event(event));
-    }
+      return t.follows(machines, event.leader, event.term);
+    case 'elected':
+      return t.wins(event.machine, event.term, event.votes, event.managers);
+    case 'two-leaders':
+      return t.twoLeaders(event.machine, event.term, event.rival, event.rivalTerm);
     case 'appended':
     case 'committed':
       return t[event.what](event);
     case 'copied':
-      return t.copied(machinesOf(step), event, isOnMajority(event));
+      return t.copied(machines, event, isOnMajority(event));
     case 'update-started':
       return t.updateStarted(event.service, event.formerImage, event.image);
     case 'excluded':
       return t.excluded(event.service, event.reasons, event.constraints);
+    case 'outage':
+      return t.outage(event.service, event.replicas);
+    case 'tasks-lost':
+      return t.tasksLost(sorted(events.flatMap((each) => ('tasks' in each ? each.tasks : []))), machines);
+    case 'power-lost':
+    case 'power-back':
+      return t.power(machines, event.what === 'power-back');
+    // The timeline takes a service without replicas for a global one.
+    case 'created':
+      return event.wanted === 0 ? t.created(event.service) : plain(t.chapters.event(event));
+    case 'believed':
+      return t.believed(machines, event.belief === 'down');
     case 'opening':
     case 'caption':
       return t.chapters.translated(event) ?? event.text;
@@ -87,24 +81,59 @@ function wordsOf(event: StepEvent, step: Step, t: Texts): string {
     case 'end':
       return t[event.what];
     default:
-      return plain(t.chapters.event(event));
+      return timelineSentences(event, machines, t);
   }
 }
 
-function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
-  const all = step.merged.filter(isTaskEvent).sort((a, b) => compareNatural(a.task, b.task));
-  const names = [...new Set(all.map(({ task }) => task))];
-  const machines = machinesOf(step);
-  const slots = groupsOf(all, ({ task, machine, rule }) => (rule === 'global' ? machine : task));
-  return {
+/** @param machines those to which the same has happened, including that of `event` */
+function timelineSentences(event: SwarmEvent, machines: readonly string[], t: Texts): readonly string[] {
+  if (event.what === 'asks' && !event.isPreVote) return [t.asks(event.machine, event.term)];
+  // A voter may have lost power before its candidate starts to lead.
+  if (event.what === 'leads' && event.votes !== undefined) {
+    const { voters, of } = event.votes;
+    if (isOnMajority({ holders: voters.length, managers: of }))
+      return [t.wins(event.machine, event.term, voters.length, of)];
+  }
+  const others = machines.filter((name) => 'machine' in event && name !== event.machine);
+  return [
+    plain(t.chapters.event(event)),
+    event.what === 'refused' && event.refusal.reason === 'old log' ? t.oldLog : [],
+    others.length > 0 ? t.likewise(others) : [],
+  ].flat();
+}
+
+function taskSentences(last: TaskEvent, events: readonly TaskEvent[], t: Texts): readonly string[] {
+  const groupOf = (some: readonly TaskEvent[]): TaskGroup => ({
     ...last,
-    all,
-    names,
-    machines,
-    times: slots.some(({ length }) => length > 1)
-      ? Math.min(...slots.map((changes) => Math.max(...changes.map(({ nth }) => nth))))
-      : 1,
-    sharesSlot: all.every(({ sharesSlot }) => sharesSlot),
-    replaced: all.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
-  };
+    all: some.toSorted((a, b) => compareNatural(a.task, b.task)),
+    names: sorted(some.map(({ task }) => task)),
+    machines: sorted(some.map(({ machine }) => machine)),
+    nth: Math.min(...some.map(({ nth }) => nth)),
+    sharesSlot: some.every(({ sharesSlot }) => sharesSlot),
+    replaced: some.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
+    rule:
+      last.rule === 'only node' && some.some(({ machine }) => machine !== last.machine)
+        ? 'fewest tasks'
+        : last.rule,
+  });
+  const misplaced = events.filter(({ unnoticed }) => unnoticed !== undefined);
+  const duplicates = events.filter(({ duplicateOn }) => duplicateOn !== undefined);
+  return [
+    t.tasks[last.what](groupOf(events)),
+    ['checking', 'started'].includes(last.what) && last.isOutdated && isInProgress(last.update)
+      ? t.notReached(last.task, last.update !== 'updating')
+      : [],
+    misplaced.length > 0
+      ? t.misplaced(
+          groupOf(misplaced),
+          misplaced.every(({ unnoticed }) => unnoticed === 'off'),
+        )
+      : [],
+    duplicates.length > 0
+      ? t.duplicates(
+          groupOf(duplicates).names,
+          sorted(duplicates.flatMap(({ duplicateOn = [] }) => duplicateOn)),
+        )
+      : [],
+  ].flat();
 }

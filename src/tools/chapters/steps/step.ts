@@ -2,6 +2,7 @@
 // Times are virtual, in microseconds.
 
 import type { Group } from '../../../lab/base/groups.ts';
+import type { machineOutage } from '../../../lab/observe/cause/outages.ts';
 import type { SwarmEvent } from '../../../lab/observe/timeline/swarm-event.ts';
 import type { DiagramSubject } from '../../../lab/observe/view-model/subject.ts';
 import type { Caption, SavedEntry } from '../../../lab/session/plan/narration.ts';
@@ -25,24 +26,40 @@ export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | NarrationEvent;
 
 /** The details of Raft that the timeline leaves out. */
 export type RaftEvent = { readonly at: number; readonly machine: string; readonly term: number } & (
-  | /** `isFirst`: there is no leader, and the timeout of no other running manager has expired since the last one won. */
-  { readonly what: 'timeout'; readonly isFirst: boolean }
+  | Timeout
   | { readonly what: 'voted'; readonly candidate: string }
+  /** A candidate has counted a majority. The timeline's `leads` follows when it has committed its first entry. */
+  | { readonly what: 'elected'; readonly votes: number; readonly managers: number }
+  /** The leader of an earlier term has not stepped down yet. */
+  | { readonly what: 'two-leaders'; readonly rival: string; readonly rivalTerm: number }
   /** A manager that has missed an election learns who won it. */
   | { readonly what: 'follows'; readonly leader: string }
   | EntryProgress
 );
 
+/** How many managers there are, and how many of them `machine` reaches, including itself. */
+interface Reach {
+  readonly managers: number;
+  readonly reachable: number;
+}
+
+interface Timeout extends Reach {
+  readonly what: 'timeout';
+  /** There is no leader, and the timeout of no other running manager has expired since the last one won. */
+  readonly isFirst: boolean;
+  /** It was a candidate already. */
+  readonly isRepeated: boolean;
+}
+
 /** The log entry of a docker command. `holders` counts the managers that have it, including `machine`. */
-interface EntryProgress {
+interface EntryProgress extends Reach {
   readonly what: 'appended' | 'copied' | 'committed';
   readonly index: number;
   readonly command: string;
   readonly holders: number;
-  readonly managers: number;
 }
 
-/** At the time at which the managers record it. `update` is the update status of the service at that time. */
+/** At the time at which the managers record it, unless only a machine knows it. `update` is the update status of the service at that time. */
 export type ServiceEvent = {
   readonly at: number;
   readonly service: string;
@@ -54,7 +71,11 @@ export type ServiceEvent = {
       readonly what: 'excluded';
       readonly reasons: readonly Exclusion[];
       readonly constraints: readonly string[];
+      /** The scheduler has tried to place the task, and found no node. */
+      readonly isUnplaced: boolean;
     }
+  /** No container of the service is healthy any more. A global service has no `replicas`. */
+  | { readonly what: 'outage'; readonly replicas: number | undefined }
   | TaskChange
 );
 
@@ -65,7 +86,8 @@ export interface Exclusion {
 }
 
 interface TaskChange {
-  readonly what: 'placed' | 'started' | 'stopped' | 'finished' | 'failed';
+  /** Only its machine knows that a container waits for its health check (`checking`), or has become `unhealthy`. */
+  readonly what: 'placed' | 'checking' | 'started' | 'unhealthy' | 'stopped' | 'finished' | 'failed';
   /** How often its slot has changed in this way with this image, including now. */
   readonly nth: number;
   readonly task: string;
@@ -75,11 +97,25 @@ interface TaskChange {
   readonly replaced: string | undefined;
   /** Whether another task of its slot runs and is meant to: the old one at a start, or the new one at a stop. */
   readonly sharesSlot: boolean;
+  /** Whether the service has another image by now. */
+  readonly isOutdated: boolean;
   /** Docker's, or empty. */
   readonly error: string;
   readonly isRejected: boolean;
   /** How the scheduler chooses its node. */
-  readonly rule: 'global' | 'spread' | 'fewest failures' | 'fewest tasks';
+  readonly rule: 'global' | 'only node' | 'spread' | 'fewest failures' | 'fewest tasks';
+  /** After a placement with a preference. */
+  readonly spread?: Spread | undefined;
+  /** At a placement, what has happened to the machine, which the managers have not marked as down yet. */
+  readonly unnoticed?: ReturnType<typeof machineOutage>;
+  /** At a start, the machine that is marked as down, but still runs the slot's former task. */
+  readonly duplicateOn?: string | undefined;
+}
+
+/** The tasks of a service for each value of the label of its first preference. A missing label has an empty value. */
+export interface Spread {
+  readonly label: string;
+  readonly shares: readonly { readonly value: string; readonly tasks: number }[];
 }
 
 type NarrationEvent =
@@ -92,6 +128,7 @@ type NarrationEvent =
     ));
 
 export type TaskEvent = ServiceEvent & TaskChange;
+export type TimeoutEvent = RaftEvent & Timeout;
 export type EntryEvent = RaftEvent & EntryProgress;
 
 export function isTaskEvent(event: StepEvent): event is TaskEvent {
@@ -115,11 +152,23 @@ export function printedBy(event: StepEvent): string | undefined {
   return event.what === 'note' && event.text.length > maxNote ? event.text : undefined;
 }
 
-/** The machines that the events of a step are about. */
+/** The machines that the sentence of a step names or counts. */
 export function machinesOf({ merged }: Step): readonly string[] {
-  const names = merged.flatMap((event) => {
-    if (event.what === 'excluded') return event.reasons.flatMap(({ machines }) => machines);
-    return 'machine' in event ? event.machine : [];
-  });
-  return [...new Set(names)].sort(compareNatural);
+  return [...new Set(merged.flatMap(machinesIn))].sort(compareNatural);
+}
+
+function machinesIn(event: StepEvent): readonly string[] {
+  if (event.what === 'excluded') return event.reasons.flatMap(({ machines }) => machines);
+  if (event.what === 'split') return event.candidates.map(({ name }) => name);
+  if (event.what === 'fault') {
+    const { fault } = event;
+    return 'host' in fault ? [fault.host] : 'from' in fault ? [fault.from, fault.to].flat() : [];
+  }
+  return [
+    'machine' in event ? event.machine : [],
+    'candidate' in event ? event.candidate : [],
+    'leader' in event ? event.leader : [],
+    'rival' in event ? event.rival : [],
+    (isTaskEvent(event) && event.duplicateOn) || [],
+  ].flat();
 }

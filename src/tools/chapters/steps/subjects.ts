@@ -1,10 +1,10 @@
-// Chooses the picture of a step, and the subject of a chapter that names none.
+// Chooses the pictures of steps and captions.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
-import type { DiagramSubject } from '../../../lab/observe/view-model/subject.ts';
+import { type DiagramSubject, viewOf } from '../../../lab/observe/view-model/subject.ts';
 import { isInProgress } from '../../../lab/observe/view-model/update-view.ts';
 import { lastOf } from './merge.ts';
-import { isEntryEvent, isTaskEvent, type StepEvent } from './step.ts';
+import { isEntryEvent, isTaskEvent, type Step, type StepEvent } from './step.ts';
 
 type Subjects = readonly DiagramSubject[];
 
@@ -16,52 +16,99 @@ const elections: readonly StepEvent['what'][] = [
   'voted',
   'refused',
   'split',
+  'elected',
   'leads',
+  'two-leaders',
   'follows',
   'steps-down',
 ];
+/** The number of services that a step draws, if its chapter concerns several. */
+const maxServices = 3;
 
-/** @param earlier the events of the chapter before these @returns undefined if the events have no picture of their own */
-export function subjectsOf(group: Group<StepEvent>, earlier: readonly StepEvent[]): Subjects | undefined {
+const asSubjects = (services: readonly string[]): Subjects =>
+  [...new Set(services)].map((name) => ({ kind: 'service', name }));
+const namesOf = (subjects: Subjects): readonly string[] =>
+  subjects.flatMap(({ kind, name }) => (kind === 'service' ? name : []));
+
+function servicesOf(event: StepEvent): readonly string[] {
+  if (event.what === 'tasks-lost') return event.tasks.map((task) => task.replace(/\.\d+$/, ''));
+  return 'service' in event ? [event.service] : [];
+}
+
+/** @param named those that the chapter names @returns the subjects of each group */
+export function subjectsOf(groups: readonly Group<StepEvent>[], named: Subjects = []): readonly Subjects[] {
+  const own = groups.map((group, i) => ownSubjects(group, groups.slice(0, i).flat()));
+  const services = asSubjects(namesOf(own.flat()));
+  const [main] = named;
+  const showsMachines = main !== undefined && viewOf(main) === 'machines' && main.kind !== 'task';
+  return own.map((subjects, i) => {
+    if (groups[i]?.[0].what === 'result') return [];
+    // Events without a picture of their own, such as faults, show on the machines.
+    if (subjects.length === 0 && showsMachines) return named;
+    // One service's task can be the reason for another's failure, so they are drawn together.
+    return (subjects[0]?.kind ?? 'service') === 'service' && services.length <= maxServices
+      ? services
+      : subjects;
+  });
+}
+
+/** @param earlier the events of the chapter before these @returns none if the events have no picture of their own */
+function ownSubjects(group: Group<StepEvent>, earlier: readonly StepEvent[]): Subjects {
   const event = lastOf(group);
+  const services = asSubjects(group.flatMap(servicesOf));
   if (group.some(({ what }) => what === 'quorum-lost' || what === 'quorum-back'))
-    return [{ kind: 'quorum', name: '' }];
+    return [{ kind: 'quorum', name: '' }, ...services];
   if (group.some(({ what }) => elections.includes(what))) return [{ kind: 'vote', name: '' }];
   if (isEntryEvent(event)) return [{ kind: 'entry', name: `#${event.index}` }];
   if (event.what === 'discarded') return [{ kind: 'entry', name: `#${event.first}` }];
-  if (!('service' in event)) return undefined;
+  if (event.what === 'update-ended') return [{ kind: 'update', name: event.service }];
+  if (!isTaskEvent(event) || services.length > 1 || ['placed', 'checking', 'unhealthy'].includes(event.what))
+    return services;
   // A bar has no length when it starts, so the first changes of an update are clearer on the machines.
-  const isCharted =
-    isTaskEvent(event) && isInProgress(event.update) && (event.what === 'failed' || group.length > 1);
-  if (isCharted || event.what === 'update-ended') return [{ kind: 'update', name: event.service }];
+  if (isInProgress(event.update))
+    return event.what === 'failed' || group.length > 1 ? [{ kind: 'update', name: event.service }] : services;
   const isRestart =
-    isTaskEvent(event) &&
     event.rule !== 'global' &&
-    !isInProgress(event.update) &&
     group.every((each) => isTaskEvent(each) && each.task === event.task) &&
     earlier.some((each) => each.what === 'failed' && each.task === event.task);
-  if (isRestart) return [{ kind: 'task', name: event.task }];
-  const services = new Set(group.flatMap((each) => ('service' in each ? each.service : [])));
-  return [...services].map((name) => ({ kind: 'service', name }));
+  return isRestart ? [{ kind: 'task', name: event.task }] : services;
 }
 
-/** The subject of most steps. For several services, that is the whole swarm. */
-export function commonSubjects(ofSteps: readonly (Subjects | undefined)[]): Subjects {
-  const all = ofSteps.flatMap((subjects) => subjects ?? []);
-  const [[main] = []] = groupsOf(
-    all.filter(({ kind }) => kind !== 'entry' && kind !== 'task'),
-    (subject) => subject,
-  ).toSorted((a, b) => b.length - a.length);
-  const isOneOfSeveral =
-    main?.kind === 'service' && all.some(({ kind, name }) => kind === 'service' && name !== main.name);
-  return main === undefined || isOneOfSeveral ? [] : [main];
-}
-
-/** Before its first event, a chapter has no new service, update or request to draw yet. */
-export function openingSubjects(subjects: Subjects, events: readonly StepEvent[]): Subjects {
-  if (events.some((event) => event.what === 'created' && event.service === subjects[0]?.name)) return [];
+/**
+ * A chapter that names no subjects shows the services that its caption mentions. Without any, its opening has the
+ * picture of its first step, and its end the picture of most steps.
+ */
+export function captionSubjects(
+  { what, text }: { readonly what: 'opening' | 'caption'; readonly text: string },
+  named: Subjects | undefined,
+  steps: readonly Pick<Step, 'subjects'>[],
+  ofRun: readonly StepEvent[],
+): Subjects {
+  const known = new Set(ofRun.flatMap(servicesOf));
+  const mentioned = asSubjects(text.split(/[^\w-]+/).filter((word) => known.has(word)));
+  const pictures = steps.map(({ subjects }) =>
+    subjects.filter(({ kind }) => kind !== 'entry' && kind !== 'task'),
+  );
+  const [[common] = []] = groupsOf(pictures, (each) => each).toSorted((a, b) => b.length - a.length);
+  const subjects =
+    named ?? (mentioned.length > 0 ? mentioned : what === 'opening' ? pictures[0] : common) ?? [];
+  if (what === 'caption') return subjects;
+  // Before its first event, a chapter has no update or request to draw yet.
   return subjects.flatMap(({ kind, name }): Subjects => {
     if (kind === 'request' || kind === 'packet') return [];
     return [{ kind: kind === 'update' ? 'service' : kind, name }];
   });
+}
+
+/** Leaves out the services that are yet to be created. An opening whose main subject is one of them shows all machines. */
+export function existingSubjects(
+  { at, event, subjects }: Omit<Step, 'chapter'>,
+  ofRun: readonly StepEvent[],
+): Subjects {
+  const isFuture = ({ name }: DiagramSubject): boolean =>
+    ofRun.find(
+      (each) => (each.what === 'created' || each.what === 'removed') && each.at > at && each.service === name,
+    )?.what === 'created';
+  const isNew = event.what === 'opening' && subjects.slice(0, 1).some(isFuture);
+  return isNew ? [] : subjects.filter((subject) => subject.kind !== 'service' || !isFuture(subject));
 }

@@ -1,16 +1,15 @@
 // The sentences of steps in English.
 
 import { count, listOf } from '../../../../lab/base/wording.ts';
-import type { EntryEvent, Exclusion, TaskEvent } from '../../steps/step.ts';
+import type { EntryEvent, Exclusion, Spread, TaskEvent, TimeoutEvent } from '../../steps/step.ts';
 
 type Names = readonly string[];
 
-/** Tasks of one service and image that have changed in the same way. If a slot changes repeatedly, each has changed at least `times` times in the run. */
+/** Tasks of one service and image that have changed in the same way. `nth` is the lowest of theirs. */
 export type TaskGroup = TaskEvent & {
   readonly all: readonly TaskEvent[];
   readonly names: Names;
   readonly machines: Names;
-  readonly times: number;
 };
 
 const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => string>> = {
@@ -27,11 +26,26 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => s
   volumes: () => 'the cluster volume is not available',
 };
 
-const rules = {
-  spread: () => 'follows the placement preferences',
-  'fewest failures': (service: string) => `avoids nodes on which ${service} has failed repeatedly`,
-  'fewest tasks': (service: string) => `prefers eligible nodes with few tasks of ${service}`,
-};
+function placement({ all, names, service, machines, rule, spread }: TaskGroup): string {
+  if (rule === 'global') return `The global service ${service} gets a task on ${listOf(machines, 6)}.`;
+  if (rule === 'only node')
+    return `The scheduler places ${listOf(names)} on ${listOf(machines)}, the only eligible node.`;
+  const places = listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))]);
+  if (spread !== undefined)
+    return `The scheduler places ${places}. It spreads ${service} by ${spread.label}, which now gives ${shares(spread)}.`;
+  const preference =
+    rule === 'fewest failures'
+      ? `avoids nodes on which ${service} has failed repeatedly`
+      : `prefers eligible nodes with few tasks of ${service}`;
+  return `The scheduler ${preference}, and places ${places}.`;
+}
+
+const shares = (spread: Spread) =>
+  listOf(
+    spread.shares.map(
+      ({ value, tasks }) => `${count(tasks, 'task')} to ${value || 'the nodes without that label'}`,
+    ),
+  );
 
 /** The tasks of a global service have no numbers, so their machines tell them apart. */
 function tasksText({ names, machines, rule }: TaskGroup): string {
@@ -40,8 +54,10 @@ function tasksText({ names, machines, rule }: TaskGroup): string {
 }
 
 const verb = (names: Names, singular: string, plural: string) => (names.length === 1 ? singular : plural);
+const be = (names: Names) => verb(names, 'is', 'are');
 const has = (group: TaskGroup) => `${tasksText(group)} ${verb(group.names, 'has', 'have')}`;
-const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} times by now` : '');
+const repeats = ({ nth, names }: TaskGroup) =>
+  nth > 1 ? ` again (${verb(names, '', 'at least ')}${nth} times by now)` : '';
 
 export const stepTexts = {
   sentences: (sentences: Names, others: number) =>
@@ -53,16 +69,25 @@ export const stepTexts = {
     hasFailed ? 'This command fails.' : 'A command prints its result.',
   longNote: 'The run prints this text.',
 
-  timeout: (machine: string, term: number, isFirst: boolean) =>
-    `The random election timeout of ${machine} runs out${isFirst ? ' first' : ''}, so it starts term ${term} as a candidate.`,
+  power: (machines: Names, isBack: boolean) =>
+    `${listOf(machines, 6)} ${isBack ? `${verb(machines, 'has', 'have')} power again` : `${verb(machines, 'loses', 'lose')} power`}.`,
+  tasksLost: (tasks: Names, machines: Names) =>
+    `The ${verb(tasks, 'task', 'tasks')} ${listOf(tasks)} ${be(tasks)} lost with ${machines.length > 1 ? 'these machines' : listOf(machines)}.`,
+  believed: (machines: Names, isDown: boolean) =>
+    `The managers mark ${listOf(machines, 6)} as ${isDown ? 'down' : 'ready'}.`,
+  likewise: (machines: Names) => `The same goes for ${listOf(machines)}.`,
+
+  timeout: ({ machine, term, isFirst, isRepeated, reachable, managers }: TimeoutEvent, canWin: boolean) =>
+    `The random election timeout of ${machine} runs out${isRepeated ? ' again' : isFirst ? ' first' : ''}, so it starts term ${term} as a candidate.${canWin ? '' : ` It cannot win: it reaches only ${reachable} of ${managers} managers, itself included.`}`,
   asks: (machine: string, term: number) =>
     `${machine} votes for itself in term ${term}, and asks the other managers for their votes.`,
-  timeouts: (machine: string, times: number, term: number) =>
-    `The election timeout of ${machine} has run out ${times} more times since the first, and it is now a candidate in term ${term}.`,
   voted: (voters: Names, candidate: string, term: number) =>
     `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is up to date.`,
   wins: (machine: string, term: number, votes: number, managers: number) =>
     `${machine} wins term ${term}, because it has the votes of a majority: ${votes} of ${managers} managers.`,
+  oldLog: 'A candidate with an older log gets no vote.',
+  twoLeaders: (machine: string, term: number, rival: string, rivalTerm: number) =>
+    `There are two leaders now: ${rival} has not heard of term ${term}, and still leads in term ${rivalTerm}. Only ${machine} has a majority, so only it can commit.`,
   follows: (machines: Names, leader: string, term: number) =>
     `${listOf(machines)} ${verb(machines, 'hears', 'hear')} from ${leader}, and ${verb(machines, 'follows', 'follow')} it in term ${term}.`,
 
@@ -70,22 +95,37 @@ export const stepTexts = {
     `“${command}” becomes entry ${index} of the log, which only the leader ${machine} has so far.`,
   copied: (machines: Names, { index, holders, managers }: EntryEvent, isMajority: boolean) =>
     `A copy reaches ${listOf(machines)}, so entry ${index} is on ${holders} of ${managers} managers: ${isMajority ? 'a majority, but the leader does not know that yet' : 'no majority'}.`,
-  committed: ({ index, machine }: EntryEvent) =>
-    `${machine} hears that a majority has stored entry ${index}, and commits it: only now does the command take effect.`,
+  committed: ({ index, machine, command, holders, reachable, managers }: EntryEvent) =>
+    reachable < managers
+      ? `${machine} commits entry ${index}, “${command}”, although it cannot reach ${managers - reachable} of the managers: ${holders} of ${managers} have stored it, and a majority is enough.`
+      : `${machine} hears that a majority has stored entry ${index}, and commits it: only now does the command take effect.`,
 
   excluded: (service: string, reasons: readonly Exclusion[], constraints: Names) =>
     `For ${service}, the scheduler excludes ${reasons.map(({ reason, machines }) => `${listOf(machines)}: ${exclusions[reason](constraints)}`).join('; and ')}.`,
   updateStarted: (service: string, from: string, to: string) =>
     `The update of ${service} starts${from === to ? '' : `, from ${from} to ${to}`}.`,
+  created: (service: string) => `You created ${service}.`,
+  notReached: (task: string, isRollback: boolean) =>
+    `The ${isRollback ? 'rollback' : 'update'} has not reached ${task} yet.`,
+  outage: (service: string, replicas: number | undefined) =>
+    `${service} is down: ${replicas === undefined ? 'none of its tasks runs' : `it falls to 0 of ${count(replicas, 'task')}`}.`,
+  misplaced: ({ names, machines }: TaskGroup, isOff: boolean) =>
+    `${listOf(machines)} ${be(machines)} ${isOff ? 'off' : 'unreachable'}, but not marked as down yet, so ${listOf(names)} cannot start there.`,
+  duplicates: (tasks: Names, machines: Names) =>
+    `${listOf(tasks)} now ${verb(tasks, 'runs', 'run')} twice: ${listOf(machines)} ${be(machines)} marked as down, but ${verb(machines, 'has', 'have')} not heard of that, and still ${verb(machines, 'runs', 'run')} the old ${verb(tasks, 'task', 'tasks')}.`,
   tasks: {
-    placed: ({ all, service, machines, rule }: TaskGroup) =>
-      rule === 'global'
-        ? `The global service ${service} gets a task on ${listOf(machines, 6)}.`
-        : `The scheduler ${rules[rule](service)}, and places ${listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))])}.`,
-    started: (group: TaskGroup) =>
-      group.replaced === undefined
-        ? `${has(group)} started${repeats(group)}, with ${group.image}.`
-        : `${tasksText(group)} ${verb(group.names, 'now runs', 'have started with')} ${group.image}, ${group.sharesSlot ? 'beside' : 'in place of'} ${group.replaced}.`,
+    placed: placement,
+    checking: (group: TaskGroup) =>
+      `${tasksText(group)} ${verb(group.names, 'waits for its health check', 'wait for their health checks')}, with ${group.image}, and ${verb(group.names, 'does', 'do')} not count as running yet.${group.sharesSlot ? ` The old ${verb(group.names, 'task keeps', 'tasks keep')} running.` : ''}`,
+    started: (group: TaskGroup) => {
+      const { names, image, replaced, sharesSlot } = group;
+      if (replaced === undefined) return `${has(group)} started, with ${image}.`;
+      return names.length === 1
+        ? `${tasksText(group)} now runs ${image}, ${sharesSlot ? 'beside' : 'in place of'} ${replaced}.`
+        : `${has(group)} started with ${image}, ${sharesSlot ? 'each while it still ran' : 'in place of'} ${replaced}.`;
+    },
+    unhealthy: (group: TaskGroup) =>
+      `${has(group)} failed the health check of ${group.image} too often, and ${be(group.names)} being stopped.`,
     stopped: (group: TaskGroup) =>
       group.sharesSlot
         ? `The old ${verb(group.names, 'task', 'tasks')} of ${has(group)} stopped, and ${verb(group.names, 'its replacement runs', 'their replacements run')}.`

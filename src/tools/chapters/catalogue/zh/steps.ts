@@ -18,12 +18,6 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly st
   volumes: () => '集群卷不可用',
 };
 
-const rules = {
-  spread: () => '按照放置偏好',
-  'fewest failures': (service: string) => `避开 ${service} 多次失败的节点`,
-  'fewest tasks': (service: string) => `在符合条件的节点中优先选择 ${service} 任务少的`,
-};
-
 /** A long list ends in a count, which needs its noun. */
 const on = (machines: readonly string[]) => `${list(machines)}${machines.length > 4 ? '节点' : ' '}上`;
 
@@ -31,6 +25,26 @@ function tasksText({ names, machines, rule }: TaskGroup): string {
   const hasPlace = rule === 'global' || machines.length === 1;
   return (hasPlace ? `${on(machines)}的 ` : '') + list(names);
 }
+
+function placement({ all, names, service, machines, rule, spread }: TaskGroup): string {
+  if (rule === 'global') return `全局服务 ${service} 在 ${on(machines)}得到任务。`;
+  if (rule === 'only node') return `只有 ${list(machines)} 符合条件，调度器把 ${list(names)} 分配给它。`;
+  const places = list([...new Set(all.map(({ task, machine }) => `${task} 到 ${machine}`))], '，');
+  if (spread !== undefined) {
+    const shares = spread.shares.map(
+      ({ value, tasks }) => `${value ? `${value} ` : '没有该标签的节点'}有 ${tasks} 个任务`,
+    );
+    return `调度器分配如下：${places}。它按 ${spread.label} 分散 ${service}，现在的分布是：${list(shares, '，')}。`;
+  }
+  const preference =
+    rule === 'fewest failures'
+      ? `避开 ${service} 多次失败的节点`
+      : `在符合条件的节点中优先选择 ${service} 任务少的`;
+  return `调度器${preference}，分配如下：${places}。`;
+}
+
+const repeats = ({ nth, names }: TaskGroup) =>
+  nth > 1 ? `（至今${names.length > 1 ? '至少' : '共'} ${nth} 次）` : '';
 
 export const stepTexts: StepTexts = {
   sentences: (sentences, others) => sentences.join('') + (others > 0 ? `（另有 ${others} 个事件。）` : ''),
@@ -40,46 +54,60 @@ export const stepTexts: StepTexts = {
   result: (hasFailed) => (hasFailed ? '这条命令失败了。' : '一条命令输出了结果。'),
   longNote: '运行输出了这段文字。',
 
-  timeout: (machine, term, isFirst) =>
-    `${machine} 的随机选举超时${isFirst ? '最先' : ''}到期，于是它作为候选人开启任期 ${term}。`,
+  power: (machines, isBack) => `${list(machines)} ${isBack ? '恢复供电' : '断电'}。`,
+  tasksLost: (tasks, machines) =>
+    `任务 ${list(tasks)} 随${machines.length > 1 ? '这些机器' : ` ${list(machines)} `}一起丢失。`,
+  believed: (machines, isDown) => `管理节点把 ${list(machines)} 标记为${isDown ? '下线' : '就绪'}。`,
+  likewise: (machines) => `${list(machines)} 也是如此。`,
+
+  timeout: ({ machine, term, isFirst, isRepeated, reachable, managers }, canWin) =>
+    `${machine} 的随机选举超时${isRepeated ? '再次' : isFirst ? '最先' : ''}到期，于是它作为候选者开启任期 ${term}。${canWin ? '' : `它无法当选：算上自己，它只能联系到 ${managers} 个管理节点中的 ${reachable} 个。`}`,
   asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向其他管理节点请求投票。`,
-  timeouts: (machine, times, term) =>
-    `${machine} 的选举超时在第一次之后又到期了 ${times} 次，它现在是任期 ${term} 的候选人。`,
   voted: (voters, candidate, term) =>
-    `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选人的日志足够新。`,
+    `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选者的日志足够新。`,
   wins: (machine, term, votes, managers) =>
     `${machine} 赢得任期 ${term}，因为它得到了多数票：${managers} 个管理节点中的 ${votes} 票。`,
+  oldLog: '日志较旧的候选者得不到选票。',
+  twoLeaders: (machine, term, rival, rivalTerm) =>
+    `现在有两个领导者：${rival} 还不知道任期 ${term}，仍在任期 ${rivalTerm} 担任领导者。只有 ${machine} 拥有多数，所以只有它能提交。`,
   follows: (machines, leader, term) => `${list(machines)} 收到 ${leader} 的消息，在任期 ${term} 跟随它。`,
 
   appended: ({ command, index, machine }) =>
     `“${command}”成为日志的条目 ${index}，目前只有领导者 ${machine} 有它。`,
   copied: (machines, { index, holders, managers }, isMajority) =>
     `条目 ${index} 复制到了 ${list(machines)}，${managers} 个管理节点中已有 ${holders} 个持有它：${isMajority ? '达到多数，但领导者还不知道' : '未达到多数'}。`,
-  committed: ({ index, machine }) =>
-    `${machine} 得知多数节点已保存条目 ${index}，于是提交它：命令到这时才生效。`,
+  committed: ({ index, machine, command, holders, reachable, managers }) =>
+    reachable < managers
+      ? `${machine} 虽然联系不到 ${managers - reachable} 个管理节点，仍然提交了条目 ${index}“${command}”：${managers} 个中已有 ${holders} 个保存了它，多数就够了。`
+      : `${machine} 得知多数节点已保存条目 ${index}，于是提交它：命令到这时才生效。`,
 
   excluded: (service, reasons, constraints) =>
     `调度器为 ${service} 排除了 ${reasons.map(({ reason, machines }) => `${list(machines)}：${exclusions[reason](constraints)}`).join('；以及 ')}。`,
   updateStarted: (service, from, to) => `${service} 开始更新${from === to ? '' : `，从 ${from} 到 ${to}`}。`,
+  created: (service) => `你创建了 ${service}。`,
+  notReached: (task, isRollback) => `${isRollback ? '回滚' : '更新'}还没有轮到 ${task}。`,
+  outage: (service, replicas) =>
+    `${service} 中断了：${replicas === undefined ? '没有任务在运行' : `运行中的任务降到 0/${replicas}`}。`,
+  misplaced: ({ names, machines }, isOff) =>
+    `${list(machines)} 已经${isOff ? '断电' : '失联'}，但还没有被标记为下线，所以 ${list(names)} 无法在那里启动。`,
+  duplicates: (tasks, machines) =>
+    `${list(tasks)} 现在有两份在运行：${list(machines)} 已被标记为下线，但自己并不知道，仍在运行旧任务。`,
   tasks: {
-    placed: ({ all, service, machines, rule }) =>
-      rule === 'global'
-        ? `全局服务 ${service} 在 ${on(machines)}得到任务。`
-        : `调度器${rules[rule](service)}，分配如下：${list(
-            [...new Set(all.map(({ task, machine }) => `${task} 到 ${machine}`))],
-            '，',
-          )}。`,
-    started: (group) =>
-      group.replaced === undefined
-        ? `${tasksText(group)} ${group.times > 1 ? `至今已启动 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
-        : `${tasksText(group)} ${group.names.length === 1 ? '现在运行' : '已先后启动'} ${group.image}，${group.sharesSlot ? `${group.replaced} 也还在运行` : `取代了 ${group.replaced}`}。`,
+    placed: placement,
+    checking: (group) =>
+      `${tasksText(group)} 正在等待健康检查，镜像是 ${group.image}，通过之前不算运行。${group.sharesSlot ? '旧任务继续运行。' : ''}`,
+    started: (group) => {
+      const { names, image, replaced, sharesSlot } = group;
+      if (replaced === undefined) return `${tasksText(group)} 已启动，镜像是 ${image}。`;
+      return names.length === 1
+        ? `${tasksText(group)} 现在运行 ${image}，${sharesSlot ? `${replaced} 也还在运行` : `取代了 ${replaced}`}。`
+        : `${tasksText(group)} 已先后启动 ${image}，${sharesSlot ? `启动时各自的 ${replaced} 还在运行` : `取代了 ${replaced}`}。`;
+    },
+    unhealthy: (group) => `${tasksText(group)} 连续未通过 ${group.image} 的健康检查，正在被停止。`,
     stopped: (group) =>
       `${tasksText(group)} ${group.sharesSlot ? '的旧任务已停止，替代它的任务正在运行' : `已停止运行 ${group.image}`}。`,
-    finished: (group) =>
-      `${tasksText(group)} ${group.times > 1 ? `至今已完成 ${group.times} 次` : '已完成'}。`,
-    failed: (group) => {
-      const ended = group.isRejected ? '被拒绝了' : '失败了';
-      return `${tasksText(group)} ${group.times > 1 ? `至今已${ended} ${group.times} 次` : ended}，镜像是 ${group.image}：“${group.error}”。`;
-    },
+    finished: (group) => `${tasksText(group)} 已完成${repeats(group)}。`,
+    failed: (group) =>
+      `${tasksText(group)} ${group.isRejected ? '被拒绝了' : '失败了'}${repeats(group)}，镜像是 ${group.image}：“${group.error}”。`,
   },
 };
