@@ -3,11 +3,13 @@
 import process from 'node:process';
 import { type Command, Help, Option } from 'commander';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
+import type { Speed } from '../serve/pacer.ts';
 import {
   collect,
   engineVersion,
   pageAddress,
   seedList,
+  seedText,
   shard,
   wallTime,
   wholeNumber,
@@ -81,6 +83,38 @@ export function engineOption(): Option {
     '--engine <version>',
     'the version of Docker Engine on every machine, such as 29',
   ).argParser(engineVersion);
+}
+
+/** The flags that `shell` and `serve` share. */
+export interface SwarmFlags {
+  readonly envFile?: readonly string[];
+  readonly managers: number;
+  readonly workers: number;
+  /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
+  readonly from?: string;
+  readonly engine?: string;
+  readonly fresh?: boolean;
+  readonly seed: string;
+  /** For `serve`, 0 is manual time. */
+  readonly speed: Speed;
+  readonly load?: string;
+  readonly save?: string;
+}
+
+export function addProjectArgument(command: Command): Command {
+  return command
+    .argument('[project]', 'a stack file, a folder or its swarmlab.yml, to deploy first')
+    .option('--env-file <file>', 'read the variables of the project from a .env file; repeatable', collect);
+}
+
+export function addSwarmOptions(command: Command): Command {
+  return command
+    .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
+    .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
+    .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
+    .addOption(engineOption())
+    .option('--fresh', 'start with machines that have not joined a swarm')
+    .option('--seed <seed>', 'seed for all random choices', seedText, '1');
 }
 
 /** The flags with which a command reads a stack file or a real swarm as its workload. */

@@ -8,7 +8,6 @@ import { release } from '../../lab/base/release.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
 import type { WorkerFlags } from '../../tools/jobs/queue/worker.ts';
 import type { StepOptions } from '../../tools/run/report-steps.ts';
-import type { Speed } from '../serve/pacer.ts';
 import type { CampaignFlags } from './campaign/flags.ts';
 import { addProgramOptions, programOf } from './campaign/program-options.ts';
 import type { CheckFlags } from './check/check.ts';
@@ -21,10 +20,12 @@ import {
   addMerge,
   addPageOptions,
   addProcessesOption,
+  addProjectArgument,
   addReplayOptions,
   addReportOptions,
   addSeedOptions,
   addStackOptions,
+  addSwarmOptions,
   addSweepOptions,
   bailOption,
   engineOption,
@@ -33,6 +34,7 @@ import {
   isOneOf,
   playgroundOption,
   propertyOption,
+  type SwarmFlags,
   spareOption,
   strictOption,
   warnAboutIgnored,
@@ -43,17 +45,8 @@ import type { RunFlags } from './run/flags.ts';
 import type { ServeFlags } from './serve.ts';
 import type { ToleranceFlags } from './tolerance.ts';
 
-interface ShellFlags {
-  readonly managers: number;
-  readonly workers: number;
-  readonly fresh?: boolean;
-  readonly from?: string;
-  readonly engine?: string;
-  readonly seed: string;
-  readonly speed: Speed;
+interface ShellFlags extends SwarmFlags {
   readonly paused?: boolean;
-  readonly load?: string;
-  readonly save?: string;
   readonly plan?: string;
 }
 
@@ -104,7 +97,7 @@ function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
  * Warns about ignored flags. A saved session brings its own machines and seed, and a project or a real swarm
  * brings its own machines.
  */
-function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlags, 'load' | 'from'>): void {
+function warnAboutReplacedSetup(command: Command, { load, from }: Pick<SwarmFlags, 'load' | 'from'>): void {
   const size = ['--managers', '--workers'];
   if (command.args.length > 0) {
     if (load !== undefined) command.error('error: give a project or --load, not both');
@@ -393,17 +386,10 @@ const worker = program
   });
 addProcessesOption(worker, '1');
 
-program
+const shell = program
   .command('shell')
-  .description('run docker and lab commands interactively on a simulated swarm')
-  .argument('[project]', 'a stack file, a folder or its swarmlab.yml, to deploy first')
-  .option('--env-file <file>', 'read the variables of the project from a .env file; repeatable', collect)
-  .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
-  .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
-  .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
-  .addOption(engineOption())
-  .option('--fresh', 'start with machines that have not joined a swarm')
-  .option('--seed <seed>', 'seed for all random choices', seedText, '1')
+  .description('run docker and lab commands interactively on a simulated swarm');
+addSwarmOptions(addProjectArgument(shell))
   .option('--speed <rate>', 'virtual seconds per real second while a command waits, or max', speed, 60)
   .option('--paused', 'stop time at the prompt, where it otherwise runs at real speed on a terminal')
   .option('--load <file>', 'resume a saved session')
@@ -468,19 +454,13 @@ program
     exitCode = await learnCommand(lessons, flags);
   });
 
-program
+const serve = program
   .command('serve')
-  .description('serve the Docker Engine API of a simulated swarm to real clients')
-  .argument('[project]', 'a stack file, a folder or its swarmlab.yml, to deploy first')
-  .option('--env-file <file>', 'read the variables of the project from a .env file; repeatable', collect)
+  .description('serve the Docker Engine API of a simulated swarm to real clients');
+addProjectArgument(serve)
   .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 2375)
-  .option('--host <address>', 'address to listen on', '127.0.0.1')
-  .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
-  .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
-  .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
-  .addOption(engineOption())
-  .option('--fresh', 'start with machines that have not joined a swarm')
-  .option('--seed <seed>', 'seed for all random choices', seedText, '1')
+  .option('--host <address>', 'address to listen on', '127.0.0.1');
+addSwarmOptions(serve)
   .option(
     '--speed <rate>',
     'virtual seconds per real second, such as 1, 10 or 60, or max; 0 is manual time, which passes only for requests',

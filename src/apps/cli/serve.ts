@@ -19,33 +19,21 @@ import { caveatsMember } from '../../tools/sweep/caveats.ts';
 import { judgeSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { reportMissingPaths } from '../serve/missing-paths.ts';
-import type { Speed } from '../serve/pacer.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';
+import type { SwarmFlags } from './options.ts';
 import { createStopControl } from './stop.ts';
 
-export interface ServeFlags extends Pick<CaveatOptions, 'strict' | 'failOn'> {
+export interface ServeFlags extends SwarmFlags, Pick<CaveatOptions, 'strict' | 'failOn'> {
   readonly port: number;
   /** The address to listen on. Default: loopback. */
   readonly host: string;
-  readonly managers: number;
-  readonly workers: number;
-  readonly fresh?: boolean;
-  /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
-  readonly from?: string;
-  readonly engine?: string;
-  readonly seed: string;
-  /** 0 is manual time. */
-  readonly speed: Speed;
   readonly backToBack?: boolean;
   readonly property?: readonly string[];
   readonly machinePorts?: boolean;
   readonly json?: boolean;
   /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
   readonly project?: string | undefined;
-  readonly envFile?: readonly string[];
-  readonly load?: string;
-  readonly save?: string;
 }
 
 interface Served {

@@ -20,20 +20,15 @@ import { loadSession, saveSession, sessionOutput } from '../../tools/io/session-
 import { swarmFromFile } from '../../tools/io/swarm-file.ts';
 import { TerminalConsole } from '../../tools/io/terminal-console.ts';
 import { writePlan } from '../../tools/run/write-plan.ts';
+import type { SwarmFlags } from './options.ts';
 
-export interface ShellFlags {
+export interface ShellFlags extends Pick<SwarmFlags, 'envFile' | 'from' | 'engine' | 'load' | 'save'> {
   /** Virtual seconds per real second; Infinity for no limit. */
   readonly rate: number;
   /** Start with time paused at the prompt. */
   readonly paused?: boolean;
-  /** The file of docker output that describes a real swarm. Its machines replace the default ones. */
-  readonly from?: string;
-  readonly engine?: string;
   /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
   readonly project?: string | undefined;
-  readonly envFile?: readonly string[];
-  readonly load?: string;
-  readonly save?: string;
   /** The file to write the commands to, as a plan. */
   readonly plan?: string;
 }
