@@ -45,8 +45,9 @@ export type {
 export type { OutagePhases, Phase, PhaseKind } from './lab/observe/outages/phases.ts';
 export type { LogEntryView } from './lab/observe/raft/log.ts';
 export type { RaftStateView } from './lab/observe/raft/raft-state.ts';
+export type { RequestOptions, TrafficOptions } from './lab/observe/request-sender.ts';
 export type { StoryKind, StoryLine } from './lab/observe/story/story.ts';
-export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/observe/traffic.ts';
+export type { Reply, Traffic } from './lab/observe/traffic.ts';
 export type { RaftMessageViewModel as RaftMessageView } from './lab/observe/view-model/view-model.ts';
 export type { ContainerView, NodeView, TaskView } from './lab/observe/views.ts';
 export type { Volume } from './lab/observe/volume.ts';

@@ -9,14 +9,9 @@ import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { callback, discardIfPromise, options, text } from '../base/validate.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
+import { type RequestOptions, RequestSender, type TrafficOptions } from '../observe/request-sender.ts';
 import { storyLines } from '../observe/story/story-text.ts';
-import {
-  type Reply,
-  type RequestOptions,
-  RequestSender,
-  type Traffic,
-  type TrafficOptions,
-} from '../observe/traffic.ts';
+import type { Reply, Traffic } from '../observe/traffic.ts';
 import { explainSession } from '../operations/explain.ts';
 import { type Status, statusOf, whyNotSubject } from '../operations/questions.ts';
 import type { NewMachineOptions } from '../operations/setup.ts';

@@ -1,4 +1,4 @@
-// Clones the session of a created lab: its world, and all that the session has observed of the run so far.
+// Copies a session: its world, and all that the session has observed of the run so far.
 
 import { copyFirstTasks } from '../observe/first-tasks.ts';
 import { copyFailedTasks } from '../observe/forgotten-failures.ts';
@@ -6,24 +6,29 @@ import type { Session } from '../session/session.ts';
 import { copyRestarts } from './idle-faults.ts';
 
 /**
- * The original must have no running command and no injected faults, because fibers cannot be copied.
- * @param clone a new session
+ * What a clone and a fork of a search both copy. Fibers cannot be copied, and the caller copies properties and faults.
+ * @param copy a new session
+ */
+export function copySession(original: Session, copy: Session): void {
+  copy.continueFrom(original);
+  copyFirstTasks(original.swarm, copy.swarm);
+  copyFailedTasks(original.swarm, copy.swarm);
+  copyRestarts(original, copy);
+  for (const [name, world] of original.forks) copy.forks.set(name, world);
+  for (const [name, seed] of original.forkSeeds) copy.forkSeeds.set(name, seed);
+  for (const image of original.describedImages) copy.describedImages.add(image);
+  copy.unchecked = original.unchecked;
+}
+
+/**
+ * Clones the session of a created lab. The original must have no running command and no injected faults.
  * @param seed without one, the clone continues as the original would
  * @throws ScenarioFailure if a property cannot carry over
  */
 export function cloneSession(original: Session, clone: Session, seed: string | undefined): void {
-  clone.continueFrom(original);
-  copyFirstTasks(original.swarm, clone.swarm);
-  copyFailedTasks(original.swarm, clone.swarm);
-  copyRestarts(original, clone);
-  for (const [name, world] of original.forks) {
-    clone.forks.set(name, world);
-    const forkSeed = seed ?? original.forkSeeds.get(name);
-    if (forkSeed !== undefined) clone.forkSeeds.set(name, forkSeed);
-  }
-  for (const image of original.describedImages) clone.describedImages.add(image);
-  clone.heldCount = original.heldCount;
-  clone.unchecked = original.unchecked;
+  copySession(original, clone);
   clone.properties.continueFrom(original.properties);
-  if (seed !== undefined) clone.reseed(seed);
+  if (seed === undefined) return;
+  for (const name of clone.forks.keys()) clone.forkSeeds.set(name, seed);
+  clone.reseed(seed);
 }

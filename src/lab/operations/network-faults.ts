@@ -5,7 +5,6 @@ import { equalData } from '../../simulation/model/equal.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { list, text } from '../base/validate.ts';
-import { firewallPorts } from '../observe/traffic.ts';
 import type { Session } from '../session/session.ts';
 import { checkFaultSize } from '../setup/limits.ts';
 import type { LinkOptions } from '../setup/link.ts';
@@ -147,4 +146,13 @@ function othersThan({ swarm }: Session, hosts: Group): Group {
 function inject({ swarm }: Session, fault: Fault): void {
   checkFaultSize(fault);
   swarm.fault(fault);
+}
+
+/** Expands a port without a protocol, such as `7946`, to TCP and UDP. `4789/udp` is returned unchanged. */
+function firewallPorts(text: string): readonly string[] {
+  const [, port, protocol] = /^(\d+)(?:\/(tcp|udp|sctp))?$/.exec(text) ?? [];
+  if (port === undefined) {
+    throw new ScenarioFailure(`a port must be like 4789/udp or 7946, not ${JSON.stringify(text)}`);
+  }
+  return protocol === undefined ? [`${port}/tcp`, `${port}/udp`] : [`${port}/${protocol}`];
 }

@@ -3,7 +3,8 @@
 
 import { replay } from '../explain/replay.ts';
 import { Story, type StoryLine } from '../observe/story/story.ts';
-import { type Session, storyPositions } from '../session/session.ts';
+import type { Session } from '../session/session.ts';
+import { storyPositions } from '../session/story-log.ts';
 
 export function storyOf({ swarm, story: recorded, hasStory }: Session): readonly StoryLine[] {
   if (hasStory) return recorded;

@@ -23,8 +23,8 @@ import { watchFirstTasks } from '../observe/first-tasks.ts';
 import { watchFailedTasks } from '../observe/forgotten-failures.ts';
 import { Inspector } from '../observe/inspector.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
-import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts';
-import { RequestSender } from '../observe/traffic.ts';
+import { RequestSender } from '../observe/request-sender.ts';
+import type { StoryKind, StoryLine } from '../observe/story/story.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
 import { PortableProperties } from '../properties/portable-properties.ts';
@@ -40,6 +40,7 @@ import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, sessionText } from './saved-session.ts';
 import { chosenSeed } from './seed-format.ts';
+import { StoryLog } from './story-log.ts';
 import type { ValueWatcher } from './value-watcher.ts';
 
 export type { WorldSetup as Beginning } from '../setup/world-setup.ts';
@@ -69,9 +70,6 @@ export type ServiceAmendment = (
   occasion: 'saved swarm' | 'definition' | 'update',
 ) => ServiceSpec;
 
-/** For the lines of sessions without `hasStory`: how many events had come before, at most. Copies share the lines. */
-export const storyPositions = new WeakMap<StoryLine, number>();
-
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
@@ -89,7 +87,6 @@ export class Session implements PropertyHost {
   /** Whether `story` has the events of the world. */
   readonly hasStory: boolean;
   readonly faults: FaultInjector;
-  readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
   #beginning: WorldSetup;
   #swarm: Swarm;
@@ -99,8 +96,7 @@ export class Session implements PropertyHost {
   #outside: RequestSender;
   #fibers: Fibers;
   #subjects: Subjects;
-  #story = new Story((line) => this.#onStoryLine(line));
-  #storyLines: StoryLine[] = [];
+  readonly #story: StoryLog;
   #history: CommandHistory | undefined = new CommandHistory();
   #isPastConcealed = false;
   #racesOfEarlierWorlds: readonly MetRace[] = [];
@@ -138,6 +134,7 @@ export class Session implements PropertyHost {
     this.amendService = amendService;
     this.#keepsSeed = keepsSeed;
     this.hasStory = hasStory;
+    this.#story = new StoryLog(hasStory ? undefined : () => this.#swarm.world.handled);
     if (onLine !== undefined) this.listen(onLine);
     this.faults = new FaultInjector(this, faults);
     this.#invariants = invariants;
@@ -273,13 +270,13 @@ export class Session implements PropertyHost {
   reset(setup: WorldSetup): void {
     const seed = chosenSeed(this.#keepsSeed ? undefined : setup.seed, this.#beginning.seed);
     const beginning = { ...this.#beginning, ...setup, seed, cluster: this.amendCluster(setup.cluster) };
-    const [storyLines, story] = [this.#storyLines, this.#story];
+    const { lines, writer } = this.#story;
     let swarm: Swarm;
     try {
       swarm = this.#create(beginning);
     } catch (error) {
       // The new world could not be created, so keep the current one.
-      [this.#storyLines, this.#story] = [storyLines, story];
+      [this.#story.lines, this.#story.writer] = [lines, writer];
       throw error;
     }
     this.#beginning = beginning;
@@ -304,7 +301,7 @@ export class Session implements PropertyHost {
 
   /** Like `save`, for an earlier state of the swarm. */
   saveAt(swarm: Swarm): string {
-    const story = this.#storyLines.filter(({ at }) => at <= swarm.world.now);
+    const story = this.#story.lines.filter(({ at }) => at <= swarm.world.now);
     const lines = this.#history?.until(swarm.world.now);
     return sessionText({
       beginning: this.#beginning,
@@ -327,8 +324,8 @@ export class Session implements PropertyHost {
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
     this.#onStart?.(swarm.world);
     const state = swarm.state();
-    if (state !== undefined) this.#story.loadNames(state);
-    this.#story.resume(swarm);
+    if (state !== undefined) this.#story.writer.loadNames(state);
+    this.#story.writer.resume(swarm);
     this.#watch(swarm);
     this.#enter(swarm);
   }
@@ -344,16 +341,17 @@ export class Session implements PropertyHost {
     this.explanations = other.explanations;
     this.#history = other.#history && new CommandHistory(other.#history.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
-    this.#story.resume(swarm);
+    this.#story.writer.resume(swarm);
     this.#watch(swarm, other.notSimulated);
     this.#enter(swarm);
   }
 
-  /** Like `copy`, with the workload's random streams and the earlier worlds. `cloneSession` copies the rest. */
+  /** Like `copy`, with the session's private state. `copySession` copies the rest. */
   continueFrom(other: Session): void {
     this.copy(other);
     this.#random.load(other.#random.save());
     this.#racesOfEarlierWorlds = other.#racesOfEarlierWorlds;
+    this.#story.heldCount = other.heldCount;
   }
 
   /** Takes all later random numbers from another seed. No plan can repeat that. */
@@ -375,7 +373,7 @@ export class Session implements PropertyHost {
 
   /** Drops the story and the commands so far, which are the hidden setup of an exercise. */
   concealPast(): void {
-    this.#storyLines = [];
+    this.#story.lines = [];
     this.#history = undefined;
     this.#isPastConcealed = true;
   }
@@ -413,7 +411,10 @@ export class Session implements PropertyHost {
   readonly introduced = new Set<string>();
 
   /** How many assertions and properties held, in all worlds of the session. */
-  heldCount = 0;
+  get heldCount(): number {
+    return this.#story.heldCount;
+  }
+
   /** The latest `lab expect`, unless it held. `found` is absent if it is malformed or has an unknown name. */
   unmetExpectation:
     | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
@@ -444,18 +445,18 @@ export class Session implements PropertyHost {
 
   /** The story so far. */
   get story(): readonly StoryLine[] {
-    return this.#storyLines;
+    return this.#story.lines;
   }
 
   /** Subscribes to new story lines. Returns a function that unsubscribes. */
   listen(listener: (line: StoryLine) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    this.#story.listeners.add(listener);
+    return () => this.#story.listeners.delete(listener);
   }
 
   /** Adds a story line that does not come from a world event. */
   addStoryLine(kind: StoryKind, who: string, text: string): void {
-    this.#story.addLine(this.#swarm.world.now, kind, who, text);
+    this.#story.writer.addLine(this.#swarm.world.now, kind, who, text);
   }
 
   /** Called when a wait of the workload is met. That is no line of the story, which is saved and printed as JSON. */
@@ -473,18 +474,7 @@ export class Session implements PropertyHost {
 
   /** Adds a command line that the operator runs on a machine to the story. */
   addStoryCommand(host: string, command: string): void {
-    this.#story.addCommand(this.#swarm.world.now, host, command);
-  }
-
-  #onStoryLine(line: StoryLine): void {
-    this.#storyLines.push(line);
-    if (!this.hasStory) storyPositions.set(line, this.#swarm.world.handled);
-    // A `kept` line reports an assertion or a property that held.
-    if (line.kind === 'kept') this.heldCount += 1;
-    // Bound the memory of long sessions by dropping the older half.
-    if (this.#storyLines.length > maxStoryLines)
-      this.#storyLines = this.#storyLines.slice(-maxStoryLines / 2);
-    for (const listener of this.#listeners) listener(line);
+    this.#story.writer.addCommand(this.#swarm.world.now, host, command);
   }
 
   /** Which of the requested invariants could not be checked, and why. Undefined if all were. */
@@ -510,7 +500,7 @@ export class Session implements PropertyHost {
   #create({ seed, cluster, fresh, races }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
-    this.#story.follow(swarm.world);
+    this.#story.writer.follow(swarm.world);
     this.#onStart?.(swarm.world);
     this.#watch(swarm);
     for (const { name, mode } of harmlessExcept(races)) swarm.setRace(name, mode);
@@ -518,15 +508,11 @@ export class Session implements PropertyHost {
     return swarm;
   }
 
-  /**
-   * Starts a new story, since each world has its own, and returns the watchers for that world.
-   * @param storyLines the story of the world so far
-   */
+  /** Starts the story of a world with its lines so far, and returns the watchers for that world. */
   #watchers(storyLines: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
-    this.#storyLines = [...storyLines];
-    this.#story = new Story((line) => this.#onStoryLine(line));
+    this.#story.begin(storyLines);
     return [
-      ...(this.hasStory ? [this.#story] : []),
+      ...(this.hasStory ? [this.#story.writer] : []),
       ...(this.#trace ? [createTrace<SwarmTypes>(this.#trace)] : []),
     ];
   }
@@ -536,9 +522,7 @@ export class Session implements PropertyHost {
     this.describedImages.clear();
     this.#racesOfEarlierWorlds = this.metRaces;
     this.#swarm = swarm;
-    // The lines of a loaded or copied world came before all of its later events.
-    for (const line of this.hasStory ? [] : this.#storyLines)
-      if (!storyPositions.has(line)) storyPositions.set(line, swarm.world.handled);
+    this.#story.placeEarlierLines();
     this.#inspector = new Inspector({ swarm });
     this.#random = workloadStreams(swarm);
     this.#outside = this.#outsideOf(swarm);
@@ -581,9 +565,6 @@ function requireMachine(names: readonly string[], name: string): string {
 
 /** The maximum number of machines listed in an error message. */
 const maxListed = 20;
-
-/** The maximum number of story lines kept in memory. */
-const maxStoryLines = 100_000;
 
 /** The address of a machine's engine, for docker clients both inside and outside the simulation. */
 function engineAddress(machine: string, port = 2375): string {
