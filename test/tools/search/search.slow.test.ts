@@ -142,6 +142,18 @@ test('the new task of an update is lost before it has started', async () => {
   expect(outcomes.at(-1)?.broken?.found).toContain('two of them in one slot');
 });
 
+test('a job is hit although it starts after faults begin, and ends before the workload', async () => {
+  const faults = await failingSchedule(
+    'lab cluster --managers 1 --workers 1',
+    'lab image migrate:1 --exit 0 --after 20s',
+    'lab faults begin',
+    'docker service create -d --name migrate --mode replicated-job --restart-condition none --constraint node.role==worker migrate:1',
+    "lab property 'eventually converged migrate within 1m'",
+    'sleep 40',
+  );
+  expect(faults).toMatch(/^crash worker1 at [1-4]\./);
+});
+
 test('a case that fails the script does not end the search for a property', () => {
   const cases = ['1', '2', '3'].map((seed) => timedCase(seed, 'crash worker1 at 0s'));
   const search = new CaseSearch({ stages: [cases], furtherSeeds: [], properties: ['has quorum'] });

@@ -9,6 +9,7 @@ import { isAboutManagers, servicesBehind } from '../../../lab/properties/depende
 import type { Session } from '../../../lab/session/session.ts';
 import { type Layout, layoutOf } from '../../../lab/setup/layout.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { isJob } from '../../../simulation/model/job.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { commandTimes } from '../evidence.ts';
 import { machineClasses } from '../machine-classes.ts';
@@ -18,6 +19,7 @@ import { type LowPoint, recordLowPoints } from './low-points.ts';
 export interface PlacedContainer {
   readonly service: string;
   readonly machine: string;
+  readonly isOfJob: boolean;
   /** Set only during an update of the service: whether the container has the new spec. */
   readonly isNew?: boolean;
   /** Set only during an update: how many failed tasks the update tolerates. */
@@ -127,6 +129,7 @@ function placedContainers(swarm: Swarm): readonly PlacedContainer[] {
       .map(({ machine, task }) => ({
         service: service.spec.name,
         machine,
+        isOfJob: isJob(service.spec.mode),
         ...(isUpdating(service) && {
           isNew: task.specVersion === service.specVersion,
           toleratedFailures: toleratedFailuresOf(service),

@@ -80,11 +80,11 @@ export async function workloadSchedules(
   const isUnusedMoment = (time: number): boolean => !moments.includes(time);
   // The first time that the workload asserts on a machine or container, or sends a request to a host.
   const firstChecks = [...timeline.firstChecks.values()];
-  const ofUpdates = updateAims(placements, options);
+  const ofChanges = [...updateAims(placements, options), ...jobAims(placements, options)];
   // A workload that does nothing after faults begin has no moments to aim at. The other levels cover it.
-  if (length === 0 && assertions.size + firstChecks.length + ofUpdates.length === 0)
+  if (length === 0 && assertions.size + firstChecks.length + ofChanges.length === 0)
     return { schedules: [], gaps: [] };
-  const essential = [...ofUpdates, ...aimsAt(moments)];
+  const essential = [...ofChanges, ...aimsAt(moments)];
   const low = lowPointAims(timeline, coveringMoments(length, duration).filter(isUnusedMoment), options);
   const aims = [
     ...essential,
@@ -308,6 +308,18 @@ function updateAims(placements: readonly Placement[], options: FaultOptions): re
       aims.set(key, [...single, ...early, ...repeated.map((aim) => ({ ...aim, furtherKills }))]);
     }
   return [...aims.values()].flat();
+}
+
+/** Hits the first container of each job, which may start and end between any two other moments. */
+function jobAims(placements: readonly Placement[], options: FaultOptions): readonly Aim[] {
+  const kind = aimedKind(options);
+  if (kind === undefined) return [];
+  const aims = new Map<string, Aim>();
+  for (const { since, containers } of placements)
+    for (const container of containers)
+      if (container.isOfJob && !aims.has(container.service))
+        aims.set(container.service, aimAt(container, kind, since + monitorTime));
+  return [...aims.values()];
 }
 
 /** Kills the first new container of an update, and then each further one as it starts. */
