@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { openWorld } from '../../src/apps/web/worker/worlds.ts';
 import { release } from '../../src/lab/base/release.ts';
 import { readLink } from '../../src/lab/session/plan/link.ts';
+import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
 const { released, folder, swarmlab, shell } = filesOf('0.3.0');
@@ -41,7 +42,7 @@ test('the progress in the course is kept', async () => {
   expect(code).toBe(0);
 });
 
-test('a lesson passes its check', async () => {
+test('a lesson passes its check', inFullRun, async () => {
   expect(await swarmlab('learn', '--check', 'lesson.md')).toMatchObject({
     code: 0,
     out: expect.stringContaining('lesson.md: passed'),

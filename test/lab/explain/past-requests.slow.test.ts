@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
@@ -95,8 +96,9 @@ test.each([
   expect(await explained(`${pinned}; ${script}`)).toMatch(pattern);
 });
 
-test.each(['2', '3600'])(
+test.each(tierItems(['2', '3600']))(
   'an update that went well %s s before a power cut is not blamed',
+  inBothTiers,
   async (seconds) => {
     const text = await explained(`lab cluster --managers 1 --workers 2
     docker network create -d overlay app; lab image api --needs db:5432 --if-unavailable waits

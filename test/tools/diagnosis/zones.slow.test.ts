@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { libraryWith } from '../../support/brief-library.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
@@ -19,50 +20,52 @@ const labels = (role: string, zones: string) =>
   [...zones].map((zone, i) => `--label ${role}${i + 1}:zone=${zone}`).join(' ');
 const web = 'docker service create -q --name web --constraint node.role==worker';
 
-test.each([
-  [
-    'Move manager2 to zone=c.',
-    quorum,
-    [`lab cluster --managers 3 --workers 1 ${labels('manager', 'aab')} ${labels('worker', 'c')}`],
-  ],
-  [
-    'Use 5 managers, with manager4 in zone=c and manager5 in zone=b.',
-    quorum,
+test.each(
+  tierItems([
     [
-      `lab cluster --managers 3 --workers 1 --label manager3:zone=b ${labels('worker', 'c')}`,
-      'for each in manager1 manager2; do docker node update --label-add zone=a $each; done',
+      'Move manager2 to zone=c.',
+      quorum,
+      [`lab cluster --managers 3 --workers 1 ${labels('manager', 'aab')} ${labels('worker', 'c')}`],
     ],
-  ],
-  [
-    'Give web 2 replicas (--replicas 2), and spread web by node.labels.zone (--placement-pref spread=node.labels.zone).',
-    'web.running >= 1',
-    [`lab cluster --managers 1 --workers 4 ${labels('worker', 'aabb')}`, `${web} nginx`],
-  ],
-  [
-    'Give web 2 replicas (--replicas 2).',
-    'web.running >= 1 within 1m',
     [
-      `lab cluster --managers 2 --workers 2 ${labels('manager', 'ab')} ${labels('worker', 'ab')}`,
-      `${web} nginx`,
+      'Use 5 managers, with manager4 in zone=c and manager5 in zone=b.',
+      quorum,
+      [
+        `lab cluster --managers 3 --workers 1 --label manager3:zone=b ${labels('worker', 'c')}`,
+        'for each in manager1 manager2; do docker node update --label-add zone=a $each; done',
+      ],
     ],
-  ],
-  [
-    'Let web run elsewhere too (remove --constraint node.labels.zone==a).',
-    'web.running >= 1 within 1m',
     [
-      `lab cluster --managers 1 --workers 2 ${labels('worker', 'ab')}`,
-      `${web} --constraint node.labels.zone==a nginx`,
+      'Give web 2 replicas (--replicas 2), and spread web by node.labels.zone (--placement-pref spread=node.labels.zone).',
+      'web.running >= 1',
+      [`lab cluster --managers 1 --workers 4 ${labels('worker', 'aabb')}`, `${web} nginx`],
     ],
-  ],
-  [
-    'Use 4 workers, with worker4 in zone=b.',
-    'web.running >= 2 within 1m',
     [
-      `lab cluster --managers 1 --workers 3 ${labels('worker', 'aab')}`,
-      `${web} --replicas 2 --reserve-memory 5g nginx`,
+      'Give web 2 replicas (--replicas 2).',
+      'web.running >= 1 within 1m',
+      [
+        `lab cluster --managers 2 --workers 2 ${labels('manager', 'ab')} ${labels('worker', 'ab')}`,
+        `${web} nginx`,
+      ],
     ],
-  ],
-])('%s', async (expected, property, lines) => {
+    [
+      'Let web run elsewhere too (remove --constraint node.labels.zone==a).',
+      'web.running >= 1 within 1m',
+      [
+        `lab cluster --managers 1 --workers 2 ${labels('worker', 'ab')}`,
+        `${web} --constraint node.labels.zone==a nginx`,
+      ],
+    ],
+    [
+      'Use 4 workers, with worker4 in zone=b.',
+      'web.running >= 2 within 1m',
+      [
+        `lab cluster --managers 1 --workers 3 ${labels('worker', 'aab')}`,
+        `${web} --replicas 2 --reserve-memory 5g nginx`,
+      ],
+    ],
+  ]),
+)('%s', inBothTiers, async (expected, property, lines) => {
   const [fix = ''] = fixesIn((await byZone(lines, property)).out);
   expect(fix).toBe(`${expected} Tested in the same search, up to 1 failed zone.`);
   expect((await byZone([withFix(lines.join('\n'), fix)], property)).code).toBe(0);

@@ -146,7 +146,7 @@ test('a set that is larger than --require does not stop the search', async () =>
   expect([code, JSON.parse(out)]).toMatchObject([0, { tolerates: 1, complete: true }]);
 });
 
-test('a near miss that was not repeated shows no tolerance', async () => {
+test('a near miss that was not repeated shows no tolerance', inFullRun, async () => {
   const options = { bail: true, seeds: [1], upTo: 2, spare: ['manager1'] };
   const nearLimit = script('near.sh', '--constraint node.labels.disk==ssd', '25s');
   const reports = [await tolerance(twoHosts, options), await tolerance(nearLimit, options)];

@@ -5,6 +5,7 @@ import { withInput } from '../../../../src/lab/session/plan/input.ts';
 import type { Plan } from '../../../../src/lab/session/plan/plan.ts';
 import { planText } from '../../../../src/lab/session/plan/read.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { Visit } from './visit.ts';
 
 const create = 'docker service create -q --name web --constraint node.role==worker nginx';
@@ -105,7 +106,7 @@ test('a new world has none of the outages and violations of the old one', async 
 });
 
 describe('in the terminal', () => {
-  test('the counterexample of a campaign pauses at its violation', async () => {
+  test('the counterexample of a campaign pauses at its violation', inFullRun, async () => {
     const page = await withShop();
     await page.type(
       "swarmlab campaign shop.sh --property 'web.running >= 1' --seeds 1..1; bash counterexample.sh",
