@@ -26,7 +26,7 @@ import { type StoredService, serviceView, storedService } from './service-view.t
 import { shortageOf } from './shortage.ts';
 import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
 import { taskHistory } from './task-history.ts';
-import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
+import { shouldRun, startWaits, taskView, wholeSeconds } from './task-view.ts';
 import {
   type EntryMeaning,
   isRunning,
@@ -116,7 +116,7 @@ export class ViewModelBuilder {
         source,
         source.store.version,
         leader,
-        managers.size,
+        ...[...managers.values()].map(({ raft }) => raft.role),
       ]),
     ];
     const { groups, machines, contents, registry } = this.#layout.get('', key, () =>
@@ -180,13 +180,15 @@ export class ViewModelBuilder {
         ?.filter((other) =>
           members.some((each) => each.name === other && each.membership?.group === membership?.group),
         );
+      const stored = membership?.group.state.tasksOfNode(membership.node.id) ?? [];
       const facts: MachineFacts = {
         name,
         swarm: index,
-        leads: membership?.group.leader === name,
+        leads: world.isUp(name) && membership?.group.managers.get(name)?.raft.role === 'leader',
         truth: truthOf(world, member, cutOffTests[index ?? -1]),
         node: membership?.node,
-        stored: membership?.group.state.tasksOfNode(membership.node.id) ?? [],
+        stored,
+        waits: startWaits(swarm, stored),
         memory,
         running: tracker.on(name),
         details: side && machineDetails(world, name, side, registry),

@@ -10,7 +10,7 @@ import { plainContainersOn } from '../plain-containers.ts';
 import { servicePrograms } from '../programs.ts';
 import type { RunningContainer } from '../running.ts';
 import { shortLine } from './object-view.ts';
-import { isRecent, isShown, taskView } from './task-view.ts';
+import { isRecent, isShown, type StartWait, taskView } from './task-view.ts';
 import type { MachineDetails, MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
 
 export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 'leads' | 'truth'> {
@@ -20,12 +20,13 @@ export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 
   /** For a machine whose daemon does not run: its state just after a restart. */
   readonly memory: NodeMemory | undefined;
   readonly running: readonly RunningContainer[];
+  readonly waits: ReadonlyMap<string, StartWait>;
   readonly details: MachineDetails | undefined;
 }
 
 /** Values that are all the same as long as `machineView` gives the same result. */
 export function machineKey(
-  { swarm, leads, truth, node, stored, memory, running, details }: MachineFacts,
+  { swarm, leads, truth, node, stored, memory, running, waits, details }: MachineFacts,
   world: SwarmWorld,
 ): readonly unknown[] {
   const { now } = world;
@@ -43,8 +44,10 @@ export function machineKey(
   for (const { container, isHealthy } of running) {
     mix(container.pid);
     mix(Number(isHealthy) + 2 * Number(container.paused === undefined));
+    mix(Number(container.stopping === undefined));
     mix(container.health.failures);
   }
+  for (const { startsAt = 0 } of waits.values()) mix(startsAt);
   if (memory !== undefined && memory.volumes.size > 0) {
     for (const { size } of memory.volumes.values()) mix(size);
     for (const { size } of world.shared.values()) mix(size);
@@ -80,7 +83,7 @@ function roleOf(node: Node | undefined, memory: NodeMemory | undefined): Machine
 
 function tasksOn(
   world: SwarmWorld,
-  { truth, node, stored, memory, running }: MachineFacts,
+  { truth, node, stored, memory, running, waits }: MachineFacts,
 ): readonly TaskViewModel[] {
   const isDown = truth === 'off' || truth === 'stopped';
   const local = isDown ? undefined : memory?.agent?.tasks;
@@ -102,9 +105,10 @@ function tasksOn(
       // A task that was starting makes no progress without a daemon.
       if (isDown && !isTerminal(task.status.state)) return [{ ...taskView(task), state: 'silent' }];
       const live = containers.get(task.id);
-      if (live === undefined) return isShown(task, world.now) ? [taskView(task)] : [];
+      const wait = task.status.state === TaskState.Ready ? waits.get(task.id) : undefined;
+      if (live === undefined) return isShown(task, world.now) ? [{ ...taskView(task), ...wait }] : [];
       const digest = memory?.images.get(live.container.imageId)?.digest;
-      return [taskView(task, { ...live, digest, isCutOff: truth === 'cut' })];
+      return [taskView(task, { ...live, digest })];
     });
 }
 

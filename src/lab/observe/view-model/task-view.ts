@@ -2,8 +2,9 @@
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isProbed } from '../../../simulation/agent/health.ts';
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import { startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
-import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
@@ -45,31 +46,43 @@ export function shortDigest(digest: string): ShortDigest {
 export interface LiveContainer extends Pick<RunningContainer, 'container' | 'isHealthy'> {
   /** The digest of the container's image; undefined if the image has been removed. */
   readonly digest: string | undefined;
-  /** Set if the managers cannot reach the machine to stop the container. */
-  readonly isCutOff: boolean;
 }
 
 export function taskView(task: Task, live?: LiveContainer): TaskViewModel {
-  const { id, serviceId, desiredState, status, spec, meta } = task;
-  const isDelayed = status.state === TaskState.Ready && desiredState === TaskState.Ready;
+  const { id, serviceId, status, spec } = task;
   const health = live && healthOf(live.container);
   return {
     id,
     name: cardName(task),
     service: serviceId,
     wanted: shouldRun(task) ? 'run' : 'stop',
-    state: live === undefined ? withoutContainer[status.state] : liveState(task, live),
+    state: live === undefined ? withoutContainer[status.state] : liveState(live),
     since: status.timestamp,
     image: shortImage(spec.container.image),
     ...(live?.digest !== undefined && { digest: shortDigest(live.digest) }),
     ...(health && { health }),
     ...(status.err !== '' && { error: status.err }),
-    ...(isDelayed && { startsAt: meta.createdAt + (spec.restart?.delay ?? defaultRestartDelay) }),
   };
 }
 
-function liveState(task: Task, { container, isHealthy, isCutOff }: LiveContainer): TaskStateWord {
-  if (isHealthy) return shouldRun(task) || isCutOff ? 'running' : 'stopping';
+export type StartWait = Pick<TaskViewModel, 'startsAt' | 'awaitsOldTask'>;
+
+/** What keeps each prepared task from starting, by its ID. */
+export function startWaits(swarm: SwarmState, tasks: readonly Task[]): ReadonlyMap<string, StartWait> {
+  const waits = new Map<string, StartWait>();
+  for (const { id, desiredState } of tasks) {
+    if (desiredState !== TaskState.Ready) continue;
+    const { delay, oldTaskId } = startWaitsOf(swarm, id);
+    const startsAt = delay && swarm.world.timerDueAt(delay.timer);
+    // The end of the delay starts nothing while the old task runs.
+    if (oldTaskId !== undefined) waits.set(id, { awaitsOldTask: true });
+    else if (startsAt !== undefined) waits.set(id, { startsAt });
+  }
+  return waits;
+}
+
+function liveState({ container, isHealthy }: LiveContainer): TaskStateWord {
+  if (isHealthy) return container.stopping === undefined ? 'running' : 'stopping';
   if (container.paused !== undefined) return 'paused';
   return container.health.status === 'starting' ? 'starting' : 'unhealthy';
 }

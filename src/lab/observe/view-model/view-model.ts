@@ -225,6 +225,7 @@ export interface MachineViewModel extends MachineDetails {
   readonly swarm: number | undefined;
   /** `none`: it is in no swarm. */
   readonly role: 'manager' | 'worker' | 'none';
+  /** Whether it acts as a leader. A leader that is cut off does so until it steps down, so two machines can. */
   readonly leads: boolean;
   /**
    * Its real state. `stopped`: it has power, but its Docker daemon is stopped. `locked`: it waits for the unlock key.
@@ -318,8 +319,8 @@ export interface TaskViewModel {
   readonly wanted: 'run' | 'stop';
   /**
    * The task's real state, in Docker's terms. `running` or `stopping`: exactly when properties count its
-   * container as running and healthy. `silent`: the task was last reported as running but does not run, or it
-   * has not ended and its daemon is down.
+   * container as running and healthy, and `stopping` once its machine has begun to stop it. `silent`: the task was
+   * last reported as running but does not run, or it has not ended and its daemon is down.
    */
   readonly state: TaskStateWord;
   /** When its status last changed. */
@@ -331,8 +332,10 @@ export interface TaskViewModel {
   readonly health?: HealthViewModel;
   /** Docker's error for a task that has failed or is pending. */
   readonly error?: string;
-  /** When its restart delay ends. */
+  /** When its restart delay ends; absent unless it is prepared and waits for nothing else. */
   readonly startsAt?: number;
+  /** Set while it is prepared, and waits for the end of the task that it replaces. */
+  readonly awaitsOldTask?: true;
 }
 
 export interface TaskRecord extends TaskViewModel {

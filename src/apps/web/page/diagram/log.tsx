@@ -191,8 +191,8 @@ function Cell({ copy, terms, isMarked, discard }: CellProps): JSX.Element {
   return (
     <td class={isMarked ? 'marked' : ''} title={own?.command ?? own?.text}>
       {isMarked && isReplaced && (
-        <span class="deleted">
-          <del>{discard.subject ?? discard.text}</del> {t.deleted}
+        <span class="discarded" title={discard.commands[0] ?? discard.text}>
+          <del>{t.term(discard.term)}</del> {t.discarded}
         </span>
       )}
       <i

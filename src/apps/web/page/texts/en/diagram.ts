@@ -178,7 +178,8 @@ export const diagramTexts = {
   tasksOf: (machine: string, tasks: number) =>
     `${machine === '' ? '' : `${machine}, `}${tasks} ${tasks === 1 ? 'task' : 'tasks'}`,
   taskStates,
-  wantedStop: 'should stop',
+  wantedStop: 'not told to stop yet',
+  awaitsOldTask: 'waits for old task',
   startsIn: (time: number) => `starts in ${Math.ceil(time / 1_000_000)} s`,
   exit: (code: string) => `exit ${code}`,
   withoutMachine: 'Pending',

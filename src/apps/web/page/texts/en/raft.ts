@@ -42,7 +42,7 @@ export const raftTexts = {
   },
   numberIsTerm: 'number: term',
   replaced: 'replaced',
-  deleted: 'deleted',
+  discarded: 'discarded',
   noteUnconfirmed: (machine: string) =>
     `The entry with ✓ is committed, but ${machine} does not know that yet. No manager without it can win an election.`,
   noteConflict: (machine: string, index: number, term: number, command: string | undefined) =>

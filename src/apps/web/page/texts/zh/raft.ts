@@ -64,7 +64,7 @@ export const raftTexts: typeof english = {
     unknown: '无法读取',
   },
   numberIsTerm: '数字：任期',
-  deleted: '已删除',
+  discarded: '已丢弃',
   replaced: '已替换',
   noteUnconfirmed: (machine) => `带 ✓ 的条目已提交，但 ${machine} 还不知道。没有它的管理节点无法赢得选举。`,
   noteConflict: (machine, index, term, command) =>
