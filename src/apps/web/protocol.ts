@@ -4,6 +4,7 @@ import type { Language } from '../../lab/base/language.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { SwarmEvent, SwarmMarks } from '../../lab/observe/timeline/swarm-event.ts';
 import type { NetworkViewModel } from '../../lab/observe/view-model/network/network-view.ts';
+import type { VersionMap } from '../../lab/observe/view-model/task-versions.ts';
 import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
 import type {
   Flight,
@@ -170,7 +171,7 @@ export type Question =
   | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
   | { readonly about: 'compare'; readonly a: number; readonly b: number }
   /** The steps of the shown branch. With `entrySince`, only those of the first command's log entry from then on. */
-  | { readonly about: 'steps'; readonly entrySince?: number | undefined }
+  | { readonly about: 'steps'; readonly entrySince?: number }
   /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
   | { readonly about: 'what-if'; readonly name: string; readonly variation: Variation }
   /** Exports the shown branch, with its digest. `page` exports all branches, for a reload. */
@@ -195,7 +196,12 @@ export interface Answers {
   readonly completion: { readonly word: string; readonly candidates: readonly string[] };
   readonly why: PageExplanation;
   readonly compare: Comparison;
-  readonly steps: { readonly steps: readonly Step[] };
+  readonly steps: {
+    readonly steps: readonly Step[];
+    /** Every update up to its end, oldest first. */
+    readonly updates: readonly UpdateViewModel[];
+    readonly versions: VersionMap;
+  };
   readonly 'what-if': { readonly branch: number };
   readonly file: { readonly text: string; readonly digest: string };
 }

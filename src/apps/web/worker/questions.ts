@@ -91,8 +91,8 @@ export class Questions {
         case 'steps': {
           const { refusal } = run.session.explanations;
           if (refusal !== undefined) return { refused: refusal };
-          const { stepsOfShown } = await import('./steps.ts');
-          return { steps: await stepsOfShown(this.#branches, question.entrySince) };
+          const { presentationOf } = await import('./steps.ts');
+          return await presentationOf(this.#branches, question.entrySince);
         }
         case 'what-if': {
           this.cancelWhatIf();

@@ -1,17 +1,43 @@
 // Finds the steps of a branch, by replaying it with further watchers. Loaded on demand.
 
+import { collectTasks, versionsOf } from '../../../lab/observe/view-model/task-versions.ts';
+import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import { watchElections, watchEntries } from '../../../tools/chapters/steps/raft-events.ts';
 import { watchServices } from '../../../tools/chapters/steps/service-events.ts';
 import type { Step, StepEvent } from '../../../tools/chapters/steps/step.ts';
 import { entrySteps, stepsOf } from '../../../tools/chapters/steps/steps.ts';
+import { TaskVersions } from '../../../tools/chapters/versions.ts';
+import type { Answers } from '../protocol.ts';
 import type { Branches } from './branches.ts';
 import { replayTo } from './past.ts';
 import type { Run } from './run.ts';
 import { type PageBranch, runOf } from './worlds.ts';
 
+type OnReplay = (swarm: Run['swarm']) => void;
+
+/** The chart of an update has about two pixels for each of this many slots. */
+const maxLanes = 200;
+
+/** The steps, with what their pictures need to know in advance. */
+export async function presentationOf(branches: Branches, entrySince?: number): Promise<Answers['steps']> {
+  const numbers = new TaskVersions();
+  let tasks: readonly Task[] = [];
+  let history: UpdateHistory | undefined;
+  const steps = await stepsOfShown(branches, entrySince, (swarm) => {
+    [tasks, history] = [collectTasks(swarm), new UpdateHistory(swarm, maxLanes)];
+    swarm.watch(history);
+    numbers.watch(swarm);
+  });
+  const versions = versionsOf(tasks, ({ serviceId, id }) => numbers.of(serviceId, id));
+  return { steps, versions, updates: history?.until(branches.run.now) ?? [] };
+}
+
+/** @param onReplay is called before the replay, and may add watchers */
 export async function stepsOfShown(
   branches: Branches,
   entrySince: number | undefined,
+  onReplay?: OnReplay,
 ): Promise<readonly Step[]> {
   if (entrySince !== undefined) return entrySteps(eventsOf(branches.run, entrySince));
   const run = await withPast(branches.run);
@@ -19,12 +45,15 @@ export async function stepsOfShown(
     branches.all[branches.shown] = { ...branches.branch, run };
     branches.show(branches.shown);
   }
-  return stepsOfBranch(branches.branch);
+  return stepsOfBranch(branches.branch, onReplay);
 }
 
-export function stepsOfBranch({ run, narration }: Pick<PageBranch, 'run' | 'narration'>): readonly Step[] {
+export function stepsOfBranch(
+  { run, narration }: Pick<PageBranch, 'run' | 'narration'>,
+  onReplay?: OnReplay,
+): readonly Step[] {
   const from = run.past.begins;
-  return stepsOf(eventsOf(run, from), narration?.chapters ?? [], { from, to: run.now });
+  return stepsOf(eventsOf(run, from, onReplay), narration?.chapters ?? [], { from, to: run.now });
 }
 
 /** A saved session has no past. Its commands give one, if they lead to the same world. */
@@ -35,11 +64,16 @@ async function withPast({ base, session, served, swarm }: Run): Promise<Run | un
 }
 
 /** The events from a time on, in order. */
-function eventsOf({ past, swarm, timeline, now }: Run, from: number): readonly StepEvent[] {
+function eventsOf(
+  { past, swarm, timeline, now }: Run,
+  from: number,
+  onReplay?: OnReplay,
+): readonly StepEvent[] {
   const events: StepEvent[] = [];
   const replayed = swarm.at(past.at(swarm.world, from - 1));
   for (const watch of [watchElections, watchEntries, watchServices])
     watch(replayed, (event) => events.push(event));
+  onReplay?.(replayed);
   replayTo(replayed.world, swarm.world, now);
   for (const event of timeline.marks.timelineEvents) {
     if (event.what !== 'property') events.push(event);

@@ -21,6 +21,7 @@ const maxShown = 8;
 
 export class UpdateHistory implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
+  readonly #maxLanes: number;
   /** Oldest first. */
   readonly #records: UpdateRecord[] = [];
   /** The newest record of each service, by its ID. */
@@ -28,8 +29,12 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
   /** The records that still grow, each with the machine of its leader. */
   readonly #open = new Map<UpdateRecord, string>();
 
-  /** An update that is already in progress is recorded from now on, unless the updater has rolled it back. */
-  constructor(swarm: Swarm) {
+  /**
+   * An update that is already in progress is recorded from now on, unless the updater has rolled it back.
+   * @param maxLanes of a service with more slots, only those that are updated first get a lane
+   */
+  constructor(swarm: Swarm, maxLanes = 12) {
+    this.#maxLanes = maxLanes;
     this.#swarm = swarm;
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
     const state = swarm.state();
@@ -127,7 +132,7 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
       step.to === 'rollback_started'
         ? { ...step, cause: 'rollback', from, restored: restoredBy(previousSpec, spec) }
         : { ...step, cause: 'update' };
-    const record = new UpdateRecord(state, service, first);
+    const record = new UpdateRecord(state, service, first, this.#maxLanes);
     if (this.#records.push(record) > maxRecords) this.#records.shift();
     this.#latest.set(service.id, record);
     this.#open.set(record, host);

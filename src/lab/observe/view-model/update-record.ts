@@ -18,8 +18,6 @@ import {
   type UpdateViewModel,
 } from './update-view.ts';
 
-/** Of a larger service, only the slots that are updated first get a lane. */
-const maxLanes = 12;
 /** Of a slot that keeps crashing, only the newest tasks are kept. */
 const maxBars = 60;
 /** How long tasks are recorded after the last transition, to show a crash that comes too late. */
@@ -63,15 +61,17 @@ export class UpdateRecord {
   readonly #passes: Pass[] = [];
   readonly #lanes = new Map<string, Lane>();
   readonly #slots: number;
+  readonly #maxLanes: number;
 
   /** @param service with the spec that the command asked for */
-  constructor(state: Reader, service: Service, first: Transition) {
+  constructor(state: Reader, service: Service, first: Transition, maxLanes: number) {
+    this.#maxLanes = maxLanes;
     this.service = service;
     this.from = first.at;
     this.#transitions = [first];
     const tasks = state.tasksOfService(service.id).filter((task) => !hasEnded(state, task));
     this.#slots = new Set(tasks.map(keyOf)).size;
-    if (this.#slots <= maxLanes) for (const task of tasks) this.#laneOf(state, task);
+    if (this.#slots <= this.#maxLanes) for (const task of tasks) this.#laneOf(state, task);
   }
 
   isRecording(now: number): boolean {
@@ -98,7 +98,7 @@ export class UpdateRecord {
     const isLive = !isDeleted && !hasEnded(state, task);
     const lane =
       this.#lanes.get(keyOf(task)) ??
-      (this.#slots <= maxLanes && isLive ? this.#addLane(state, task) : undefined);
+      (this.#slots <= this.#maxLanes && isLive ? this.#addLane(state, task) : undefined);
     let bar = lane?.bars.find(({ id }) => id === task.id);
     if (lane !== undefined && bar === undefined && isLive) {
       bar = this.#barOf(task, now);
@@ -134,7 +134,7 @@ export class UpdateRecord {
     if (failures.size < update.failedTasks.size)
       for (const id of update.failedTasks) if (!failures.has(id)) failures.set(id, now);
     for (const index of update.lanes.keys()) {
-      if (this.#lanes.size >= maxLanes) break;
+      if (this.#lanes.size >= this.#maxLanes) break;
       const task = update.slots[index]?.[0];
       if (task !== undefined) this.#laneOf(state, task);
     }
@@ -217,9 +217,9 @@ export class UpdateRecord {
             .map((delay) => ({ from: delay.from, to: Math.min(delay.to, endOf(delay.pass, now)) })),
           tasks: bars.filter(({ created }) => created <= to).map((bar) => barAt(bar, to, now)),
         }))
-        .filter(({ batches, tasks }) => (this.#slots <= maxLanes ? tasks : batches).length > 0),
+        .filter(({ batches, tasks }) => (this.#slots <= this.#maxLanes ? tasks : batches).length > 0),
       otherSlots:
-        this.#slots <= maxLanes
+        this.#slots <= this.#maxLanes
           ? 0
           : this.#slots - lanes.filter(({ batches: [first] }) => first && first.at <= to).length,
     };

@@ -6,23 +6,33 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
 import { presentationTexts as w } from '../../../../src/apps/web/page/texts/en/presentation.ts';
 import { cli } from '../../../support/built.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
-import { arrivalAt, flawsOnScreen } from './presenting.ts';
+import { arrivalAt, flawsOnScreen, type Layout, layoutOnScreen, movesIn } from './presenting.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'presentation-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+function expectSteady(layouts: readonly Layout[], minText: number): void {
+  expect.soft(movesIn(layouts)).toEqual([]);
+  expect(Math.min(...layouts.map(({ smallestText }) => smallestText))).toBeGreaterThanOrEqual(minText);
+}
+
 describePage('the presentation', 'vite.web.config.ts', (open) => {
+  function present(...scenario: string[]): Promise<Page> {
+    const file = join(folder, 'presentation.html');
+    expect(spawnSync(process.execPath, [cli, 'play', ...scenario, '--present', '--html', file]).status).toBe(
+      0,
+    );
+    return open(pathToFileURL(file).href, { viewport: { width: 1366, height: 768 }, offline: true });
+  }
+
   test('shows the tour to its end and back, on a laptop, a projector and a phone', async () => {
-    const file = join(folder, 'tour.html');
-    expect(spawnSync(process.execPath, [cli, 'play', '--present', '--html', file]).status).toBe(0);
-    const page = await open(pathToFileURL(file).href, {
-      viewport: { width: 1366, height: 768 },
-      offline: true,
-    });
+    const page = await present();
     const total = await arrivalAt(page, 1);
     const sentence = async () => (await page.locator('.presentation > header h1').textContent()) ?? '';
     const press = async (key: string, step: number, minFont = 28): Promise<string> => {
@@ -33,11 +43,14 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     };
 
     const sentences = [await sentence()];
+    const layouts = [await page.evaluate(layoutOnScreen)];
     for (let step = 2; step <= total; step++) {
       // Motion takes time, so only the first steps have it.
       if (step === 5) await page.emulateMedia({ reducedMotion: 'reduce' });
       sentences.push(await press(['ArrowRight', 'Space', 'PageDown'][step % 3] ?? '', step));
+      layouts.push(await page.evaluate(layoutOnScreen));
     }
+    expectSteady(layouts, 18);
     expect(sentences.join('\n')).toMatch(
       /only the leader.*a majority.*commits it.*excludes.*zone==a.*in place of nginx:1.29-broken.*runs out first.*wins term 3.*follows it in term 3/s,
     );
@@ -67,5 +80,24 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
       await page.locator('.entry-steps button').nth(i).click();
       await page.getByRole('heading', { name: new RegExp(`\\(web\\) .*${caption} committed`) }).waitFor();
     }
+  });
+
+  test.for([
+    { name: 'part', minText: 18 },
+    { name: 'place', minText: 18 },
+    { name: 'roll', minText: 18 },
+    { name: 'big', minText: 13 },
+  ])('keeps the machines of $name in place', inFullRun, async ({ name, minText }) => {
+    const page = await present(`test/tools/chapters/presented/${name}.ts`);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const total = await arrivalAt(page, 1);
+    const layouts: Layout[] = [];
+    for (let step = 1; step <= total; step++) {
+      await arrivalAt(page, step);
+      expect.soft(await page.evaluate(flawsOnScreen, 24), `step ${step}`).toEqual([]);
+      layouts.push(await page.evaluate(layoutOnScreen));
+      await page.keyboard.press('ArrowRight');
+    }
+    expectSteady(layouts, minText);
   });
 });

@@ -45,3 +45,44 @@ export function flawsOnScreen(minFont: number): readonly string[] {
   }
   return flaws;
 }
+
+export interface Layout {
+  readonly chapter: string;
+  /** The position and size of each machine, by its name and by whether it is a card or in the ring of managers. */
+  readonly boxes: Readonly<Record<string, string>>;
+  /** The size of the smallest text of a machine, in pixels on the screen. */
+  readonly smallestText: number;
+}
+
+/** It runs in the page. */
+export function layoutOnScreen(): Layout {
+  const machines = [...document.querySelectorAll('.node, .mini, .ring g:has(> .face)')];
+  const boxes = machines.map((machine) => {
+    const face = machine.querySelector('.face');
+    const { x, y, width, height } = (face ?? machine).getBoundingClientRect();
+    const name = machine.getAttribute('data-machine') ?? machine.querySelector('.who')?.textContent;
+    return [`${face ? 'circle' : 'card'} of ${name}`, [x, y, width, height].map(Math.round).join(' ')];
+  });
+  const sizes = [...document.querySelectorAll('.node *, .ring text')]
+    .filter((each) => [...each.childNodes].some((child) => child instanceof Text && child.data.trim()))
+    .filter((each) => each.checkVisibility() && !each.closest('.unseen'))
+    .map((each) => {
+      const scale = each instanceof SVGGraphicsElement ? each.getScreenCTM()?.a : each.currentCSSZoom;
+      return Number.parseFloat(getComputedStyle(each).fontSize) * (scale ?? 1);
+    });
+  return {
+    chapter: document.querySelector('footer span.wide')?.textContent ?? '',
+    boxes: Object.fromEntries(boxes),
+    smallestText: Math.min(...sizes),
+  };
+}
+
+/** The machines that change their place or size within a chapter. @param layouts one for each step */
+export function movesIn(layouts: readonly Layout[]): readonly string[] {
+  return layouts.flatMap(({ chapter, boxes }, i) =>
+    Object.entries(boxes).flatMap(([name, box]) => {
+      const before = layouts.slice(0, i).findLast((each) => each.chapter === chapter && name in each.boxes);
+      return before === undefined || before.boxes[name] === box ? [] : `the ${name} at step ${i + 1}`;
+    }),
+  );
+}

@@ -1,7 +1,7 @@
 // Machines as cards, with their ports, labels and tasks, and the node entries that have no machine.
 // A machine's `truth` is its real state, and its `belief` is the node status that the managers have stored.
 
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type {
   MachineViewModel,
@@ -12,6 +12,7 @@ import type {
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
+import { stepSubjects } from '../state/chapters.ts';
 import { namedClass } from '../state/lesson.ts';
 import { isCaptioned, subjects } from '../state/subject.ts';
 import { now } from '../state/world.ts';
@@ -130,9 +131,11 @@ interface MachineProps {
   readonly fresh: ReadonlySet<string>;
   /** In a comparison: whether the machine is the same in both branches. */
   readonly same?: boolean;
+  /** Further notes for its header. */
+  readonly children?: ComponentChildren;
 }
 
-export function Machine({ machine, services, fresh, same = false }: MachineProps): JSX.Element {
+export function Machine({ machine, services, fresh, same = false, children }: MachineProps): JSX.Element {
   const t = texts.value;
   const { name, truth, belief, availability, role, leads, tasks, ports, cutFrom } = machine;
   const [showsEnded, setShowsEnded] = useState(false);
@@ -149,8 +152,8 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
             : '';
   const ended = tasks.filter(hasEnded).reverse();
   const failed = ended.filter(({ state }) => reportedOf(state) === 'failed').length;
-  // Ended tasks are folded behind a button, except for a single task that has failed.
-  const isFolded = ended.length > 1 || ended.length > failed;
+  // Ended tasks are folded behind a button, except for a single task that has failed, and those of a step.
+  const isFolded = stepSubjects.value === undefined && (ended.length > 1 || ended.length > failed);
   const living = tasks
     .filter((task) => !hasEnded(task))
     .sort((a, b) => Number(a.wanted === 'stop') - Number(b.wanted === 'stop'));
@@ -182,18 +185,16 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
           </button>
         </h3>
         <p class="status">
-          {truth !== 'on' ? (
-            <b>{t.truths[truth]}</b>
-          ) : role === 'none' ? (
-            t.roles.none
-          ) : (
-            <span>
+          {truth !== 'on' && <b>{t.truths[truth]}</b>}
+          {truth === 'on' && role === 'none' && t.roles.none}
+          {(truth === 'on' || leads) && role !== 'none' && (
+            <span class={!leads && name.startsWith(role) ? 'implied' : ''}>
               {leads && <i class="lead" />}
               <Term of={leads ? 'leader' : role}>{leads ? t.leader : t.roles[role]}</Term>
             </span>
           )}
           {/* Whether a lost machine is a manager matters, and its name may not tell. */}
-          {truth !== 'on' && role === 'manager' && !name.startsWith(role) && t.roles.manager}
+          {truth !== 'on' && !leads && role === 'manager' && !name.startsWith(role) && t.roles.manager}
           {availability !== 'active' && (
             <b class="availability">
               <Term of="availability">{t.availabilities[availability]}</Term>
@@ -208,6 +209,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
           </p>
         )}
         {belief === undefined && role !== 'none' && <p class="belief">{t.unknownToManagers}</p>}
+        {children}
       </header>
       {machine.labels !== undefined && (
         <ul class="labels" aria-label={t.labels}>

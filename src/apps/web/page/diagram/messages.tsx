@@ -161,7 +161,7 @@ export const slowSpeed = 0.1;
 
 const unlabelledKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
 
-interface Dot {
+export interface Dot {
   readonly flight: Pick<Flight, 'event' | 'from' | 'to' | 'kind'>;
   readonly key: string;
   /** From 0 to 1. */
@@ -215,14 +215,16 @@ function isRaft({ kind }: Dot['flight']): boolean {
   return !unlabelledKinds.has(kind);
 }
 
-interface MessagesProps {
+export interface MessagesProps {
   readonly shape: RingShape;
   readonly swarm: SwarmView;
   /** Raft messages show their numbers in the list, in place of labels. */
   readonly isNumbered: boolean;
+  /** Draws a message in place of its numbered dot, or returns null to leave it out. */
+  readonly symbolOf?: (dot: Dot, place: Place) => JSX.Element | null;
 }
 
-export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Element {
+export function Messages({ shape, swarm, isNumbered, symbolOf }: MessagesProps): JSX.Element {
   const flights = shownFlights.value;
   useMotion(flights.length > 0 && !prefersReducedMotion.value);
   const placeOf = (name: string) =>
@@ -237,14 +239,17 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
     return <Counted placeOf={placeOf} flights={dots.map(({ flight }) => flight)} radius={shape.radius} />;
   return (
     <>
-      {dots.map(({ flight, key, progress, isSlow, isLost, number }) => {
+      {dots.map((dot) => {
+        const { flight, key, progress, isSlow, isLost, number } = dot;
         const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
         if (from === undefined || to === undefined || progress < 0 || progress > 1) return null;
         const hasNumber = isNumbered && number !== undefined;
         // Keep numbered dots between 30% and 85% of the way: at a manager's edge they would hide each other.
         const drawnProgress = isNumbered && isSlow ? 0.3 + 0.55 * progress : progress;
         const start = between(from, to, shape.radius, 0);
-        const { x, y } = between(from, to, shape.radius, isLost ? drawnProgress * 0.75 : drawnProgress);
+        const { x, y } = between(from, to, shape.radius, isLost ? drawnProgress / 2 : drawnProgress);
+        const symbol = symbolOf?.(dot, { x, y });
+        if (symbol === null) return null;
         const finish = between(from, to, shape.radius, 1);
         const size = hasNumber ? 9 : shape.small || isNumbered ? 3.5 : isSlow ? 6 : 3.5;
         // Labels are placed outside the ring, where they cover no manager.
@@ -256,13 +261,8 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
               <path class={`trail ${isLost ? 'lost' : ''}`} d={`M${start.x} ${start.y}L${x} ${y}`} />
             )}
             {isLost && <path class="end" d={`M${finish.x - 4} ${finish.y - 4}l8 8m0-8l-8 8`} />}
-            <circle
-              class={isLost ? 'doomed' : isAnswer(flight.kind) ? 'reply' : 'ask'}
-              cx={x}
-              cy={y}
-              r={size}
-            />
-            {hasNumber && (
+            {symbol ?? <circle class={classOf(dot)} cx={x} cy={y} r={size} />}
+            {hasNumber && !symbol && (
               <text class="number" x={x} y={y + 4}>
                 {number}
               </text>
@@ -282,6 +282,10 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
       })}
     </>
   );
+}
+
+export function classOf({ flight, isLost }: Dot): string {
+  return isLost ? 'doomed' : isAnswer(flight.kind) ? 'reply' : 'ask';
 }
 
 export function isAnswer(kind: FlightKind): boolean {

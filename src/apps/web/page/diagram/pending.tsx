@@ -7,12 +7,12 @@ import type {
   TaskViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
+import { stepSubjects } from '../state/chapters.ts';
 import { now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { TaskCard } from './task-card.tsx';
 
-const maxCards = 4;
 /** Every task is pending for some milliseconds. From this speed on, showing that would only make the page jump. */
 const fast = 0.1;
 
@@ -48,7 +48,9 @@ function Row({
   readonly tasks: readonly TaskViewModel[];
 }): JSX.Element {
   const t = texts.value;
-  const more = tasks.length - maxCards + (service.unlisted ?? 0);
+  // A step names its tasks, so more of them are drawn.
+  const maxCards = stepSubjects.value === undefined ? 4 : 12;
+  const more = Math.max(0, tasks.length - maxCards) + (service.unlisted ?? 0);
   return (
     <li>
       {tasks.slice(0, maxCards).map((task) => (

@@ -12,6 +12,8 @@ export interface RingShape {
 export interface Place {
   readonly x: number;
   readonly y: number;
+  /** The position of a manager's name, if it is not the usual one. */
+  readonly label?: readonly [x: number, y: number, anchor: 'start' | 'middle' | 'end'];
 }
 
 /** The height of a name and its two lines, above or below a manager. */
@@ -29,7 +31,7 @@ export function ringOf(count: number, isNarrow: boolean): RingShape {
   return { width, height, radius, small: count > 7, places };
 }
 
-function around(count: number, x: number, y: number, rx: number, ry: number): Place[] {
+export function around(count: number, x: number, y: number, rx: number, ry: number): Place[] {
   return Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * i) / count - Math.PI / 2;
     return { x: x + rx * Math.cos(angle), y: y + ry * Math.sin(angle) };

@@ -1,34 +1,30 @@
 // The managers of one swarm as a ring: the leader, election timeouts, votes and messages.
 
-import type { JSX } from 'preact';
-import {
-  hasQuorum,
-  type ManagerViewModel,
-  type SwarmView,
-} from '../../../../lab/observe/view-model/view-model.ts';
+import type { ComponentChildren, JSX } from 'preact';
+import { hasQuorum, type ManagerViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { LinkViewModel } from '../../protocol.ts';
 import { openMachine } from '../panels/machine-menu.ts';
+import { namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
 import { links, machines, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { isCrossedOut } from './log.tsx';
-import { Messages } from './messages.tsx';
+import { Messages, type MessagesProps } from './messages.tsx';
 import { type Place, type RingShape, ringOf } from './ring-layout.ts';
 
 /** The height of a line of text below a manager. */
 const lineHeight = 16;
 
-/** `isNumbered`: messages show numbers, which refer to a list beside the ring. */
-export function Ring({
-  swarm,
-  isNumbered,
-}: {
-  readonly swarm: SwarmView;
-  readonly isNumbered: boolean;
-}): JSX.Element {
+interface RingProps extends Omit<MessagesProps, 'shape'> {
+  readonly shape?: RingShape;
+  /** Drawn below the managers. */
+  readonly children?: ComponentChildren;
+}
+
+export function Ring({ swarm, children, ...props }: RingProps): JSX.Element {
   const { managers, leader } = swarm;
-  const shape = ringOf(managers.length, phone.value);
+  const { shape = ringOf(managers.length, phone.value) } = props;
   const situation: Situation = {
     now: now.peek(),
     canElect: hasQuorum(swarm),
@@ -44,8 +40,9 @@ export function Ring({
   });
   const { width, height, radius } = shape;
   return (
-    <div class="ring-box" style={{ width: `${width}px`, height: `${height}px` }}>
+    <div class="ring-box" style={{ '--width': `${width}px`, '--height': `${height}px` }}>
       <svg class="ring" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+        {children}
         <Wires places={shape.places} managers={managers} leader={leader} links={links.value} />
         {placed.map(({ manager, place, number }) => (
           <Manager
@@ -57,7 +54,7 @@ export function Ring({
             situation={situation}
           />
         ))}
-        <Messages shape={shape} swarm={swarm} isNumbered={isNumbered} />
+        <Messages {...props} shape={shape} swarm={swarm} />
       </svg>
       {placed.map(({ manager, place }) => (
         <button
@@ -193,11 +190,12 @@ function Manager(props: ManagerProps): JSX.Element {
   const hasLabelBeside = props.number === 1 && managerCount === 3;
   const lines = linesOf(manager, situation);
   const isAbove = y < shape.height / 2 - 1;
-  const [labelX, labelY, anchor] = hasLabelBeside
-    ? [x + r + 12, y - 20, 'start' as const]
-    : [x, isAbove ? y - r - 9 - lineHeight * lines.length : y + r + 17, 'middle' as const];
+  const usual: Place['label'] = hasLabelBeside
+    ? [x + r + 12, y - 20, 'start']
+    : [x, isAbove ? y - r - 9 - lineHeight * lines.length : y + r + 17, 'middle'];
+  const [labelX, labelY, anchor] = place.label ?? usual;
   return (
-    <g class={classes[manager.state]}>
+    <g class={`${classes[manager.state]} ${namedClass(manager.name)}`}>
       {manager.state === 'asks' && !isCutOff && <circle class="glow" cx={x} cy={y} r={r + 5} />}
       {classes[manager.state] === 'off' && <circle cx={x} cy={y} r={r} class="ground" />}
       <circle class="face" cx={x} cy={y} r={r} />

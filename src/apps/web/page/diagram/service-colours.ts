@@ -4,6 +4,7 @@
 import { computed } from '@preact/signals';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { TimelineEvent } from '../../protocol.ts';
+import { taskVersions } from '../state/presentation.ts';
 import { beside, marks, swarm } from '../state/world.ts';
 import { servicesOf } from './swarms.ts';
 
@@ -75,6 +76,12 @@ export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
   }
   return result;
 });
+
+/** The classes of a task's look. A later version has one of four patterns, each with its own colour. */
+export function lookOf(service: string, task: string): string {
+  const number = taskVersions.value.get(task)?.number ?? 0;
+  return `${colourOf(serviceMarks.value.get(service))} ${number > 0 ? `later v${((number - 1) % 4) + 1}` : ''}`;
+}
 
 /** The classes of a service's colour. */
 export function colourOf(mark: ServiceMark | undefined): string {

@@ -11,10 +11,11 @@ import type {
 import { BranchBeside, chosen, explain } from '../state/explanation.ts';
 import { namedClass } from '../state/lesson.ts';
 import { phone, tab } from '../state/preferences.ts';
+import { taskVersions } from '../state/presentation.ts';
 import { texts } from '../texts/texts.ts';
 import { Name, shortImage, withoutStack } from './name.tsx';
 import { Version } from './registry.tsx';
-import { colourOf, serviceMarks } from './service-colours.ts';
+import { lookOf, serviceMarks } from './service-colours.ts';
 
 /** The styles of a tile. `early`: not running yet. `silent`: paused, or no longer known to run. */
 type Reported = 'early' | 'running' | 'silent' | 'failed' | 'ended';
@@ -64,7 +65,8 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   const mark = serviceMarks.value.get(task.service);
   const [reported, stage] = tileStyles[task.state];
   const detail = detailOf(task, now);
-  const showsImage = service?.formerImage !== undefined && task.wanted === 'run';
+  const isUpdated = service?.formerImage !== undefined && task.wanted === 'run';
+  const version = taskVersions.value.get(task.id)?.name ?? (isUpdated && shortImage(task.image));
   // Hide the state's name for a running task, and for a lost task that was given up, which is struck through.
   const hidesState =
     task.state === (task.wanted === 'run' ? 'running' : 'silent') && task.health === undefined;
@@ -74,7 +76,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   return (
     <button
       type="button"
-      class={`task ${colourOf(mark)} ${isExplained ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''} ${namedClass(task.name)}`}
+      class={`task ${lookOf(task.service, task.id)} ${isExplained ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''} ${namedClass(task.name)}`}
       title={`${task.name}: ${task.error ?? t.taskStates[task.state]}`}
       data-task={task.id}
       data-slot={task.name}
@@ -93,7 +95,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
       </span>{' '}
       <span class={hidesState ? 'unseen' : 'state'}>{word}</span> <Check task={task} />{' '}
       {detail !== undefined && <span class="more">{detail}</span>}{' '}
-      {showsImage && <span class="more">{shortImage(task.image)}</span>}{' '}
+      {version && <span class="more version">{version}</span>}{' '}
       <Version image={task.image} digest={task.digest} />
     </button>
   );
@@ -108,11 +110,12 @@ function Check({ task: { health } }: { readonly task: TaskViewModel }): JSX.Elem
   return health.status === 'starting' ? <span class="more check">{t.awaitsCheck}</span> : null;
 }
 
-/** The line below the state: a restart delay or an error. */
+/** The line below the state: what the task waits for, or its error. */
 function detailOf(task: TaskViewModel, now: number): string | undefined {
   const t = texts.value;
   const { state, wanted, error, startsAt } = task;
   if (state === 'running' && wanted === 'stop') return t.wantedStop;
+  if (task.awaitsOldTask) return t.awaitsOldTask;
   if (startsAt !== undefined && startsAt > now) return t.startsIn(startsAt - now);
   // The reason of a pending task is shown once for its service.
   if (error === undefined || state === 'pending') return undefined;

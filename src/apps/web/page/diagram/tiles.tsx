@@ -3,8 +3,9 @@
 import type { JSX } from 'preact';
 import type { MachineViewModel, TaskViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
+import { namedClass } from '../state/lesson.ts';
 import { texts } from '../texts/texts.ts';
-import { colourOf, serviceMarks } from './service-colours.ts';
+import { lookOf, serviceMarks } from './service-colours.ts';
 import { reportedOf } from './task-card.tsx';
 
 /** Up to this many tiles grow with the stage. */
@@ -33,7 +34,7 @@ function Plate({
   return (
     <button
       type="button"
-      class={`mini ${truth === 'on' ? '' : 'off'}`}
+      class={`mini ${truth === 'on' ? '' : 'off'} ${namedClass(name)}`}
       data-machine={name}
       aria-haspopup="menu"
       onClick={(event) => openMachine(event.currentTarget, name)}
@@ -59,7 +60,7 @@ function Letter({ task }: { readonly task: TaskViewModel }): JSX.Element {
     task.wanted === 'stop' ? 'stop' : reported === 'early' ? 'early' : reported === 'failed' ? 'failed' : '';
   return (
     <span
-      class={`tile ${colourOf(mark)} ${look}`}
+      class={`tile ${lookOf(task.service, task.id)} ${look}`}
       data-task={task.id}
       title={`${task.name}: ${texts.value.taskStates[task.state]}`}
     >

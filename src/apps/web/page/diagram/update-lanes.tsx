@@ -21,6 +21,25 @@ const maxTicks = 8;
 /** The position of a period on the axis. */
 type Place = (from: number, to: number) => { readonly left: string; readonly width: string };
 
+/** The axis grows a whole tick at a time, so that the bars stand still. 12% is added for the last label. */
+export function axisOf(from: number, to: number): { ticks: JSX.Element[]; place: Place } {
+  const seconds = Math.max(12, ((to - from) / second) * 1.12);
+  const step =
+    tickSteps.find((each) => each * maxTicks >= seconds) ?? 3_600 * Math.ceil(seconds / 3_600 / maxTicks);
+  const count = Math.ceil(seconds / step);
+  const length = count * step * second;
+  const place: Place = (start, stop) => ({
+    left: `${(100 * (start - from)) / length}%`,
+    width: `${(100 * Math.max(0, Math.min(stop, from + length) - start)) / length}%`,
+  });
+  const ticks = Array.from({ length: count }, (_, i) => (
+    <span key={i} style={{ left: `${(100 * i) / count}%` }}>
+      {texts.value.tick(i * step)}
+    </span>
+  ));
+  return { ticks, place };
+}
+
 interface LanesProps {
   readonly update: UpdateViewModel;
   /** Whether to add a note on why a task that has ended was not counted as a failure of the update. */
@@ -30,17 +49,7 @@ interface LanesProps {
 export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
   const t = texts.value;
   const { from, to, lanes, transitions, otherSlots, requests = [] } = update;
-  const end = Math.max(to, requests.at(-1)?.at ?? 0);
-  // The axis grows a whole tick at a time, so that the bars stand still. 12% is added for the last label.
-  const seconds = Math.max(12, ((end - from) / second) * 1.12);
-  const step =
-    tickSteps.find((each) => each * maxTicks >= seconds) ?? 3_600 * Math.ceil(seconds / 3_600 / maxTicks);
-  const ticks = Array.from({ length: Math.ceil(seconds / step) }, (_, i) => i * step);
-  const length = ticks.length * step * second;
-  const place: Place = (start, stop) => ({
-    left: `${(100 * (start - from)) / length}%`,
-    width: `${(100 * Math.max(0, Math.min(stop, from + length) - start)) / length}%`,
-  });
+  const { ticks, place } = axisOf(from, Math.max(to, requests.at(-1)?.at ?? 0));
   const tasks = lanes.flatMap((lane) => lane.tasks);
   const imagesOf = (areNew: boolean): string[] => [
     ...new Set(tasks.filter(({ isNew }) => isNew === areNew).map(({ image }) => image)),
@@ -70,11 +79,7 @@ export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
           {transitions
             .slice(1)
             .map(({ at, to: state }) => at <= to && <i key={`${at} ${state}`} style={place(at, at)} />)}
-          {ticks.map((tick) => (
-            <span key={tick} style={{ left: `${(100 * tick * second) / length}%` }}>
-              {t.tick(tick)}
-            </span>
-          ))}
+          {ticks}
         </div>
       </div>
       <ul class="legend" aria-label={t.legend}>

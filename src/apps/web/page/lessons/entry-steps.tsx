@@ -3,9 +3,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../../tools/chapters/steps/step.ts';
-import { askSteps, showStep, stepSentence, words } from '../presentation/steps.ts';
+import { showStep, stepSentence, words } from '../presentation/steps.ts';
 import { stepSubjects } from '../state/chapters.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
+import { ask } from '../state/worker-link.ts';
 import { branches, now, shown } from '../state/world.ts';
 import type { StepProps } from './blocks.tsx';
 
@@ -23,7 +24,7 @@ function Steps({ since }: { readonly since: number }): JSX.Element | null {
   const [steps, setSteps] = useState<readonly Step[]>([]);
   const [{ index, isPlaying }, setPosition] = useState({ index: 0, isPlaying: !prefersReducedMotion.value });
   useEffect(() => {
-    void askSteps(since).then((answer) => setSteps('refused' in answer ? [] : answer));
+    void ask({ about: 'steps', entrySince: since }).then((got) => setSteps('steps' in got ? got.steps : []));
     return () => {
       stepSubjects.value = undefined;
     };

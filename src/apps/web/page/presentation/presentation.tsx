@@ -2,10 +2,8 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { machinesOf, printedBy, type Step } from '../../../../tools/chapters/steps/step.ts';
-import { useFit } from '../diagram/fit.ts';
-import { Scene } from '../diagram/subject/scene.tsx';
-import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
+import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import type { Answers } from '../../protocol.ts';
 import { showScenarios } from '../panels/dialogs.tsx';
 import { Notices } from '../panels/notices.tsx';
 import { narration, nextScenario, showScenario, stepSubjects } from '../state/chapters.ts';
@@ -13,15 +11,16 @@ import { compareWith } from '../state/comparison.ts';
 import { namedInLesson, showLessons } from '../state/lesson.ts';
 import { notify } from '../state/notices.ts';
 import { phone } from '../state/preferences.ts';
-import { presentation } from '../state/presentation.ts';
-import { isCaptioned } from '../state/subject.ts';
-import { tell } from '../state/worker-link.ts';
+import { presentation, taskVersions } from '../state/presentation.ts';
+import { ask, tell } from '../state/worker-link.ts';
 import { beside, end, now, shown, speed, swarm } from '../state/world.ts';
 // Imported as text, because the build would add a style sheet to the first download.
 import styles from '../styles/presentation.css?inline';
 import { texts } from '../texts/texts.ts';
 import { moment } from '../timeline/format-time.ts';
-import { askSteps, showStep, stepSentence, withMachines, words } from './steps.ts';
+import { useCondensed } from './condense.ts';
+import { Picture } from './picture.tsx';
+import { showStep, stepSentence, words } from './steps.ts';
 
 /** How far each key moves. A presenter's remote control sends the page keys. */
 const moves: Readonly<Record<string, number>> = {
@@ -36,25 +35,21 @@ const moves: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-/** A longer sentence gets a smaller font. */
-const longSentence = 170;
-
 /** Names such as `nginx:1.29-broken`, which stay on one line. */
 const hyphenated = /([\w.:/]*-[\w.:/-]+)/;
 
-interface Position {
-  readonly steps: readonly Step[];
+interface Position extends Omit<Answers['steps'], 'versions'> {
   readonly index: number;
 }
 
 export function Presentation({ children }: { readonly children: ComponentChildren }): JSX.Element {
-  const [{ steps, index }, setPosition] = useState<Position>({ steps: [], index: 0 });
+  const [{ steps, updates, index }, setPosition] = useState<Position>({ steps: [], updates: [], index: 0 });
   const step = steps[index];
   const hasWorld = swarm.value !== undefined;
   useEffect(() => (hasWorld ? load(setPosition) : undefined), [hasWorld, shown.value]);
   const move = (by: number): void => {
     const next = Math.max(0, Math.min(steps.length - 1, index + by));
-    if (next !== index) setPosition(show({ steps, index: next }, by === 1 ? step : undefined));
+    if (next !== index) setPosition(show({ steps, updates, index: next }, by === 1 ? step : undefined));
   };
   const leave = (): void => {
     if (step !== undefined) showStep(step);
@@ -66,26 +61,26 @@ export function Presentation({ children }: { readonly children: ComponentChildre
     return () => {
       stepSubjects.value = undefined;
       namedInLesson.value = named;
+      taskVersions.value = new Map();
     };
   }, []);
-  const w = words.value;
+  useCondensed('.presentation > header');
+  const [w, chapter] = [words.value, steps.filter((each) => each.chapter === step?.chapter)];
   const sentence = step === undefined ? w.preparing : stepSentence(step);
   return (
-    <div
-      class={`presentation ${phone.value ? 'phone' : 'page'}`}
-      data-step={step?.event.what}
-      style={{ '--excluded': JSON.stringify(`✕ ${w.excluded}`) }}
-    >
+    <div class={`presentation ${phone.value ? 'phone' : 'page'}`} data-step={step?.event.what}>
       <style>{styles}</style>
       {children}
       <header aria-live="polite">
-        {step?.event.what === 'opening' && <p class="coming">{w.coming(step.chapter + 1)}</p>}
-        <h1 class={sentence.length > longSentence ? 'long' : ''}>
-          {sentence.split(hyphenated).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>))}
-        </h1>
+        <hgroup>
+          {step?.event.what === 'opening' && <p class="coming">{w.coming(step.chapter + 1)}</p>}
+          <h1>
+            {sentence.split(hyphenated).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>))}
+          </h1>
+        </hgroup>
         {step?.event.what === 'end' && <Offers leave={leave} />}
       </header>
-      <Picture step={step} />
+      <main>{step && <Picture step={step} chapter={chapter} updates={updates} />}</main>
       <div class="notices">
         <Notices />
       </div>
@@ -100,21 +95,16 @@ function load(onLoad: (position: Position) => void): () => void {
   const from = now.peek() < end.peek() ? now.peek() : 0;
   if (beside.peek() !== undefined) compareWith(undefined);
   tell({ kind: 'speed', speed: 0 });
-  void askSteps().then((steps) => {
+  void ask({ about: 'steps' }).then((answer) => {
     if (!isWanted) return;
-    if ('refused' in steps) {
+    if ('versions' in answer) {
+      taskVersions.value = answer.versions;
+      const index = answer.steps.findIndex(({ at }) => at >= from);
+      onLoad(show({ ...answer, index: Math.max(0, index) }));
+    } else {
       presentation.value = undefined;
-      notify({ what: 'refused', why: steps.refused });
-    } else
-      onLoad(
-        show({
-          steps,
-          index: Math.max(
-            0,
-            steps.findIndex(({ at }) => at >= from),
-          ),
-        }),
-      );
+      if ('refused' in answer) notify({ what: 'refused', why: answer.refused });
+    }
   });
   return () => {
     isWanted = false;
@@ -124,7 +114,7 @@ function load(onLoad: (position: Position) => void): () => void {
 function show(position: Position, previous?: Step): Position {
   const step = position.steps[position.index];
   if (step === undefined) return position;
-  showStep(withMachines(step), previous);
+  showStep(step, previous);
   namedInLesson.value = new Set(machinesOf(step));
   return position;
 }
@@ -146,40 +136,6 @@ function useKeys(move: (by: number) => void, leave: () => void): void {
     addEventListener('keydown', onKey, { capture: true });
     return () => removeEventListener('keydown', onKey, { capture: true });
   });
-}
-
-function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
-  useFit();
-  const event = step?.event;
-  const printed = event && printedBy(event);
-  const key = step && printed === undefined ? keyOf(step) : undefined;
-  return (
-    <main>
-      {/* It is inert, because the menus and explanations that a click would open are in the sandbox. */}
-      <div
-        class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`}
-        id="stage"
-        inert={printed === undefined}
-      >
-        {printed !== undefined ? (
-          <pre class={`printed ${event?.what === 'result' && event.hasFailed ? 'failed' : ''}`}>
-            {printed}
-          </pre>
-        ) : (
-          event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)
-        )}
-        {key !== undefined && <p class="picture-key">{key}</p>}
-      </div>
-    </main>
-  );
-}
-
-/** The line below a picture that says how to read it. */
-function keyOf({ subjects }: Step): string | undefined {
-  const [main] = subjects;
-  if (main?.kind === 'vote') return words.value.ringKey;
-  const isPartial = swarm.value?.services.some(({ name }) => !subjects.some((each) => each.name === name));
-  return main?.kind === 'service' && isPartial && isCaptioned.value ? words.value.servicesKey : undefined;
 }
 
 function Offers({ leave }: { readonly leave: () => void }): JSX.Element {
@@ -210,7 +166,7 @@ function Offers({ leave }: { readonly leave: () => void }): JSX.Element {
   );
 }
 
-interface FooterProps extends Position {
+interface FooterProps extends Omit<Position, 'updates'> {
   readonly move: (by: number) => void;
   readonly leave: () => void;
 }

@@ -1,15 +1,12 @@
-// Gets the steps of the shown branch from the worker, and moves the picture to one of them.
+// The sentence of a step, and how the picture moves to it.
 
 import { batch, computed } from '@preact/signals';
-import type { DiagramSubject } from '../../../../lab/observe/view-model/subject.ts';
 import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
 import type { Step } from '../../../../tools/chapters/steps/step.ts';
-import type { Refusal } from '../../protocol.ts';
 import { stepSubjects } from '../state/chapters.ts';
 import { language, prefersReducedMotion } from '../state/preferences.ts';
 import { showsEverything } from '../state/subject.ts';
-import { ask, tell } from '../state/worker-link.ts';
-import { machines } from '../state/world.ts';
+import { tell } from '../state/worker-link.ts';
 import { presentationTexts as en } from '../texts/en/presentation.ts';
 import { texts } from '../texts/texts.ts';
 import { presentationTexts as zh } from '../texts/zh/presentation.ts';
@@ -28,11 +25,6 @@ const longMove = 2 * second;
 /** Of a longer wait, only the end is played. */
 const maxPlayed = 30 * second;
 
-export async function askSteps(entrySince?: number): Promise<readonly Step[] | Refusal> {
-  const answer = await ask({ about: 'steps', entrySince });
-  return 'steps' in answer ? answer.steps : 'refused' in answer ? answer : [];
-}
-
 /** @param previous the step from which to play. Without one, or with reduced motion, the picture jumps */
 export function showStep({ at, subjects }: Step, previous?: Step): void {
   const from =
@@ -43,12 +35,4 @@ export function showStep({ at, subjects }: Step, previous?: Step): void {
     stepSubjects.value = subjects;
   });
   tell({ kind: 'play', from, to: at, speed });
-}
-
-/** Adds all machines to a picture of machines, so that they keep their places from step to step. */
-export function withMachines(step: Step): Step {
-  const [main] = step.subjects;
-  if (main !== undefined && !['service', 'stack', 'node', 'quorum'].includes(main.kind)) return step;
-  const nodes = machines.value.map(({ name }): DiagramSubject => ({ kind: 'node', name }));
-  return { ...step, subjects: [...step.subjects, ...nodes] };
 }

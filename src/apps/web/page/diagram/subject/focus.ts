@@ -84,6 +84,14 @@ export function mostConcerned(machines: readonly MachineViewModel[]): readonly M
   return machines.filter((machine) => kept.includes(machine));
 }
 
+/** A machine with all its current tasks, the ended tasks in `named`, and the resources that can matter to a step. */
+export function presentedMachine(machine: MachineViewModel, named: ReadonlySet<string>): MachineViewModel {
+  const { networks: _networks, images: _images, volumes: all = [], ...rest } = machine;
+  const volumes = all.filter(({ isAnonymous, hasData }) => hasData || !isAnonymous);
+  const tasks = rest.tasks.filter((task) => !hasEnded(task) || task.wanted === 'run' || named.has(task.id));
+  return { ...rest, tasks, ...(volumes.length > 0 && { volumes }) };
+}
+
 function reducedMachine(
   machine: MachineViewModel,
   subjects: readonly DiagramSubject[],

@@ -7,7 +7,7 @@ import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts
 import { machines, marks, now } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
 import { changedTasks } from '../changed-tasks.ts';
-import { colourOf, serviceMarks } from '../service-colours.ts';
+import { lookOf } from '../service-colours.ts';
 import { servicesById } from '../swarms.ts';
 import { TaskCard } from '../task-card.tsx';
 
@@ -45,7 +45,7 @@ export function TaskHistory({
       </thead>
       <tbody>
         {tasks.map((task) => (
-          <tr key={task.id} class={colourOf(serviceMarks.value.get(task.service))}>
+          <tr key={task.id} class={lookOf(task.service, task.id)}>
             <td>
               <TaskCard
                 task={task}

@@ -13,7 +13,6 @@ import { viewOf } from '../../../../../lab/observe/view-model/subject.ts';
 import type { UpdateViewModel } from '../../../../../lab/observe/view-model/update-view.ts';
 import { maxDetailedMachines, type SwarmView } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts';
-import { stepSubjects } from '../../state/chapters.ts';
 import { phone } from '../../state/preferences.ts';
 import { isCaptioned, subjectStates, subjectSwarm, subjects } from '../../state/subject.ts';
 import { raftStage } from '../../state/views.ts';
@@ -38,8 +37,8 @@ import { UpdateView } from '../update.tsx';
 import { Election } from './election.tsx';
 import { logAround, machinesAbout, mostConcerned, servicesAbout, withTasksOf } from './focus.ts';
 import { TaskHistory } from './history.tsx';
-import { useReplacements } from './replacements.ts';
 import { SettingsCard } from './settings.tsx';
+import { useTravel } from './travel.ts';
 
 /** Machines that are too many for cards are drawn as tiles up to this number, and as a heat map above it. */
 export const maxPlates = 300;
@@ -108,7 +107,7 @@ function Surroundings(): JSX.Element {
 function Picture({ index }: { readonly index: number }): JSX.Element {
   const states = index === subjectSwarm.value ? subjectStates.value : [];
   const scene = useRef<HTMLDivElement>(null);
-  useReplacements(scene);
+  useTravel(scene);
   return (
     <div class="scene" ref={scene}>
       {isCaptioned.value && <Summary states={states} />}
@@ -185,10 +184,7 @@ function Part({ state, isAlone }: PartProps): JSX.Element | null {
     );
   if (state.kind === 'settings') return <SettingsCard state={state} />;
   if (swarm === undefined) return null;
-  // The sentence of a step names its messages, so they need no labels.
-  const ring = (
-    <Ring swarm={swarm} isNumbered={state.kind === 'message' || stepSubjects.value !== undefined} />
-  );
+  const ring = <Ring swarm={swarm} isNumbered={state.kind === 'message'} />;
   switch (state.kind) {
     case 'volume':
       return <FileServer state={state} />;
@@ -263,7 +259,7 @@ function Machines({ states, index }: StatesProps & { readonly index: number }): 
     );
   }
   const concerned = machinesAbout(subjects.value, services, machines.value);
-  const shown = stepSubjects.value === undefined ? mostConcerned(concerned) : concerned;
+  const shown = mostConcerned(concerned);
   if (swarm === undefined) return <Cards title={t.machines} machines={shown} />;
   if (swarms.value.length > 1) {
     return (

@@ -1,0 +1,106 @@
+// All machines with all their tasks, below the services and the pending tasks. The grid depends only on the number of
+// machines, so a machine with many tasks draws them smaller and keeps its size.
+
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { versionsOn } from '../../../../lab/observe/view-model/task-versions.ts';
+import type { MachineViewModel, ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
+import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { Balancers } from '../diagram/balancers.tsx';
+import { Machine } from '../diagram/machines.tsx';
+import { Managers } from '../diagram/managers.tsx';
+import { Objects } from '../diagram/objects.tsx';
+import { Pending } from '../diagram/pending.tsx';
+import { lookOf, serviceMarks } from '../diagram/service-colours.ts';
+import { ServiceButton } from '../diagram/services.tsx';
+import { presentedMachine } from '../diagram/subject/focus.ts';
+import { useTravel } from '../diagram/subject/travel.ts';
+import { services, servicesById, swarms } from '../diagram/swarms.ts';
+import { hasEnded } from '../diagram/task-card.tsx';
+import { phone } from '../state/preferences.ts';
+import { taskVersions } from '../state/presentation.ts';
+import { machines } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { useCondensed } from './condense.ts';
+import { words } from './steps.ts';
+
+/** Up to this many machines have large text, and up to `maxInRow` share one row. */
+const maxLarge = 8;
+const maxInRow = 5;
+
+export function Board({ step, count }: { readonly step: Step; readonly count: number }): JSX.Element {
+  const [t, [swarm], board] = [texts.value, swarms.value, useRef<HTMLDivElement>(null)];
+  useCondensed('.board :is(.summary, .tray, .node)');
+  useTravel(board);
+  const rows =
+    count <= maxInRow && !phone.value ? 1 : Math.round(Math.sqrt(count * (phone.value ? 1.7 : 0.55)));
+  const grid = { '--rows': rows, '--columns': Math.ceil(count / rows) };
+  return (
+    <div class={`board ${count > maxLarge ? 'dense' : ''}`} ref={board}>
+      <div class="summary">
+        {swarm && step.subjects[0]?.kind === 'quorum' && (
+          <Managers swarm={swarm} index={0} title={undefined} showsReady={false} />
+        )}
+        {services.value.toSorted((a, b) => a.name.localeCompare(b.name)).map(serviceLine)}
+        {step.event.what === 'object' && <Objects objects={swarm?.objects ?? []} />}
+        <Balancers />
+      </div>
+      <div class="tray">
+        <h2>{t.withoutMachine}</h2>
+        {swarm && <Pending swarm={swarm} />}
+      </div>
+      <section class="places" aria-label={t.machines} style={grid}>
+        {machines.value.map((machine) => cardOf(machine, step))}
+      </section>
+    </div>
+  );
+}
+
+/** A service with several versions has a key to those that are on the machines. */
+function serviceLine(service: ServiceViewModel): JSX.Element {
+  const versions = versionsOn(machines.value, service.id, taskVersions.value);
+  return (
+    <p key={service.id}>
+      <ServiceButton service={service} showsMode showsImage={versions.length === 0} />
+      {versions.map(({ id, name }) => (
+        <span key={name} class={`sample ${lookOf(service.id, id)}`}>
+          <b class="tile">{serviceMarks.value.get(service.id)?.letter}</b> {name}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+function cardOf(machine: MachineViewModel, step: Step): JSX.Element {
+  const [t, { name, truth, belief }, named] = [texts.value, machine, namedTasks(step, machine)];
+  const events = step.merged.filter((event) => machinesOf({ ...step, merged: [event] }).includes(name));
+  const excluded = new Set(events.flatMap((event) => (event.what === 'excluded' ? event.service : [])));
+  const isReady = events.some(({ what }) => what === 'believed') && truth === 'on' && belief === 'ready';
+  const side = swarms.value[machine.swarm ?? 0]?.sides?.map(
+    ({ machines, hasQuorum }, i) =>
+      machines.includes(name) && <p class={hasQuorum ? '' : 'minority'}>{t.side(i + 1, hasQuorum)}</p>,
+  );
+  return (
+    <Machine
+      key={name}
+      machine={presentedMachine(machine, named)}
+      services={servicesById.value}
+      fresh={named}
+    >
+      {isReady && <p class="belief">{t.swarmSays(t.beliefs.ready)}</p>}
+      {truth !== 'off' && side}
+      {swarms.value.length > 1 && machine.swarm !== undefined && <p>{t.swarmNumber(machine.swarm + 1)}</p>}
+      {excluded.size > 0 && <p class="excluded">✕ {words.value.excluded([...excluded])}</p>}
+    </Machine>
+  );
+}
+
+/** The IDs of a machine's tasks that a step is about. A slot can have an ended task and its successor there. */
+function namedTasks({ merged }: Step, { name, tasks }: MachineViewModel): ReadonlySet<string> {
+  const ids = merged.flatMap((event) => {
+    if (!('task' in event && 'machine' in event && event.machine === name)) return [];
+    const isEnd = ['stopped', 'finished', 'failed'].includes(event.what);
+    return tasks.findLast((task) => task.name === event.task && hasEnded(task) === isEnd)?.id ?? [];
+  });
+  return new Set(ids);
+}

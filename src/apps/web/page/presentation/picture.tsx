@@ -1,0 +1,59 @@
+// Chooses the picture of a step. Machines, managers and updates have pictures that keep their layout from step to
+// step. Other subjects are drawn as in the sandbox.
+
+import type { JSX } from 'preact';
+import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import { machinesOf, printedBy, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { useFit } from '../diagram/fit.ts';
+import { Scene } from '../diagram/subject/scene.tsx';
+import { swarms } from '../diagram/swarms.ts';
+import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
+import { isCaptioned } from '../state/subject.ts';
+import { machines } from '../state/world.ts';
+import { Board } from './board.tsx';
+import { Replication } from './replication.tsx';
+import { VersionChart } from './version-chart.tsx';
+
+interface PictureProps {
+  readonly step: Step;
+  /** All steps of its chapter. */
+  readonly chapter: readonly Step[];
+  readonly updates: readonly UpdateViewModel[];
+}
+
+/** More machines or managers than these leave no room for their names. */
+const maxMachines = 100;
+const maxManagers = 7;
+
+export function Picture(props: PictureProps): JSX.Element {
+  const { event } = props.step;
+  const printed = printedBy(event);
+  if (printed !== undefined)
+    return (
+      <pre class={`printed ${event.what === 'result' && event.hasFailed ? 'failed' : ''}`}>{printed}</pre>
+    );
+  return (
+    // It is inert, because the menus and explanations that a click would open are in the sandbox.
+    <div class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" inert>
+      {harnessLogs.value === undefined ? (steadyPicture(props) ?? <FittedScene />) : <HarnessLogs />}
+    </div>
+  );
+}
+
+function steadyPicture({ step, chapter, updates }: PictureProps): JSX.Element | undefined {
+  const [[swarm], [{ kind, name } = { kind: 'node', name: '' }]] = [swarms.value, step.subjects];
+  if (swarm !== undefined && ['vote', 'entry', 'message'].includes(kind))
+    return swarm.managers.length <= maxManagers ? <Replication step={step} swarm={swarm} /> : undefined;
+  const update = updates.findLast(({ service, from }) => service === name && from <= step.at);
+  if (kind === 'update' && update !== undefined)
+    return <VersionChart update={{ ...update, to: Math.min(update.to, (chapter.at(-1) ?? step).at) }} />;
+  const isOnMachines = ['service', 'stack', 'node', 'quorum', 'update'].includes(kind);
+  // A machine that is added later in the chapter already has its place.
+  const { size } = new Set([...machines.value.map((each) => each.name), ...chapter.flatMap(machinesOf)]);
+  return isOnMachines && size <= maxMachines ? <Board step={step} count={size} /> : undefined;
+}
+
+function FittedScene(): JSX.Element {
+  useFit();
+  return <Scene />;
+}

@@ -1,0 +1,80 @@
+// The view model of a chart that shows which version runs in each slot of a service, at one moment of an update.
+
+import { groupsOf } from '../../base/groups.ts';
+import type { VersionMap } from './task-versions.ts';
+import type { Period, SlotLane, TaskBar, UpdateViewModel } from './update-view.ts';
+
+export interface ChartRow {
+  /** The name of its only slot, or the numbers of its first and last batch. */
+  readonly title: string | readonly [first: number, last: number];
+  /** The bars of each of its slots. */
+  readonly slots: readonly (readonly VersionBar[])[];
+  /** The versions that run now, with their counts if the row has several slots. */
+  readonly running: readonly string[];
+}
+
+/** A task is `starting` until the managers know that it runs. A `failed` bar has no length. */
+export interface VersionBar extends Period {
+  readonly kind: 'starting' | 'running' | 'failed';
+  readonly task: string;
+  /** The name of its version. */
+  readonly version: string;
+}
+
+const maxRows = 10;
+
+/** @param update up to its end, so that the rows are the same at every moment */
+export function chartRows(update: UpdateViewModel, now: number, versions: VersionMap): readonly ChartRow[] {
+  const nameOf = ({ id, image }: TaskBar): string => versions.get(id)?.name ?? image;
+  const runs = ({ running, ended }: TaskBar): boolean => hasPassed(running, now) && !hasPassed(ended, now);
+  return groupedLanes(update).map(({ title, lanes }) => ({
+    title,
+    slots: lanes.map(({ tasks }) => tasks.flatMap((task) => barsOf(task, nameOf(task), now))),
+    running: groupsOf(
+      lanes.flatMap(({ tasks }) => tasks.filter(runs).map(nameOf)),
+      (name) => name,
+    ).map((names) => (lanes.length > 1 ? `${names.length} × ${names[0]}` : names[0])),
+  }));
+}
+
+/** One bar of each version that has run, and then one of each other kind. */
+export function keyOf(rows: readonly ChartRow[]): readonly VersionBar[] {
+  const bars = rows.flatMap(({ slots }) => slots.flat()).sort((a, b) => a.from - b.from);
+  return groupsOf(bars, ({ kind, version }) => [kind, kind === 'running' ? version : ''])
+    .map(([first]) => first)
+    .sort((a, b) => Number(a.kind !== 'running') - Number(b.kind !== 'running'));
+}
+
+function hasPassed(time: number | undefined, now: number): boolean {
+  return time !== undefined && time <= now;
+}
+
+function barsOf(
+  { id: task, created, running, ended, verdict }: TaskBar,
+  version: string,
+  now: number,
+): readonly VersionBar[] {
+  const to = Math.min(ended ?? now, now);
+  const started = Math.min(running ?? to, to);
+  const bars: VersionBar[] = [];
+  if (created < started) bars.push({ kind: 'starting', task, version, from: created, to: started });
+  if (hasPassed(running, now)) bars.push({ kind: 'running', task, version, from: started, to });
+  if (verdict !== undefined && hasPassed(ended, now))
+    bars.push({ kind: 'failed', task, version, from: to, to });
+  return bars;
+}
+
+/** One row for each slot, or else for each batch, or else for several batches. */
+function groupedLanes({
+  lanes,
+  passes: [pass],
+}: UpdateViewModel): readonly { readonly title: ChartRow['title']; readonly lanes: readonly SlotLane[] }[] {
+  if (lanes.length <= maxRows) return lanes.map((lane) => ({ title: lane.name, lanes: [lane] }));
+  const size = pass?.parallelism || lanes.length;
+  const batches = Math.ceil(lanes.length / size);
+  const perRow = Math.ceil(batches / maxRows);
+  return Array.from({ length: Math.ceil(batches / perRow) }, (_, i) => ({
+    title: [i * perRow + 1, Math.min(batches, (i + 1) * perRow)],
+    lanes: lanes.slice(i * perRow * size, (i + 1) * perRow * size),
+  }));
+}
