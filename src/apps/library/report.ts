@@ -16,6 +16,7 @@ import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import { serviceNames } from '../../lab/observe/views.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { currentQuestion } from '../../lab/properties/question.ts';
 import type { ProbedCondition } from '../../lab/properties/stated-property.ts';
@@ -84,11 +85,7 @@ export function causeRows(
       return [...row('why', sentencesOf(cause, outage.length > 0)), ...listRows('outage', outage)];
     }
     // Nothing ties the state of a service to the failure, so it is not given as the reason.
-    const services =
-      swarm
-        .state()
-        ?.list('service')
-        .map(({ spec }) => spec.name) ?? [];
+    const services = serviceNames(swarm);
     const read = services.filter((name) => reads.includes(name) || name === cause?.service.spec.name);
     const trouble = causeAmong(swarm, services);
     const placements = read.slice(0, maxServices).map((name) => placementText(swarm, name));

@@ -3,7 +3,7 @@
 
 import type { Arbitrary } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
@@ -73,7 +73,7 @@ function swarmsOf(given: PlanOptions, setup: Setup): readonly PlanSwarm[] {
     .flatMap((each) => workers.map((others) => ({ managers: each, workers: others })))
     .sort((a, b) => a.managers + a.workers - b.managers - b.workers || a.managers - b.managers)
     .map((size) => swarmOf(planIn(cluster ?? { ...size, ...(nodes && { nodes }) }, '1', given, setup)));
-  return groupsOf(all, (each) => JSON.stringify(each)).map(([first]) => first);
+  return distinctBy(all, (each) => JSON.stringify(each));
 }
 
 function isOnlyLines(setup: Setup): boolean {

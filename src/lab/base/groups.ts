@@ -13,3 +13,8 @@ export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => unknown): r
   }
   return [...groups.values()];
 }
+
+/** The first item of each group of `groupsOf`. */
+export function distinctBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[] {
+  return groupsOf(items, keyOf).map(([first]) => first);
+}

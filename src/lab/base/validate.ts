@@ -6,6 +6,7 @@ import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { InvalidArgument, type ScenarioFailure } from './failure.ts';
+import { joinWords } from './wording.ts';
 
 /**
  * Validates a value.
@@ -24,7 +25,7 @@ export function options<T>(shape: Shape<T>): Check {
 
 export function object(checks: ReadonlyMap<string, Check>): Check {
   return (what, value) => {
-    if (!isRecord(value)) throw invalid(what, `an object with ${listOf([...checks.keys()])}`, value);
+    if (!isRecord(value)) throw invalid(what, `an object with ${joinWords([...checks.keys()])}`, value);
     for (const [key, given] of Object.entries(value)) {
       const check = checks.get(key);
       if (check === undefined) throw new InvalidArgument(unknownText(what, key, [...checks.keys()]));
@@ -104,7 +105,7 @@ export function oneOf<T extends string>(...words: readonly T[]): Check {
 }
 
 export function invalidChoice(what: string, words: readonly string[], value: unknown): ScenarioFailure {
-  return invalid(what, listOf(words, 'or'), value, words);
+  return invalid(what, joinWords(words, 'or'), value, words);
 }
 
 /** Parses a duration such as `10s` into microseconds. */
@@ -154,16 +155,12 @@ function describeValue(value: unknown): string {
 
 function unknownText(what: string, key: string, known: readonly string[]): string {
   const suggestion = nearestWord(key, known);
-  const others = suggestion === undefined ? `; it has ${listOf(known)}` : suggestionText(suggestion);
+  const others = suggestion === undefined ? `; it has ${joinWords(known)}` : suggestionText(suggestion);
   return `${what} has no option ${key}${others}`;
 }
 
 function suggestionText(suggestion: string | undefined): string {
   return suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
-}
-
-function listOf(words: readonly string[], last = 'and'): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
 }
 
 /** The known word that a misspelled one most likely stands for; undefined if none is close. */

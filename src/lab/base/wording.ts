@@ -1,12 +1,18 @@
 // Lists, counts and the order of names in English messages.
 
-/** Formats a list as `a`, `a and b` or `a, b and c`. Beyond `max` items, it ends with `N more`. */
+/** Formats a whole list as `a`, `a and b` or `a, b and c`. */
+export function joinWords(words: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+  return words.length < 2
+    ? words.join('')
+    : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`;
+}
+
+/** Like `joinWords`. Beyond `max` items, the list ends with `N more`. */
 export function listOf(names: readonly string[], max = 4): string {
-  const shown =
-    names.length > max ? [...names.slice(0, max - 1), `${names.length - max + 1} more`] : [...names];
-  const last = shown.pop();
-  if (last === undefined) return 'nobody';
-  return shown.length === 0 ? last : `${shown.join(', ')} and ${last}`;
+  if (names.length === 0) return 'nobody';
+  return joinWords(
+    names.length > max ? [...names.slice(0, max - 1), `${names.length - max + 1} more`] : names,
+  );
 }
 
 /** Formats a count like `1 task` or `3 tasks`. */

@@ -1,4 +1,4 @@
-// Word wrapping for terminal output.
+// Word wrapping and columns for terminal output.
 
 import { eastAsianWidth } from 'get-east-asian-width';
 
@@ -45,4 +45,17 @@ function indentOf(line: string, columns: number): number {
 export function widthOf(text: string): number {
   const characters = [...text.replace(colours, '').replace(/\p{Mark}/gu, '')];
   return characters.reduce((sum, character) => sum + eastAsianWidth(character.codePointAt(0) ?? 0), 0);
+}
+
+/** Appends spaces up to `width` terminal columns. */
+export function padded(text: string, width: number): string {
+  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
+}
+
+/** The rows of a table, with each cell but the last padded to the width of its column and `gap` more spaces. */
+export function alignedLines(rows: readonly (readonly string[])[], gap = 2): string[] {
+  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => widthOf(row[i] ?? ''))) + gap);
+  return rows.map((row) =>
+    row.map((cell, i) => (i === row.length - 1 ? cell : padded(cell, widths[i] ?? 0))).join(''),
+  );
 }

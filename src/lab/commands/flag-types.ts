@@ -4,6 +4,7 @@ import type { FlagType } from '../../simulation/docker/command-line/flag.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isNonNegativeInteger } from '../base/validate.ts';
+import { joinWords } from '../base/wording.ts';
 
 /** An integer from `from` to `to`, inclusive. */
 export function integerRange(from: number, to: number): FlagType {
@@ -21,8 +22,7 @@ export function oneOf(...words: readonly string[]): FlagType {
   return {
     name: 'string',
     check: (given) => {
-      if (!words.includes(given))
-        throw new ParseFailure(`must be ${words.slice(0, -1).join(', ')} or ${words.at(-1)}`);
+      if (!words.includes(given)) throw new ParseFailure(`must be ${joinWords(words, 'or')}`);
     },
   };
 }

@@ -10,6 +10,7 @@ import { MalformedCondition, NotTested, ScenarioFailure, WaitFailure } from '../
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
 import { nearestWord } from '../base/validate.ts';
+import { alignedLines } from '../base/wrap.ts';
 import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
@@ -218,8 +219,7 @@ export function labHelp(path: string, command: LabCommand | undefined, translati
 }
 
 function commandList(commands: readonly LabCommand[]): string {
-  const width = Math.max(...commands.map(({ name }) => name.length)) + 2;
-  return commands.map(({ name, short }) => `  ${name.padEnd(width)}${short}\n`).join('');
+  return alignedLines(commands.map(({ name, short }) => [`  ${name}`, `${short}\n`])).join('');
 }
 
 function arityFailure({ arity }: LabCommand, count: number): string | undefined {

@@ -4,7 +4,7 @@ import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { groupsOf } from '../base/groups.ts';
+import { distinctBy } from '../base/groups.ts';
 import { formatTime } from '../base/time.ts';
 import { findMeters, measure } from '../operations/measure.ts';
 import type { Meter } from '../properties/meter.ts';
@@ -52,5 +52,5 @@ export const outages = {
 
 /** A measurement continues in each new world, so the first one of a condition has the outages of all later ones. */
 function distinct(meters: readonly Meter[]): readonly Meter[] {
-  return groupsOf(meters, ({ stated }) => stated.property.text).map(([first]) => first);
+  return distinctBy(meters, ({ stated }) => stated.property.text);
 }

@@ -12,6 +12,7 @@ import { bool, string, strings } from '../../simulation/docker/command-line/flag
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { defaultEngine, parseEngine } from '../../simulation/model/engine-versions.ts';
+import { splitPair } from '../../simulation/model/labels.ts';
 import { maxTick } from '../../simulation/model/raft-ticks.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
@@ -247,10 +248,7 @@ const node = {
 function addNode({ args: [name = ''], flags, session, terminal }: LabCall): Fiber<void> {
   const role = joinRoles.find((each) => each === flags.text('role'));
   if (role === undefined) throw invalidChoice('--role', joinRoles, flags.text('role'));
-  const labels = flags.slice('engine-label').map((label) => {
-    const [key = '', ...value] = label.split('=');
-    return [key, value.join('=')] as const;
-  });
+  const labels = flags.slice('engine-label').map(splitPair);
   const ticks = tickOptions.flatMap(([flag, option]) =>
     flags.changed(flag) ? [[option, flags.number(flag)] as const] : [],
   );

@@ -135,3 +135,8 @@ export function runningContainer(swarm: Swarm, task: string): ContainerView | un
   }
   return undefined;
 }
+
+/** The names of all services, in the order of the store. Empty while no manager has a state. */
+export function serviceNames(swarm: Swarm): string[] {
+  return (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
+}

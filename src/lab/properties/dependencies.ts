@@ -7,6 +7,7 @@ import { compareNames } from '../base/name-order.ts';
 import { shouldRun } from '../observe/converged.ts';
 import { servicesOnPath } from '../observe/request-routes.ts';
 import { runningContainersOn } from '../observe/running.ts';
+import { serviceNames } from '../observe/views.ts';
 import { type Condition, isAboutRequests, serviceOf } from './conditions/condition.ts';
 
 export interface Dependency {
@@ -46,12 +47,7 @@ export function isAboutManagers(condition: Condition | undefined): boolean {
 
 /** One for each service of the swarm. */
 export function serviceDependencies(swarm: Swarm): readonly Dependency[] {
-  const names =
-    swarm
-      .state()
-      ?.list('service')
-      .map(({ spec }) => spec.name) ?? [];
-  return names
+  return serviceNames(swarm)
     .sort(compareNames)
     .map((service) => ({ service, hosts: hostsOfService(service, swarm, 0) ?? [] }));
 }

@@ -4,6 +4,7 @@
 import { type Command, flagsOf, subcommand } from '../../simulation/docker/command-line/command.ts';
 import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import { root } from '../../simulation/docker/root.ts';
+import { compareStrings } from '../base/wording.ts';
 import { asHelp } from '../commands/command.ts';
 import { labCommands } from '../commands/lab.ts';
 import { conditionForms } from '../properties/conditions/parse.ts';
@@ -40,14 +41,10 @@ export function complete(
   const word = words.pop() ?? '';
   const isFile = /^\d*[<>]/.test(words.at(-1) ?? '') || /^[./~]/.test(word);
   const offered = isFile ? files(word) : candidates(words, word, session, files);
-  const found = [...new Set(offered)].filter((offer) => offer.startsWith(word)).sort(byText);
+  const found = [...new Set(offered)].filter((offer) => offer.startsWith(word)).sort(compareStrings);
   const [only, ...more] = found;
   // No space follows a match that ends with a separator.
   return [only !== undefined && more.length === 0 && !/[=:/,]$/.test(only) ? [`${only} `] : found, word];
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : 1;
 }
 
 function candidates(

@@ -4,6 +4,7 @@
 import { decodeBase64 } from '../model/encoding/base64.ts';
 import { quote } from '../model/encoding/quote.ts';
 import { ParseFailure } from '../model/failure.ts';
+import { splitPair } from '../model/labels.ts';
 import type { AssignedFile } from '../model/messages.ts';
 import type { NodeDescription, Task } from '../model/objects.ts';
 import type { FileReference } from '../model/spec.ts';
@@ -102,12 +103,7 @@ function unavailable(kind: Kind, why: string): ParseFailure {
  * another file, whose content is inserted as it is.
  */
 function functionsOf(sources: readonly FileSource[], task: Task): TemplateFunctions {
-  const variables = new Map(
-    task.spec.container.env.map((entry): readonly [string, string] => {
-      const at = entry.indexOf('=');
-      return at < 0 ? [entry, ''] : [entry.slice(0, at), entry.slice(at + 1)];
-    }),
-  );
+  const variables = new Map(task.spec.container.env.map(splitPair));
   const lookup = (read: (name: string) => string) =>
     define(['string'], ([name]) => string(read(textOf(name))));
   return new Map([

@@ -11,6 +11,7 @@ import {
 import { imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import { memoized } from '../model/memoized.ts';
+import { compare } from '../text/text.ts';
 
 export interface LocalImage extends ImageOrigin {
   /** The digest of its manifest. The image ID is derived from it. */
@@ -96,7 +97,7 @@ export function addReference(images: LocalImages, id: string, reference: string)
   const image = images.get(id);
   if (image === undefined || image.references.includes(reference)) return [];
   const changed = dropReference(images, reference);
-  images.set(id, { ...image, references: [...image.references, reference].sort(compareStrings) });
+  images.set(id, { ...image, references: [...image.references, reference].sort(compare) });
   return [...changed, id];
 }
 
@@ -111,8 +112,4 @@ export function dropReference(images: LocalImages, reference: string): readonly 
     return [id];
   }
   return [];
-}
-
-function compareStrings(a: string, b: string): number {
-  return a < b ? -1 : 1;
 }

@@ -3,6 +3,7 @@
 
 import { programFolder } from '../container/image-contents.ts';
 import { isSimulatedProgram } from '../container/scheduler.ts';
+import { splitPair } from '../model/labels.ts';
 import type { DispatcherReply, LogLine, LogRequest, TaskLog } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
 import type { Labels } from '../model/spec.ts';
@@ -121,10 +122,7 @@ export function detailsOf({ config, env }: Container): Labels {
   const options = config.logDriver?.options ?? [];
   const named = (option: string): readonly string[] =>
     options.find(([key]) => key === option)?.[1].split(',') ?? [];
-  const variables = env.map((text): readonly [string, string] => {
-    const at = text.indexOf('=');
-    return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
-  });
+  const variables = env.map(splitPair);
   const labels = config.labels.filter(([key]) => named('labels').includes(key));
   const details = new Map([...labels, ...variables.filter(([key]) => named('env').includes(key))]);
   return [...details].sort(([a], [b]) => (a < b ? -1 : 1));

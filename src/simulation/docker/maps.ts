@@ -1,6 +1,7 @@
 // String maps as the API encodes them: JSON objects with sorted keys.
 
 import type { StringMap } from '../engine/api.ts';
+import { splitPair } from '../model/labels.ts';
 import { compareText } from './output/format.ts';
 
 export function sortedMap<V = string>(
@@ -14,12 +15,6 @@ export function entriesOf(
   map: StringMap | null | undefined,
 ): readonly (readonly [key: string, value: string])[] {
   return Object.entries(map ?? {}).sort(([a], [b]) => compareText(a, b));
-}
-
-/** Splits `key=value` at the first `=`. Without one, the value is empty. */
-export function splitPair(text: string): readonly [key: string, value: string] {
-  const at = text.indexOf('=');
-  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
 /** Parses `key=value` strings. For a duplicate key, the last value wins. */

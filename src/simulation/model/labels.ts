@@ -31,3 +31,9 @@ export function setLabel(labels: Labels, key: string, value: string): Labels {
 export function removeLabel(labels: Labels, key: string): Labels {
   return labels.filter(([name]) => name !== key);
 }
+
+/** Splits `key=value` at the first `=`. Without one, the value is empty. */
+export function splitPair(text: string): readonly [key: string, value: string] {
+  const at = text.indexOf('=');
+  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
+}

@@ -1,6 +1,6 @@
 // Chooses the failed seeds that a campaign shrinks and reports: one for each way of failing.
 
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import { type SeedOutcome, violationsOf } from './outcome.ts';
 
 /**
@@ -10,13 +10,13 @@ import { type SeedOutcome, violationsOf } from './outcome.ts';
  */
 export function firstFailures(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
   const failed = outcomes.filter(({ broken }) => broken !== undefined);
-  const firsts = groupsOf(failed, failureKey).map(([first]) => first);
+  const firsts = distinctBy(failed, failureKey);
   return [...firsts.filter((each) => !lostOwnMachine(each)), ...firsts.filter(lostOwnMachine)];
 }
 
 /** As `firstFailures`, but one seed stands for all properties that a cause of the whole swarm breaks. */
 export function firstOfEachCause(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
-  return groupsOf(firstFailures(outcomes), causeKey).map(([first]) => first);
+  return distinctBy(firstFailures(outcomes), causeKey);
 }
 
 function lostOwnMachine({ broken }: SeedOutcome): boolean {

@@ -20,6 +20,7 @@ import { type OutageLength, wholeOutage } from '../diagnosis/outage.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
+import { seedsOtherThan } from '../run/other-seeds.ts';
 import { skippedSteps } from '../run/report-steps.ts';
 import { openOutageOf } from '../run/violation-causes.ts';
 import { eventBudget, type MayContinue } from './counterexample.ts';
@@ -77,9 +78,7 @@ export class Reruns {
     this.#original = original;
     this.#seed = original.checked.run.session.beginning.seed;
     this.#services = servicesThatMatter(original);
-    this.seeds = Array.from({ length: maxTriedSeeds + 1 }, (_, i) => String(i + 1))
-      .filter((seed) => seed !== this.#seed)
-      .slice(0, subject[skippedSteps]?.includes('odds') ? 0 : maxTriedSeeds);
+    this.seeds = subject[skippedSteps]?.includes('odds') ? [] : seedsOtherThan(this.#seed, maxTriedSeeds);
   }
 
   /** @param schedule its faults hit what they would hit with the original seed */

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../../lab/session/seed-format.ts';
@@ -39,7 +39,7 @@ export class Regressions {
   /** The counterexamples of this workload, without duplicates. */
   get own(): readonly SavedCounterexample[] {
     const own = this.#entries.flatMap(({ file, ...saved }) => (file === this.#workload ? saved : []));
-    return groupsOf(own, runName).map(([first]) => first);
+    return distinctBy(own, runName);
   }
 
   /** Whether the file has entries only for other workloads, as it does after this workload was renamed. */

@@ -1,6 +1,7 @@
 // A real swarm is one more seed, so an export gives the range of the outages, and says how often other seeds
 // give another verdict.
 
+import { seedsOtherThan } from '../run/other-seeds.ts';
 import { outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { followOutages, type Outages, type ScheduledTest } from './outages.ts';
 import { type Prediction, predict } from './prediction.ts';
@@ -31,12 +32,9 @@ export async function runsOfOtherSeeds(
 ): Promise<readonly OtherRun[]> {
   const { test, otherSeeds } = variation;
   const { beginning, swarm } = first.checked.run.session;
-  const limit = persistence * otherSeeds;
-  const seeds = Array.from({ length: limit + 1 }, (_, i) => String(i + 1))
-    .filter((seed) => seed !== beginning.seed)
-    .slice(0, Math.min(limit, maxEvents / swarm.world.handled));
+  const limit = Math.min(persistence * otherSeeds, Math.floor(maxEvents / swarm.world.handled));
   const runs: OtherRun[] = [];
-  for (const [tried, seed] of seeds.entries()) {
+  for (const [tried, seed] of seedsOtherThan(beginning.seed, limit).entries()) {
     if (tried >= otherSeeds && runs.length > 0) break;
     const varied = { ...variation, test: { ...test, seed } };
     const other = await predict(varied);

@@ -1,6 +1,7 @@
 // Writes a test as one bash script for a real swarm: its declarations, its workload, and the runner.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { serviceNames } from '../../lab/observe/views.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { emptySchedule, type FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
@@ -108,7 +109,7 @@ function translate(request: ExportRequest, prediction: Prediction): TranslatedTe
   const labCalls = [...workload.labCalls, ...prediction.labCalls];
   const steps = new Map(labCalls.map((args) => [args.join(' '), labStep(args, context)]));
   const kinds = [...new Set([...schedule.faults, ...steps.values()].flatMap(({ kind }) => kind ?? []))];
-  const services = (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
+  const services = serviceNames(swarm);
   const given = (test.properties ?? []).filter((property) => typeof property === 'string');
   return {
     prediction,

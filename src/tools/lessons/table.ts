@@ -1,6 +1,6 @@
 // Narrows the tables that docker prints. Most need more than 80 columns.
 
-import { widthOf } from '../../lab/base/wrap.ts';
+import { alignedLines, widthOf } from '../../lab/base/wrap.ts';
 
 export const tableHeader = /^[A-Z][A-Z ]* {2}[A-Z][A-Z ]*$/;
 
@@ -32,16 +32,9 @@ export function columnsOf(header: string, rows: readonly string[]): Column[] {
 
 /** The header and the rows. */
 export function alignedRows(columns: readonly Column[]): string[] {
-  const padded = columns.map(({ name, cells }) => {
-    const width = Math.max(...[name, ...cells].map(({ length }) => length));
-    return [name, ...cells].map((cell) => cell.padEnd(width));
-  });
-  return (padded[0] ?? []).map((_, i) =>
-    padded
-      .map((cells) => cells[i])
-      .join('  ')
-      .trimEnd(),
-  );
+  const texts = columns.map(({ name, cells }) => [name, ...cells]);
+  const rows = (texts[0] ?? []).map((_, i) => texts.map((column) => column[i] ?? ''));
+  return alignedLines(rows).map((line) => line.trimEnd());
 }
 
 /** The IDs of nodes, services and containers have 12, 25 or 64 characters. Docker also accepts their start. */

@@ -18,6 +18,7 @@ import {
 import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
 import { readYaml } from '../../simulation/docker/compose/yaml/read.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
+import { splitPair } from '../../simulation/model/labels.ts';
 import { maskedPlan, placeholderOf } from '../io/hiding/masks.ts';
 import { placeholder, secretName } from '../io/hiding/rules.ts';
 import { isPrivateUse, usesIn } from '../project/load/variable-uses.ts';
@@ -36,17 +37,12 @@ function isShown(name: string, value: string): boolean {
   return emptyOfMeaning.test(value) || (routeName.test(name) && !secretName.test(name));
 }
 
-function nameAndValue(entry: string): readonly [name: string, value: string] {
-  const [name = '', ...rest] = entry.split('=');
-  return [name, rest.join('=')];
-}
-
 /** @param swarm at the end of a replay of the plan, which has also shown its values to the masks */
 export function withoutValues(given: Plan, { world }: Swarm): Plan {
   const entries = world.journal.flatMap(({ input }) =>
     input.kind === 'command' ? environmentIn(input.body) : [],
   );
-  const rewriter = new LineRewriter(new Set(entries.map((entry) => nameAndValue(entry)[0])));
+  const rewriter = new LineRewriter(new Set(entries.map((entry) => splitPair(entry)[0])));
   const plan = maskedPlan(given, 'link');
   // A variable is set before the stack file that uses it, so the first pass only finds those files.
   for (const { type } of plan.lines) rewriter.line(type);
@@ -93,7 +89,7 @@ class LineRewriter {
     const [, flag, rest = ''] = /^(--(?:env|env-add|build-arg)=|-e(?=\w+=))(.*)$/s.exec(word) ?? [];
     if (flag !== undefined) return flag + this.#entry(rest);
     const isAssignment = [...before, word].every((each) => /^(?:\w+=|export$|env$)/.test(each));
-    return isAssignment && !this.#isReadByDocker(nameAndValue(word)[0]) ? this.#entry(word) : word;
+    return isAssignment && !this.#isReadByDocker(splitPair(word)[0]) ? this.#entry(word) : word;
   }
 
   #isReadByDocker(name: string): boolean {
@@ -103,7 +99,7 @@ class LineRewriter {
   }
 
   #entry(entry: string): string {
-    const [name, value] = nameAndValue(entry);
+    const [name, value] = splitPair(entry);
     return isShown(name, value) ? entry : `${name}=${placeholderOf(value)}`;
   }
 
@@ -118,7 +114,7 @@ class LineRewriter {
     }
     const entries = text.split(/\r?\n/).filter((line) => /^\w+=/.test(line));
     const hidden = entries.map((entry) => this.#entry(entry));
-    const used = hidden.filter((entry) => this.#variables.has(nameAndValue(entry)[0]));
+    const used = hidden.filter((entry) => this.#variables.has(splitPair(entry)[0]));
     return `${used.length > 0 ? used.join('\n') : standIn(text.trim())}\n`;
   }
 
@@ -131,7 +127,7 @@ class LineRewriter {
       return isMapping(value) ? this.#mapping(value, path) : value;
     if (isSequence(value))
       return value.map(printValue).map((entry) => {
-        const [name, written] = nameAndValue(entry);
+        const [name, written] = splitPair(entry);
         const hidden = this.#environmentValue(name, written);
         return hidden === undefined ? entry : `${name}=${hidden}`;
       });
@@ -188,7 +184,7 @@ function environmentIn(command: SwarmTypes['body']): readonly string[] {
  */
 export function watchValues(exposed: Set<string>): (session: Session) => void {
   const isHidden = (line: string): boolean =>
-    emptyOfMeaning.test(line) || (/^\w+=./.test(line) && isShown(...nameAndValue(line)));
+    emptyOfMeaning.test(line) || (/^\w+=./.test(line) && isShown(...splitPair(line)));
   const watch = (swarm: Swarm): void => {
     const imported = new Set(
       swarm
@@ -198,7 +194,7 @@ export function watchValues(exposed: Set<string>): (session: Session) => void {
     );
     swarm.onCommand = (command) => {
       for (const entry of environmentIn(command)) {
-        const [name, value] = nameAndValue(entry);
+        const [name, value] = splitPair(entry);
         if (!isShown(name, value) && !imported.has(entry)) exposed.add(`the variable ${name}`);
       }
       const call = command.kind === 'node.call' ? command.call : undefined;

@@ -1,7 +1,7 @@
 // One name for properties that differ only in their service, such as `{api, web}.running >= 1`.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy, groupsOf } from '../../lab/base/groups.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 
@@ -15,7 +15,7 @@ export interface NamedProperties<T> {
 export function namedTogether<T extends { readonly property: string }>(
   all: readonly T[],
 ): readonly NamedProperties<T>[] {
-  const distinct = groupsOf(all, ({ property }) => property).map(([first]) => first);
+  const distinct = distinctBy(all, ({ property }) => property);
   const split = distinct.map((member) => ({ member, ...aroundService(member.property) }));
   return groupsOf(split, ({ before, after }) => [before, after])
     .flatMap((alike) => groupsOf(alike, (each) => Math.floor(alike.indexOf(each) / maxServices)))

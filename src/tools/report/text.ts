@@ -6,7 +6,7 @@
 //     when  worker1 is lost                a row of that entry, with a label and a text
 
 import { type Colour, noColour, type Paint } from '../../lab/base/screen.ts';
-import { widthOf, wrapped } from '../../lab/base/wrap.ts';
+import { padded, widthOf, wrapped } from '../../lab/base/wrap.ts';
 import { masked } from '../io/hiding/masks.ts';
 import { linkLine } from './playground-link.ts';
 import { printable } from './printable.ts';
@@ -270,8 +270,4 @@ function proseLines(text: string, columns: number): readonly string[] {
 /** The first line follows `start`, and the others are aligned with it. */
 function hanging(start: string, lines: readonly string[]): readonly string[] {
   return lines.map((line, i) => (i === 0 ? start : ' '.repeat(widthOf(start))) + line);
-}
-
-function padded(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
 }

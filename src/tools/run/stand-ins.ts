@@ -13,6 +13,7 @@ import { AbsentKeyboard, Printer, TextInput } from '../../lab/bash/streams.ts';
 import { parseScript } from '../../lab/bash/syntax.ts';
 import type { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { splitPair } from '../../simulation/model/labels.ts';
 import type { Omission } from '../../simulation/model/not-simulated.ts';
 
 /** `$0` in the bash of a stand-in. */
@@ -38,9 +39,8 @@ export interface Refusal {
 
 /** Parses `COMMAND`, `COMMAND=BASH` or `@HOST=MACHINE`. @throws UsageError */
 export function parseStandIn(text: string): StandIn {
-  const [command = '', ...rest] = text.split('=');
+  const [command, script] = splitPair(text);
   const [program = '', ...args] = command.trim().split(/\s+/);
-  const script = rest.join('=');
   if (program === '' || program === 'lab')
     throw new UsageError(
       `--stand-in needs a command other than lab, such as git or 'git rev-parse=echo 1a2b3c4'`,

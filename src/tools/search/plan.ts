@@ -13,7 +13,7 @@
 // (`leaders`), and where the tasks run that the properties depend on (`needs`). A loss is a set of machines
 // that fail together, and the manager that leads at that time.
 
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import type { TestDefinition } from '../run/check-test.ts';
@@ -167,9 +167,7 @@ export async function planFirstCases(
 }
 
 function withoutRepeats(stages: CasePlan['stages']): CasePlan['stages'] {
-  return stages
-    .map((stage) => groupsOf(stage, ({ name }) => name).map(([first]) => first))
-    .filter(({ length }) => length > 0);
+  return stages.map((stage) => distinctBy(stage, ({ name }) => name)).filter(({ length }) => length > 0);
 }
 
 interface FurtherSeeds {

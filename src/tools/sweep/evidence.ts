@@ -1,6 +1,6 @@
 // What all runs of a sweep together have observed of one property.
 
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Obligation } from '../../lab/properties/result.ts';
 import { percentilesOf } from './distribution.ts';
@@ -59,10 +59,10 @@ export function evidenceOf(
   const last = outages.at(-1);
   const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
   const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
-  const caveats = groupsOf(
+  const caveats = distinctBy(
     seen.flatMap((each) => each.caveats ?? []).sort((a, b) => (b.duration ?? 0) - (a.duration ?? 0)),
     ({ id, text, duration }) => (duration === undefined ? text : id),
-  ).map(([first]) => first);
+  );
   const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
   return {
     property,

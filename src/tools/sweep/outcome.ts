@@ -1,7 +1,7 @@
 // The outcome of one run, as plain data that other processes can send: a verdict for each property, and one
 // for the workload (the user's script or scenario). Times are in microseconds of virtual time.
 
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy } from '../../lab/base/groups.ts';
 import type { Outage } from '../../lab/observe/outages/recorder.ts';
 import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
@@ -139,7 +139,7 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
 
 export function sidesMember(met: readonly SideTaken[]): Pick<RunOutcome, 'races'> {
   const sides = met.map(({ name, subject, isHarmful }) => ({ name, subject, isHarmful }));
-  const races = groupsOf(sides, (side) => JSON.stringify(side)).map(([first]) => first);
+  const races = distinctBy(sides, (side) => JSON.stringify(side));
   return races.length === 0 ? {} : { races };
 }
 

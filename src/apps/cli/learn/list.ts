@@ -1,7 +1,7 @@
 // `swarmlab learn` without a name: the course, with the learner's progress.
 
 import type { Screen } from '../../../lab/base/screen.ts';
-import { widthOf } from '../../../lab/base/wrap.ts';
+import { padded, widthOf } from '../../../lab/base/wrap.ts';
 import { messages } from '../../../tools/lessons/catalogue/texts.ts';
 import { nextItem, scoreOf } from '../../../tools/lessons/final-test.ts';
 import type { Language } from '../../../tools/lessons/lesson.ts';
@@ -79,7 +79,7 @@ function twoColumns(items: readonly Item[], columns: number): string[] {
   const left = items.slice(0, height).map((item) => cellOf(item, Math.floor(columns / 2)));
   const width = Math.max(...left.map(widthOf)) + 1;
   const right = items.slice(height).map((item) => cellOf(item, columns - width));
-  return left.map((cell, i) => (cell + ' '.repeat(width - widthOf(cell)) + (right[i] ?? '')).trimEnd());
+  return left.map((cell, i) => (padded(cell, width) + (right[i] ?? '')).trimEnd());
 }
 
 /** A title that is too long loses its end. */

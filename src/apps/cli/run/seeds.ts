@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
-import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { distinctBy, type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
@@ -207,12 +207,7 @@ function failedCommandLines(outcomes: readonly SeedsOutcome[]): readonly string[
 
 /** The first run of each program with each seed that was really used. */
 function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[] {
-  const firsts = new Map<string, SeedsOutcome>();
-  for (const outcome of outcomes) {
-    const key = `${outcome.request.program.name} ${outcome.result.seed}`;
-    if (!firsts.has(key)) firsts.set(key, outcome);
-  }
-  return [...firsts.values()];
+  return distinctBy(outcomes, ({ request, result }) => [request.program.name, result.seed]);
 }
 
 async function printFailures(

@@ -1,6 +1,7 @@
 // Raft's messages and decisions in English, for the story, explanations, `lab` commands and the page.
 
 import type { LogEnd, VoteRefusal } from '../../../simulation/manager/context.ts';
+import { joinWords } from '../../base/wording.ts';
 import type { RaftMessageFields, SplitVote } from '../view-model/view-model.ts';
 import type { DiscardedEntries } from './entry-summary.ts';
 
@@ -75,7 +76,7 @@ export function refusalReason(voter: string, candidate: string, refusal: VoteRef
 /** Such as `manager2 has 1 and manager3 has 1 of the 2 votes needed`. */
 export function votesText({ candidates, needed }: SplitVote): string {
   const shares = candidates.map(({ name, votes }) => `${name} has ${votes}`);
-  return `${shares.slice(0, -1).join(', ')} and ${shares.at(-1)} of the ${needed} votes needed`;
+  return `${joinWords(shares)} of the ${needed} votes needed`;
 }
 
 /** What a manager does with entries that conflict with the leader's. The manager is the subject. */

@@ -14,6 +14,7 @@ import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { compareStrings } from '../../base/wording.ts';
 import { ChangeFeed, type FeedNote, isFeedNote } from '../events/change-feed.ts';
 import { type ContainerChange, PlainContainerChanges } from '../plain-containers.ts';
 import { specChangeOf } from '../raft/entry-command.ts';
@@ -330,7 +331,7 @@ export class Story implements Watcher<SwarmTypes> {
     for (const [text, nodes] of states) {
       const down = nodes.some(({ status }) => status.state === 'down');
       const all = nodes.length > 2 && nodes.length === this.#names.size;
-      const who = all ? `all ${nodes.length} nodes` : listOf(nodes.map(nodeName).sort(byText));
+      const who = all ? `all ${nodes.length} nodes` : listOf(nodes.map(nodeName).sort(compareStrings));
       this.#line(down ? 'trouble' : 'node', 'dispatcher', `marks ${who} ${text}`);
     }
   }
@@ -392,7 +393,7 @@ export class Story implements Watcher<SwarmTypes> {
       const [change] = group;
       if (change === undefined) continue;
       const subjects = group
-        .sort((a, b) => a.slot - b.slot || byText(a.subject, b.subject))
+        .sort((a, b) => a.slot - b.slot || compareStrings(a.subject, b.subject))
         .map(({ subject }) => subject);
       const text = change.text.replace('%', () => listOf(subjects));
       this.#line(change.trouble ? 'trouble' : 'task', change.who, text);
@@ -424,10 +425,6 @@ function containerText(change: ContainerChange): string {
     case 'removed':
       return `removes the container ${change.container}`;
   }
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 function seconds(duration: number): string {

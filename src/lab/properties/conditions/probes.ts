@@ -10,6 +10,7 @@ import { servicePrograms } from '../../observe/programs.ts';
 import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import { noteStaleRead } from '../../observe/stale-records.ts';
+import { serviceNames } from '../../observe/views.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
@@ -127,10 +128,7 @@ class ConvergenceChanges {
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
   const { inspector, swarm } = host;
   const holds = () => inspector.converged(service);
-  const waiting = (): readonly string[] =>
-    (swarm.state()?.list('service') ?? [])
-      .map(({ spec }) => spec.name)
-      .filter((name) => !inspector.converged(name));
+  const waiting = (): readonly string[] => serviceNames(swarm).filter((name) => !inspector.converged(name));
   const probe: Probe = {
     holds,
     inputs: inputsOf(new ConvergenceChanges(swarm)),

@@ -4,7 +4,7 @@
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { noColour } from '../../base/screen.ts';
 import { translationFor } from '../../base/translation.ts';
-import { widthOf, wrapped } from '../../base/wrap.ts';
+import { alignedLines, wrapped } from '../../base/wrap.ts';
 import { interact } from '../../bash/interact.ts';
 import { runShellToExit } from '../../bash/lifecycle.ts';
 import { createShell } from '../../bash/programs.ts';
@@ -46,10 +46,8 @@ const help: ShellProgram = function* ({ args, output, shell, env }) {
   if (args.length > 0) return yield* runWords(shell, [...args, '--help'], true);
   const { paint = noColour, columns = () => Number.POSITIVE_INFINITY } = output.screen ?? {};
   const { helpTasks, helpFooter = footer } = translationFor(output.screen, env) ?? {};
-  const rows = helpExamples.map(([task, line]) => [helpTasks?.[line] ?? task, line] as const);
-  const width = Math.max(...rows.map(([task]) => widthOf(task)));
-  const lines = rows.map(
-    ([task, line]) => `${task}${' '.repeat(width - widthOf(task))}  ${paint('cyan', line)}`,
+  const lines = alignedLines(
+    helpExamples.map(([task, line]) => [helpTasks?.[line] ?? task, paint('cyan', line)]),
   );
   yield* output.write(`${wrapped([...lines, helpFooter].join('\n'), columns())}\n`);
   return 0;

@@ -48,3 +48,21 @@ export const signalFlag: Flag = {
   kind: string,
   usage: 'Signal to send to the container',
 };
+
+/** The flags of both `docker logs` and `docker service logs`. */
+export const logFlags: readonly Flag[] = [
+  { name: 'follow', shorthand: 'f', kind: bool, usage: 'Follow log output' },
+  {
+    name: 'since',
+    kind: string,
+    usage: 'Show logs since timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m" for 42 minutes)',
+  },
+  {
+    name: 'tail',
+    shorthand: 'n',
+    kind: string,
+    usage: 'Number of lines to show from the end of the logs',
+    defaultValue: 'all',
+  },
+  { name: 'timestamps', shorthand: 't', kind: bool, usage: 'Show timestamps' },
+];

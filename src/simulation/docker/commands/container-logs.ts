@@ -3,6 +3,7 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { call, fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { logFlags } from '../command-line/common-flags.ts';
 import { bool, string } from '../command-line/flag.ts';
 import { flagTimestamp } from '../command-line/timestamp.ts';
 import { objectPath } from '../object-path.ts';
@@ -16,13 +17,6 @@ export const containerLogs: Command = {
   arity: exactly(1),
   flags: [
     { name: 'details', kind: bool, usage: 'Show extra details provided to logs' },
-    { name: 'follow', shorthand: 'f', kind: bool, usage: 'Follow log output' },
-    {
-      name: 'since',
-      kind: string,
-      usage:
-        'Show logs since timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m" for 42 minutes)',
-    },
     {
       name: 'until',
       kind: string,
@@ -30,14 +24,7 @@ export const containerLogs: Command = {
         'Show logs before a timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m" for 42 minutes)',
       version: '1.35',
     },
-    { name: 'timestamps', shorthand: 't', kind: bool, usage: 'Show timestamps' },
-    {
-      name: 'tail',
-      shorthand: 'n',
-      kind: string,
-      usage: 'Number of lines to show from the end of the logs',
-      defaultValue: 'all',
-    },
+    ...logFlags,
   ],
   run,
 };

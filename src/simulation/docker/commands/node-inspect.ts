@@ -10,6 +10,7 @@ import { bool } from '../command-line/flag.ts';
 import { objectPath } from '../object-path.ts';
 import { binarySize, capitalise, compareText } from '../output/format.ts';
 import { inspectAll, prettyAll } from '../output/inspect.ts';
+import { labelLines } from '../swarm/files.ts';
 import { nodeReference } from '../swarm/nodes.ts';
 import { printTime } from '../template/time.ts';
 import { typed } from '../template/typed.ts';
@@ -44,7 +45,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
 function prettyNode({ ID, CreatedAt, Spec, Description, Status, ManagerStatus }: Node): string {
   const lines = [`ID:\t\t\t${ID}`];
   if (Spec.Name) lines.push(`Name:\t\t\t${Spec.Name}`);
-  lines.push(...labelLines('Labels:', Spec.Labels ?? {}));
+  lines.push(...labelLines(Spec.Labels));
   lines.push(`Hostname:              \t${Description.Hostname ?? ''}`);
   lines.push(`Joined at:             \t${capitalise(printTime(CreatedAt))}`);
   lines.push('Status:', ` State:\t\t\t${capitalise(Status.State ?? '')}`);
@@ -63,7 +64,7 @@ function prettyNode({ ID, CreatedAt, Spec, Description, Status, ManagerStatus }:
   lines.push(` Memory:\t\t${memory === 0 ? '' : binarySize(memory)}`);
   lines.push(...pluginLines(Description.Engine.Plugins ?? []));
   lines.push(`Engine Version:\t\t${Description.Engine.EngineVersion ?? ''}`);
-  lines.push(...labelLines('Engine Labels:', Description.Engine.Labels ?? {}));
+  lines.push(...labelLines(Description.Engine.Labels, 'Engine Labels:'));
   const { TrustRoot, CertIssuerSubject, CertIssuerPublicKey } = Description.TLSInfo;
   if (TrustRoot || CertIssuerSubject || CertIssuerPublicKey) {
     lines.push('TLS Info:', ` TrustRoot:\n${TrustRoot ?? ''}`);
@@ -71,12 +72,6 @@ function prettyNode({ ID, CreatedAt, Spec, Description, Status, ManagerStatus }:
     lines.push(` Issuer Public Key:\t${CertIssuerPublicKey ?? ''}`);
   }
   return `${lines.join('\n')}\n`;
-}
-
-function labelLines(title: string, labels: Readonly<Record<string, string>>): string[] {
-  const sorted = Object.entries(labels).sort(([a], [b]) => compareText(a, b));
-  if (sorted.length === 0) return [];
-  return [title, ...sorted.map(([key, value]) => ` - ${key}${value === '' ? '' : `=${value}`}`)];
 }
 
 /** Plugins grouped by type. */

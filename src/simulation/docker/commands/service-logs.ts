@@ -4,7 +4,8 @@ import type { Task } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type ApiClient, call, fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
-import { bool, string } from '../command-line/flag.ts';
+import { logFlags } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { flagTimestamp } from '../command-line/timestamp.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
 import { findService } from '../service/find.ts';
@@ -25,25 +26,11 @@ export const serviceLogs: Command = {
   version: '1.29',
   flags: [
     { name: 'details', kind: bool, usage: 'Show extra details provided to logs', version: '1.30' },
-    { name: 'follow', shorthand: 'f', kind: bool, usage: 'Follow log output' },
     { name: 'no-resolve', kind: bool, usage: 'Do not map IDs to Names in output' },
     { name: 'no-task-ids', kind: bool, usage: 'Do not include task IDs in output' },
     { name: 'no-trunc', kind: bool, usage: 'Do not truncate output' },
     { name: 'raw', kind: bool, usage: 'Do not neatly format logs', version: '1.30' },
-    {
-      name: 'since',
-      kind: string,
-      usage:
-        'Show logs since timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m" for 42 minutes)',
-    },
-    {
-      name: 'tail',
-      shorthand: 'n',
-      kind: string,
-      usage: 'Number of lines to show from the end of the logs',
-      defaultValue: 'all',
-    },
-    { name: 'timestamps', shorthand: 't', kind: bool, usage: 'Show timestamps' },
+    ...logFlags,
   ],
   run,
 };

@@ -3,11 +3,11 @@
 import type { ServiceMode } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { quote } from '../../model/encoding/quote.ts';
+import { splitPair } from '../../model/labels.ts';
 import type { ApiClient } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { CommandFailure, withErrorPrefix } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
-import { splitPair } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { findService } from '../service/find.ts';
 import { normalizeSpec } from '../service/normalize-spec.ts';

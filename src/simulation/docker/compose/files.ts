@@ -1,7 +1,7 @@
 // Reads a command's compose files and loads them into a validated, decoded config.
 
+import { absolute } from '../../text/path.ts';
 import { CommandFailure } from '../failure.ts';
-import { absolutePath } from '../path.ts';
 import type { DockerHost } from '../process.ts';
 import type { Config } from './config.ts';
 import { interpolate } from './interpolation.ts';
@@ -47,7 +47,7 @@ export function readComposeFiles(names: readonly string[], host: DockerHost): Co
     content: readYaml(name === '-' ? host.stdin() : host.readFile(name)),
   }));
   const fromStdin = first === '-' && names.length === 1;
-  const folder = fromStdin ? host.cwd : absolutePath(`${absolutePath(first, host.cwd)}/..`, host.cwd);
+  const folder = fromStdin ? host.cwd : absolute(`${absolute(first, host.cwd)}/..`, host.cwd);
   return { files, folder };
 }
 

@@ -1,8 +1,8 @@
 // Decodes the sections of one schema-valid compose file, makes paths absolute, loads environments and
 // resolves the names of external objects.
 
+import { absolute } from '../../text/path.ts';
 import { CommandFailure } from '../failure.ts';
-import { absolutePath } from '../path.ts';
 import type { DockerHost } from '../process.ts';
 import { readEnvironment } from '../service/environment.ts';
 import { type Config, extensionsOf, type Section } from './config.ts';
@@ -66,7 +66,7 @@ function loadEnvironment(service: Mapping, { folder, host }: Context): Mapping {
     environment.set(name, (value === null || value === '') && own !== undefined ? own : value);
   };
   const files = service.get('env_file');
-  const paths = (isSequence(files) ? files : []).map((path) => absolutePath(String(path), folder));
+  const paths = (isSequence(files) ? files : []).map((path) => absolute(String(path), folder));
   for (const variable of readEnvironment(paths, [], host)) {
     const equals = variable.indexOf('=');
     if (equals < 0) add(variable, null);
@@ -89,8 +89,8 @@ function resolveMount(mount: Value, { folder, host, warn }: Context): Value {
   }
   const expanded = home === undefined ? source : source.replace(/^~/, () => home);
   // Windows paths count as absolute too: the daemon may run on Windows.
-  const absolute = /^(?:\/|[a-zA-Z]:[\\/]|\\\\)/.test(expanded);
-  return new Map([...mount, ['source', absolute ? expanded : absolutePath(expanded, folder)]]);
+  const isAbsolute = /^(?:\/|[a-zA-Z]:[\\/]|\\\\)/.test(expanded);
+  return new Map([...mount, ['source', isAbsolute ? expanded : absolute(expanded, folder)]]);
 }
 
 function loadNetwork(name: string, source: Value, context: Context): Mapping {
@@ -124,7 +124,7 @@ function loadFileObject(kind: 'secret' | 'config', name: string, source: Value, 
     return completed;
   }
   const path = String(object.get('file') ?? '');
-  return completed.set('file', path.startsWith('/') ? path : absolutePath(path, context.folder));
+  return completed.set('file', path.startsWith('/') ? path : absolute(path, context.folder));
 }
 
 function isExternal(object: Mapping): boolean {

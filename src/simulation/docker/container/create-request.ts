@@ -6,12 +6,13 @@ import type { TypeOf } from '../../engine/api/schema.ts';
 import type { ContainerEndpoint, HealthConfig, HostConfig } from '../../engine/api.ts';
 import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
+import { absolute } from '../../text/path.ts';
 import type { Invocation } from '../command-line/command.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { readMount } from '../compose/mount.ts';
-import { sortedMap, splitPair } from '../maps.ts';
+import { sortedMap } from '../maps.ts';
 import { compareText } from '../output/format.ts';
-import { absolutePath } from '../path.ts';
 import type { DockerHost } from '../process.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from '../service/addresses.ts';
 import { expandFromEnv, readVariables } from '../service/environment.ts';
@@ -141,7 +142,7 @@ function parseVolumes(
     if ('problem' in mount) throw new ParseFailure(mount.problem);
     const [source, rest] = splitAtColon(text);
     if (!mount.value.has('source')) anonymous.push(text);
-    else binds.push(source.startsWith('.') ? `${absolutePath(source, cwd)}:${rest}` : text);
+    else binds.push(source.startsWith('.') ? `${absolute(source, cwd)}:${rest}` : text);
   }
   return { binds, anonymous };
 }

@@ -2,8 +2,8 @@
 
 import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
 import { bool, duration, type Flag, type FlagType, int, labels, list, string } from '../command-line/flag.ts';
-import { splitPair } from '../maps.ts';
 import {
   bytes,
   decimal,

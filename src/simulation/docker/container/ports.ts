@@ -2,7 +2,7 @@
 
 import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { splitPair } from '../maps.ts';
+import { splitPair } from '../../model/labels.ts';
 import { readDigits } from '../service/numbers.ts';
 import { type PortRange, parsePortSpec, readRange } from '../service/publish.ts';
 

@@ -1,12 +1,12 @@
 // docker compose config
 
+import { absolute } from '../../text/path.ts';
 import type { Command, Invocation } from '../command-line/command.ts';
 import { bool, string } from '../command-line/flag.ts';
 import { printProject } from '../compose/project/print.ts';
 import { imageOf, type Project, withEnvFiles } from '../compose/project/project.ts';
 import { CommandFailure } from '../failure.ts';
 import { immediate } from '../immediate.ts';
-import { absolutePath } from '../path.ts';
 import { type DockerHost, omit } from '../process.ts';
 import { hiddenFlags, refuseFlags } from './limits.ts';
 
@@ -72,8 +72,8 @@ function listedNames(project: Project, { flags }: Invocation): Iterable<string> 
 }
 
 function writeFile(name: string, content: string, { trees, cwd, now }: DockerHost): void {
-  const path = absolutePath(name, cwd);
-  if (trees?.kindOf(absolutePath('..', path)) === undefined)
+  const path = absolute(name, cwd);
+  if (trees?.kindOf(absolute('..', path)) === undefined)
     throw new CommandFailure(`open ${name}: no such file or directory`);
   trees.put(path, { name, kind: 'file', content, mode: 0o644, uid: 0, gid: 0, time: now() });
 }

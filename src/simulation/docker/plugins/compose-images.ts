@@ -1,6 +1,7 @@
 // docker compose build, push and pull. Each runs the docker command of that name for one service after another.
 
 import type { Fiber } from '../../engine/fiber.ts';
+import { absolute } from '../../text/path.ts';
 import type { Command, Invocation } from '../command-line/command.ts';
 import { asProgress, delegate } from '../command-line/delegate.ts';
 import { bool, type Flag, list, string } from '../command-line/flag.ts';
@@ -12,7 +13,6 @@ import { imageOf, type Project, withEnvFiles } from '../compose/project/project.
 import { mappingAt, pairsAt, stringAt, stringsAt } from '../compose/read.ts';
 import type { Mapping } from '../compose/value.ts';
 import { CommandFailure } from '../failure.ts';
-import { absolutePath } from '../path.ts';
 import { hiddenFlags, refuseFlags } from './limits.ts';
 
 type Loader = (invocation: Invocation) => Project;
@@ -60,7 +60,7 @@ function* buildService(service: Mapping, image: string, invocation: Invocation):
   const pairs = (key: string) => pairsAt(build, key).map((pair) => pair.join('='));
   yield* delegate({ ...invocation, host: { ...host, stdin: () => inline } }, imageBuild, context, {
     'build-arg': [...pairs('args'), ...flags.list('build-arg')],
-    file: [inline === '' ? absolutePath(stringAt(build, 'dockerfile'), context) : '-'],
+    file: [inline === '' ? absolute(stringAt(build, 'dockerfile'), context) : '-'],
     label: pairs('labels'),
     platform: service.has('platform') ? [stringAt(service, 'platform')] : stringsAt(build, 'platforms'),
     pull: flags.list('pull'),

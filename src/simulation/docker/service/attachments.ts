@@ -2,9 +2,10 @@
 
 import type { NetworkAttachmentConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
 import { readCsvRecord } from '../command-line/csv.ts';
 import { readInteger } from '../command-line/flag.ts';
-import { sortedMap, splitPair } from '../maps.ts';
+import { sortedMap } from '../maps.ts';
 
 /** Keys that apply only to containers. Services accept and ignore them. */
 const containerKeys: readonly string[] = ['ip', 'ip6', 'mac-address', 'link-local-ip', 'gw-priority'];

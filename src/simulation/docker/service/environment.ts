@@ -2,8 +2,8 @@
 
 import { bytesOfText, escapedByte } from '../../model/encoding/bytes.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { splitPair } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 
 /** @throws ParseFailure for a variable without a name */

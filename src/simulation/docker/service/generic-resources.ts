@@ -3,8 +3,8 @@
 import type { GenericResource } from '../../engine/api.ts';
 import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
 import { CommandFailure } from '../failure.ts';
-import { splitPair } from '../maps.ts';
 import { compareText } from '../output/format.ts';
 
 /** @throws ParseFailure unless the value has the form `name=value` */

@@ -1,5 +1,6 @@
 // Demultiplexes a log stream into frames: one line each, tagged stdout or stderr (R-D7).
 
+import { concat } from '../../engine/encoding/frames.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Response, Stream } from '../../engine/http.ts';
 import { textOfBytes } from '../../model/encoding/bytes.ts';
@@ -32,7 +33,7 @@ export function readFrames(nextBytes: ChunkReader): () => Fiber<Frame | undefine
     while (frameLength(bytes) > bytes.length) {
       const chunk = yield* nextBytes();
       if (chunk === undefined) return undefined;
-      bytes = concatBytes(bytes, chunk);
+      bytes = concat([bytes, chunk]);
     }
     const length = frameLength(bytes);
     const frame = readFrame(bytes.subarray(0, length));
@@ -79,11 +80,4 @@ function readFrame(bytes: Uint8Array): Frame {
   if (kind === systemError) throw new CommandFailure(`error from daemon in stream: ${text}`);
   if (kind > systemError) throw new CommandFailure(`Unrecognized input header: ${kind}`);
   return { stream: kind === 2 ? 'stderr' : 'stdout', text };
-}
-
-function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const both = new Uint8Array(a.length + b.length);
-  both.set(a);
-  both.set(b, a.length);
-  return both;
 }

@@ -4,9 +4,10 @@ import type { BindOptions, Mount, StringMap, TmpfsOptions } from '../../engine/a
 import { parseBool } from '../../engine/encoding/query.ts';
 import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { splitPair } from '../../model/labels.ts';
+import { absolute } from '../../text/path.ts';
 import { readCsvRecord } from '../command-line/csv.ts';
 import { sortedMap } from '../maps.ts';
-import { absolutePath } from '../path.ts';
 import { readDigits } from './numbers.ts';
 
 const modeLimit = 2 ** 32;
@@ -72,7 +73,7 @@ function readField(draft: Draft, field: string, cwd: string): void {
       return;
     case 'source':
     case 'src':
-      draft.source = value.startsWith('.') ? absolutePath(value, cwd) : value;
+      draft.source = value.startsWith('.') ? absolute(value, cwd) : value;
       return;
     case 'target':
     case 'dst':
@@ -229,8 +230,8 @@ function mapOrUndefined(map: ReadonlyMap<string, string>): StringMap | undefined
 }
 
 function setPair(map: Map<string, string>, text: string): void {
-  const [key = '', ...rest] = text.split('=');
-  if (key !== '') map.set(key, rest.join('='));
+  const [key, value] = splitPair(text);
+  if (key !== '') map.set(key, value);
 }
 
 function readBool(key: string, text: string): boolean {

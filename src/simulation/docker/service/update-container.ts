@@ -1,9 +1,9 @@
 // Applies the flags of `docker service update` to a container spec, for fields that need no engine lookup.
 
 import type { ContainerSpec, Mount } from '../../engine/api.ts';
+import { splitPair } from '../../model/labels.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { splitPair } from '../maps.ts';
 import { compareText } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';

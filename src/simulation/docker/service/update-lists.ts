@@ -1,7 +1,8 @@
 // Applies `--x-add` and `--x-rm` flags to string lists and maps.
 
 import type { StringMap } from '../../engine/api.ts';
-import { entriesOf, sortedMap, splitPair } from '../maps.ts';
+import { splitPair } from '../../model/labels.ts';
+import { entriesOf, sortedMap } from '../maps.ts';
 import { compareText } from '../output/format.ts';
 
 /** The current and added values minus the removed ones, sorted. */

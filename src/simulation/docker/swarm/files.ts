@@ -86,9 +86,9 @@ export function driverNamed(name: string): SecretSpec['Driver'] {
 }
 
 /** The labels section of `--pretty` output. */
-export function labelLines(map: StringMap | null | undefined): readonly string[] {
+export function labelLines(map: StringMap | null | undefined, title = 'Labels:'): readonly string[] {
   const lines = entriesOf(map).map(([key, value]) => ` - ${key}${value && `=${value}`}`);
-  return lines.length === 0 ? [] : ['Labels:', ...lines];
+  return lines.length === 0 ? [] : [title, ...lines];
 }
 
 function remove({ noun }: FileKind): Command {

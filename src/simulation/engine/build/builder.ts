@@ -5,11 +5,11 @@ import { sha256 } from '../../model/encoding/sha256.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { defaultPath, type ImageConfig, unknownConfig } from '../../model/images/image-config.ts';
 import { goArchitecture, platformFor } from '../../model/images/platforms.ts';
-import { makeLabels } from '../../model/labels.ts';
+import { makeLabels, splitPair } from '../../model/labels.ts';
 import type { Labels, Platform } from '../../model/spec.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Instruction, parseDockerfile, parseFailure } from './dockerfile.ts';
-import { readStep, type Step, skippedKeywords, splitPair, variablesOf } from './steps.ts';
+import { readStep, type Step, skippedKeywords, variablesOf } from './steps.ts';
 import { expandWord, splitWords } from './words.ts';
 
 export interface BuildOptions {

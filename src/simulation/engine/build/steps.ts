@@ -4,9 +4,10 @@
 import { millisecond, parseDuration } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import type { ImageConfig } from '../../model/images/image-config.ts';
-import { makeLabels } from '../../model/labels.ts';
+import { makeLabels, splitPair } from '../../model/labels.ts';
 import { parseSignal } from '../../model/signal.ts';
 import type { HealthCheck } from '../../model/spec.ts';
+import { absolute } from '../../text/path.ts';
 import { type Instruction, jsonArray, splitFirstWord } from './dockerfile.ts';
 import { splitWords } from './words.ts';
 
@@ -116,11 +117,6 @@ export function variablesOf({ env }: ImageConfig): readonly Pair[] {
   return env.map(splitPair);
 }
 
-export function splitPair(word: string): Pair {
-  const [name = '', ...value] = word.split('=');
-  return [name, value.join('=')];
-}
-
 /** `name=value ...`, or the older form `name value`. */
 function readPairs({ keyword, argument }: Instruction, escapeCharacter: string): readonly Pair[] {
   const words = splitWords(argument, escapeCharacter);
@@ -207,10 +203,5 @@ function union(first: readonly string[], second: readonly string[]): readonly st
 
 function resolvePath(base: string, path: string): string {
   if (path === '') throw new ParseFailure('cannot normalize nothing');
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${base}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
+  return absolute(path, base);
 }

@@ -1,5 +1,6 @@
 // Parses query strings and their values.
 
+import { splitPair } from '../../model/labels.ts';
 import { RequestFailure } from '../failure.ts';
 
 /** The first value of each parameter. */
@@ -11,9 +12,7 @@ export function parseQuery(text: string): Query {
   for (const pair of text.split('&')) {
     if (pair === '') continue;
     if (pair.includes(';')) throw new RequestFailure(400, 'invalid semicolon separator in query');
-    const equals = pair.indexOf('=');
-    const key = unescapeQuery(equals < 0 ? pair : pair.slice(0, equals));
-    const value = equals < 0 ? '' : unescapeQuery(pair.slice(equals + 1));
+    const [key = '', value = ''] = splitPair(pair).map(unescapeQuery);
     if (!query.has(key)) query.set(key, value);
   }
   return query;
@@ -41,13 +40,6 @@ export function unescapePart(text: string): string {
       .replace(/(?:%[89a-fA-F][0-9a-fA-F])+/g, '\ufffd')
       .replace(/%([0-7][0-9a-fA-F])/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
   }
-}
-
-/** As Go's `url.QueryEscape`. */
-export function escapeQuery(text: string): string {
-  return encodeURIComponent(text)
-    .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
-    .replaceAll('%20', '+');
 }
 
 /** A lenient boolean parameter: true unless it is empty or a word for false (R-D4). */

@@ -1,4 +1,4 @@
-// Strings in Go's quoted form (%q), for error texts, defaults of flags and templates.
+// Strings in Go's quoted form (%q), for error texts, defaults of flags and templates, and escaped for a URL.
 
 const escapes: ReadonlyMap<string, string> = new Map([
   ['\u0007', '\\a'],
@@ -29,4 +29,11 @@ export function quote(text: string): string {
 
 export function quoteRune(rune: string): string {
   return `'${escapeRunes(rune, "'")}'`;
+}
+
+/** As Go's `url.QueryEscape`. */
+export function escapeQuery(text: string): string {
+  return encodeURIComponent(text)
+    .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+');
 }

@@ -1,6 +1,7 @@
 // The functions that every template may call (text/template/funcs.go), and how further ones are defined.
 
 import type { Integer } from '../encoding/integer.ts';
+import { escapeQuery } from '../encoding/quote.ts';
 import { formatValue, print, printf, println } from './print.ts';
 import { indirect } from './reflect.ts';
 import { bool, type GoValue, integer, invalid, isTrue, slice, string, textOf, typeOf } from './value.ts';
@@ -144,12 +145,6 @@ function escapeScript(text: string): string {
       /[<>&=\p{Cc}]/gu,
       (character) => `\\u${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
     );
-}
-
-function escapeQuery(text: string): string {
-  return encodeURIComponent(text)
-    .replaceAll('%20', '+')
-    .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
 }
 
 type Basic = { readonly kind: 'string' | 'bool' | 'number'; readonly value: string | boolean | Integer };

@@ -1,6 +1,6 @@
 // Chooses among the deploy commands of a project. Its scripts overlap: one calls another, or is a variant of it.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { distinctBy, groupsOf } from '../../../lab/base/groups.ts';
 import { baseName } from '../../../simulation/text/path.ts';
 import { environmentOf, type FoundStack, isForDevelopment, isForProduction } from './choose-stacks.ts';
 import type { DeployCommand } from './commands/docker.ts';
@@ -130,6 +130,6 @@ function oneOf(first: DeployedStack, second: DeployedStack): DeployedStack {
 /** A list without a further file is no alternative. */
 export function withRivals(stack: DeployedStack, lists: FoundStack['rivals']): DeployedStack {
   const others = lists.filter((paths) => paths.some((path) => !stack.paths.includes(path)));
-  const rivals = groupsOf([...stack.rivals, ...others], (paths) => paths).map(([paths]) => paths);
+  const rivals = distinctBy([...stack.rivals, ...others], (paths) => paths);
   return { ...stack, rivals };
 }

@@ -1,7 +1,7 @@
 // Level 3 of the fault search (../plan.ts): chooses targets for each kind of fault other than `crash`. These
 // kinds need their own runs, because unlike a crash they may leave containers running, or stop them slowly.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { distinctBy } from '../../../lab/base/groups.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { FaultKind } from '../../../simulation/faults/kinds.ts';
 import { type Arrangement, tasksOn } from '../arrangement.ts';
@@ -29,9 +29,9 @@ export function faultsOfOtherKinds(arrangement: Arrangement): readonly FaultOfKi
     const loss = singles.find(({ machines }) => tasksOn(need, machines) > 0);
     return loss === undefined ? [] : { need, loss };
   });
-  const chosen = groupsOf(singles, ({ machines }) =>
+  const chosen = distinctBy(singles, ({ machines }) =>
     options.by === undefined ? machines.map((name) => classes.get(name)) : machines,
-  ).map(([worst]) => worst);
+  );
   for (const { need, loss } of hosts)
     if (chosen.every(({ machines }) => tasksOn(need, machines) === 0)) chosen.push(loss);
 

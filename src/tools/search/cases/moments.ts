@@ -2,6 +2,7 @@
 
 import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import { serviceNames } from '../../../lab/observe/views.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
@@ -29,12 +30,7 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
     if (start > (moments.at(-1)?.start ?? 0))
       moments.push({ start, after, ...(added.length > 0 && { added }) });
   };
-  const services = new Set(
-    swarm
-      .state()
-      ?.list('service')
-      .map(({ spec }) => spec.name),
-  );
+  const services = new Set(serviceNames(swarm));
   const running = (): ReadonlyMap<string, RunningContainer> =>
     new Map(
       [...services]

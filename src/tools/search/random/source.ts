@@ -4,6 +4,7 @@
 
 import { compareStrings } from '../../../lab/base/wording.ts';
 import { simplificationsInReach } from '../../../lab/observe/simplifications/in-reach.ts';
+import { serviceNames } from '../../../lab/observe/views.ts';
 import type { FaultSource, PlannedFault } from '../../../lab/session/faults/injector.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { layoutOf } from '../../../lab/setup/layout.ts';
@@ -73,12 +74,7 @@ function aimed(
 
 /** The services that the properties name; all services if they name none. */
 function servicesUnderTest({ swarm, properties }: Session): readonly string[] {
-  const names =
-    swarm
-      .state()
-      ?.list('service')
-      .map(({ spec }) => spec.name)
-      .sort(compareStrings) ?? [];
+  const names = serviceNames(swarm).sort(compareStrings);
   const named = names.filter((name) => properties.results.some(({ service }) => service === name));
   return named.length > 0 ? named : names;
 }

@@ -1,6 +1,6 @@
 // What the trials of the stack check say about each address.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { distinctBy } from '../../../lab/base/groups.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { hasSymptom } from '../../project/load/finding-records.ts';
 import {
@@ -194,8 +194,7 @@ function lossOfOnlyMachine(results: readonly TrialResult[], hop: string): readon
 function lossOfFileServers(address: ProjectAddress, results: readonly TrialResult[]): readonly Episode[] {
   if (results.every(({ trial }) => trial.group !== 'machine lost')) return [];
   const machines = results.flatMap(({ trial }) => trial.touched);
-  return groupsOf(fileServersOn(address), ({ server }) => server)
-    .map(([first]) => first)
+  return distinctBy(fileServersOn(address), ({ server }) => server)
     .filter(({ server }) => machines.includes(server) || swarmMachineName.test(server))
     .map(({ server, hop }) => ({ machine: server, isDown: true, seconds: 0, hop }));
 }

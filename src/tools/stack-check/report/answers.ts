@@ -2,7 +2,7 @@
 // It is one block, because YAML allows each key only once. Its lines state what the check assumed, so pasting
 // it unedited hides no finding. The alternatives are YAML comments.
 
-import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { distinctBy, type Group, groupsOf } from '../../../lab/base/groups.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
 import { compactLines, fragmentOf, pairText } from '../../../lab/fixes/yaml-fragment.ts';
 import type { Entry } from '../../report/report.ts';
@@ -52,7 +52,7 @@ function offersOf({ assumed, answers, topic }: Question, index: number): readonl
     changes.map((change, i) => offer(change, false, change.at[0] === 'stacks' ? assumed[i] : change)),
   );
   const all = [...assumed.map((change) => offer(change, true)), ...others];
-  const offers = groupsOf(all, ({ change }) => change).map(([first]) => first);
+  const offers = distinctBy(all, ({ change }) => change);
   return topic === 'other'
     ? groupsOf(offers, ({ entry }) => entry)
         .slice(0, maxEntries)

@@ -3,7 +3,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readCsvRecord } from '../../../../src/simulation/docker/command-line/csv.ts';
-import { absolutePath } from '../../../../src/simulation/docker/path.ts';
 import {
   newCapabilities,
   updatedCapabilities,
@@ -17,6 +16,7 @@ import { updatePorts } from '../../../../src/simulation/docker/service/update-po
 import type { PortConfig } from '../../../../src/simulation/engine/api.ts';
 import { integerOf } from '../../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
+import { absolute } from '../../../../src/simulation/text/path.ts';
 import { inBothTiers } from '../../../support/tiers.ts';
 
 const port = fc.integer({ min: 1, max: 65_535 });
@@ -81,13 +81,13 @@ describe('flag values', () => {
     );
   });
 
-  test('absolutePath removes dot segments and is idempotent', inBothTiers, () => {
+  test('absolute removes dot segments and is idempotent', inBothTiers, () => {
     const step = fc.constantFrom('a', 'b', '.', '..', '');
     fc.assert(
       fc.property(fc.array(step), fc.boolean(), (steps, isAbsolute) => {
-        const path = absolutePath(`${isAbsolute ? '/' : ''}${steps.join('/')}`, '/here/and/there');
+        const path = absolute(`${isAbsolute ? '/' : ''}${steps.join('/')}`, '/here/and/there');
         expect(path).toMatch(/^\/(?:[a-z]+(?:\/[a-z]+)*)?$/);
-        expect(absolutePath(path, '/elsewhere')).toBe(path);
+        expect(absolute(path, '/elsewhere')).toBe(path);
       }),
     );
   });

@@ -1,5 +1,6 @@
 // Numbers and lists in English.
 
+import { listOf } from '../../../base/wording.ts';
 import type { Restored } from '../../view-model/restored.ts';
 
 const smallNumbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
@@ -17,8 +18,7 @@ export function many(n: number, noun: string): string {
 }
 
 export function list(names: readonly string[]): string {
-  const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+  return names.length === 0 ? '' : listOf(names);
 }
 
 /** What a service is rolled back to. */

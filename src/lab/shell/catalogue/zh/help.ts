@@ -5,7 +5,7 @@ import type { Flag } from '../../../../simulation/docker/command-line/flag.ts';
 import { flagHead, usageLine } from '../../../../simulation/docker/command-line/help.ts';
 import { assert } from '../../../../simulation/sim/assert.ts';
 import type { Translation } from '../../../base/translation.ts';
-import { wrapped } from '../../../base/wrap.ts';
+import { alignedLines, wrapped } from '../../../base/wrap.ts';
 import type { CommandHelp } from '../../../commands/catalogue/help.ts';
 import { commandHelp } from '../../../commands/catalogue/zh/help.ts';
 import type { helpExamples } from '../../programs/interactive.ts';
@@ -37,8 +37,7 @@ const helpTasks: Readonly<Record<(typeof helpExamples)[number][1], string>> = {
 const columns = 80;
 
 function table(rows: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...rows.map(([head]) => head.length)) + 3;
-  return wrapped(rows.map(([head, text]) => head.padEnd(width) + text).join('\n'), columns);
+  return wrapped(alignedLines(rows, 3).join('\n'), columns);
 }
 
 const byPath: ReadonlyMap<string, CommandHelp> = new Map(Object.entries(commandHelp));

@@ -3,8 +3,8 @@
 
 import { formatNanoseconds, parseNanoseconds } from '../../../model/duration.ts';
 import { parseBytes } from '../../../model/encoding/size.ts';
+import { absolute } from '../../../text/path.ts';
 import { CommandFailure } from '../../failure.ts';
-import { absolutePath } from '../../path.ts';
 import { type Problem, readBoolean, readFloat, readInteger } from '../cast.ts';
 import { expand } from '../expand.ts';
 import { parsePorts } from '../ports.ts';
@@ -133,7 +133,7 @@ function resolvePath(path: string, { project, home }: Folders): string {
   const isComplete = /^(\/|\w+:\/\/|git@)/.test(path);
   return isComplete
     ? path
-    : absolutePath(
+    : absolute(
         path.replace(/^~/, () => home),
         project,
       );

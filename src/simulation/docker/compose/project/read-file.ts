@@ -1,8 +1,8 @@
 // Reads one file of a Compose project: with its variables replaced, in long syntax, and with `include` and
 // `extends` resolved.
 
+import { absolute } from '../../../text/path.ts';
 import { CommandFailure, failureText } from '../../failure.ts';
-import { absolutePath } from '../../path.ts';
 import { type DockerHost, omit } from '../../process.ts';
 import { mappingAt, stringAt } from '../read.ts';
 import { fileObjectShape, networkShape, type Shape, serviceShape, volumeShape } from '../shape.ts';
@@ -77,9 +77,9 @@ function include(entry: Value, context: FileContext, parents: readonly string[])
   const { host } = context;
   const settings = isMapping(entry) ? entry : new Map([['path', entry]]);
   const pathsAt = (key: string) =>
-    listOf(settings.get(key)).map((path) => absolutePath(printValue(path), context.folder));
+    listOf(settings.get(key)).map((path) => absolute(printValue(path), context.folder));
   const paths = pathsAt('path');
-  const [folder = absolutePath('..', paths[0] ?? context.path)] = pathsAt('project_directory');
+  const [folder = absolute('..', paths[0] ?? context.path)] = pathsAt('project_directory');
   const envFiles = settings.has('env_file')
     ? pathsAt('env_file')
     : [`${folder}/.env`].filter((path) => exists(path, host));
@@ -165,8 +165,8 @@ function extended(name: string, file: Mapping, context: FileContext, heirs: read
   const baseName = isMapping(reference) ? stringAt(reference, 'service') : printValue(reference);
   if (!isMapping(reference) || !reference.has('file'))
     return override(extended(baseName, file, context, [...heirs, label]), own);
-  const path = absolutePath(stringAt(reference, 'file'), context.folder);
-  const baseContext = { ...context, path, folder: absolutePath('..', path) };
+  const path = absolute(stringAt(reference, 'file'), context.folder);
+  const baseContext = { ...context, path, folder: absolute('..', path) };
   const baseFile = inLongForm(parseFile(path, context.host), baseContext);
   return override(extended(baseName, baseFile, baseContext, [...heirs, label]), own);
 }

@@ -1,9 +1,9 @@
 // Finds the files and the variables of a Compose project.
 
 import { attempt } from '../../../model/failure.ts';
+import { absolute } from '../../../text/path.ts';
 import type { Flags } from '../../command-line/flags.ts';
 import { CommandFailure } from '../../failure.ts';
-import { absolutePath } from '../../path.ts';
 import { type DockerHost, FileError } from '../../process.ts';
 import type { Variables } from '../interpolation.ts';
 import { createWarningLogger } from '../stack.ts';
@@ -21,7 +21,7 @@ const mainNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-
 
 /** @param options the flags before the subcommand */
 export function findSources(options: Flags, host: DockerHost): Sources {
-  const resolve = (path: string) => (path === '-' ? path : absolutePath(path, host.cwd));
+  const resolve = (path: string) => (path === '-' ? path : absolute(path, host.cwd));
   const folderOf = ([first = '-']: readonly string[]) =>
     resolve(options.text('project-directory') || (first === '-' ? '.' : `${first}/..`));
   const named = options.list('file').map(resolve);
@@ -56,14 +56,14 @@ function shellScope(host: DockerHost): Scope {
 /** The main file of the nearest folder that has one, and its override file. */
 function defaultFiles(folder: string, host: DockerHost): readonly string[] {
   const find = (names: readonly string[]) =>
-    names.map((name) => absolutePath(name, folder)).find((path) => exists(path, host));
+    names.map((name) => absolute(name, folder)).find((path) => exists(path, host));
   const main = find(mainNames);
   if (main !== undefined) {
     const override = find(mainNames.map((name) => name.replace('.', '.override.')));
     return override === undefined ? [main] : [main, override];
   }
   if (folder === '/') throw new CommandFailure('no configuration file provided: not found');
-  return defaultFiles(absolutePath('..', folder), host);
+  return defaultFiles(absolute('..', folder), host);
 }
 
 export function exists(path: string, host: DockerHost): boolean {

@@ -1,6 +1,6 @@
 // The English captions above a lesson's picture. subject-text.ts picks one for the state of the pictured object.
 
-import { count, listOf } from '../../../../lab/base/wording.ts';
+import { count, joinWords } from '../../../../lab/base/wording.ts';
 import type { SubjectKind } from '../../../../lab/observe/view-model/subject.ts';
 import type {
   MachineViewModel,
@@ -89,7 +89,6 @@ const updateStates: Readonly<Record<NonNullable<ServiceViewModel['update']>, str
 
 const failureActions = { pause: 'pauses', continue: 'continues', rollback: 'rolls back' };
 
-const listed = (items: Names): string => (items.length === 0 ? '' : listOf(items, items.length));
 const to = (target: string | undefined): string => (target === undefined ? '' : ` to ${target}`);
 
 export const captions = {
@@ -98,7 +97,8 @@ export const captions = {
   noneYet: (kind: SubjectKind) => `There is no ${nouns[kind]} yet.`,
   noneNamed: (kind: SubjectKind, name: string) => `There is no ${nouns[kind]} ${name}`,
   andNoContainer: (clause: string) => `${clause}, and no container of it.`,
-  butStillRuns: (clause: string, machines: Names) => `${clause}, but it still runs on ${listed(machines)}.`,
+  butStillRuns: (clause: string, machines: Names) =>
+    `${clause}, but it still runs on ${joinWords(machines)}.`,
 
   job: (name: string, done: number, total: number) =>
     `The job ${name} has completed ${done} of ${count(total, 'task')}.`,
@@ -108,12 +108,12 @@ export const captions = {
   onOne: (clause: string, machine: string) => `${clause}, on ${machine}.`,
   onMany: (clause: string, machines: number) => `${clause}, on ${machines} machines.`,
   onEach: (clause: string, placements: readonly Placement[]) =>
-    `${clause}: ${listed(placements.map(({ machine, containers }) => `${containers} on ${machine}`))}.`,
+    `${clause}: ${joinWords(placements.map(({ machine, containers }) => `${containers} on ${machine}`))}.`,
   stack: (name: string, services: readonly Pick<ServiceViewModel, 'name' | 'running'>[]) =>
-    `The stack ${name} runs ${listed(services.map((each) => `${count(each.running, 'task')} of ${each.name}`))}.`,
+    `The stack ${name} runs ${joinWords(services.map((each) => `${count(each.running, 'task')} of ${each.name}`))}.`,
   tasksThatAre: (tasks: number, outcome: TaskOutcome) => `${tasks} ${outcomes[outcome]}`,
   tasks: (name: string, total: number, groups: Names) =>
-    `The swarm lists ${count(total, 'task')} for ${name}: ${listed(groups)}.`,
+    `The swarm lists ${count(total, 'task')} for ${name}: ${joinWords(groups)}.`,
   noOutput: (name: string) => `${name} has printed nothing.`,
   lastOutput: (name: string, line: string) => `${name} last printed “${line}”.`,
 
@@ -144,22 +144,22 @@ export const captions = {
   node: ({ name, role, leads }: MachineViewModel, belief: NodeStatus) =>
     `${name} is a ${role}${leads ? ' and the leader' : ''}, and is ${belief}.`,
 
-  volumeEmpty: (name: string, empty: Names) => `The volume ${name} is empty on ${listed(empty)}.`,
+  volumeEmpty: (name: string, empty: Names) => `The volume ${name} is empty on ${joinWords(empty)}.`,
   volumeShared: (name: string, full: Names) =>
-    `The volume ${name} is on a file server, so it has the same files on ${listed(full)}.`,
-  volumeFull: (name: string, full: Names) => `The volume ${name} has files on ${listed(full)}.`,
+    `The volume ${name} is on a file server, so it has the same files on ${joinWords(full)}.`,
+  volumeFull: (name: string, full: Names) => `The volume ${name} has files on ${joinWords(full)}.`,
   emptyInUse: (name: string, full: Names, used: Names) =>
-    `The files are on ${listed(full)}, but ${listed(used)} ${used.length === 1 ? 'uses' : 'use'} an empty volume called ${name}.`,
+    `The files are on ${joinWords(full)}, but ${joinWords(used)} ${used.length === 1 ? 'uses' : 'use'} an empty volume called ${name}.`,
   volumeMixed: (name: string, full: Names, empty: Names) =>
-    `The volume ${name} has files on ${listed(full)}, and is empty on ${listed(empty)}.`,
+    `The volume ${name} has files on ${joinWords(full)}, and is empty on ${joinWords(empty)}.`,
   object: (kind: 'config' | 'secret', name: string, content: string | undefined, users: Names) =>
-    `The ${kind} ${name}${content === undefined ? '' : ` holds ${content}, and`} is used by ${listed(users) || 'no service'}.`,
+    `The ${kind} ${name}${content === undefined ? '' : ` holds ${content}, and`} is used by ${joinWords(users) || 'no service'}.`,
   file: (name: string, lastLine: string) => `${name} ends with “${lastLine}”.`,
 
   quorum: (managers: number, reachable: number, needed: number, leader: string | undefined) =>
     `With ${reachable} of ${count(managers, 'manager')} reachable and a quorum of ${needed}, ${leader === undefined ? 'there is no leader' : `${leader} leads`}.`,
   splitVote: (candidates: Names, term: number) =>
-    `${listed(candidates)} split the vote of term ${term}, so nobody leads.`,
+    `${joinWords(candidates)} split the vote of term ${term}, so nobody leads.`,
   nobodyLeads: 'Nobody leads.',
   tooFewVotes: (candidate: string, term: number) =>
     `Nobody leads: ${candidate} has asked for votes in term ${term}, and has too few.`,
@@ -169,22 +169,22 @@ export const captions = {
   afterNoLeader: (clause: string, seconds: number) => `${clause}, after ${seconds} s without a leader.`,
   noMessage: 'No Raft message is in flight.',
   messages: (messages: number, senders: Names) =>
-    `${count(messages, 'Raft message')} from ${listed(senders)} ${messages === 1 ? 'is' : 'are'} in flight.`,
+    `${count(messages, 'Raft message')} from ${joinWords(senders)} ${messages === 1 ? 'is' : 'are'} in flight.`,
   entry({ index, name, fate, holders, managers }: EntryState): string {
     const entry = name === undefined ? index : `${index} (${name})`;
     const share = `${holders.length} of ${count(managers, 'manager')}`;
     return {
       committed: `Entry ${entry} is on ${share}, and is committed.`,
       uncommitted: `Entry ${entry} is on ${share}, and is not committed.`,
-      conflict: `Entry ${entry} is only on ${listed(holders)}, and conflicts with a newer log.`,
-      discarded: `${listed(holders)} has deleted entry ${entry}, and holds the leader's entry in its place.`,
+      conflict: `Entry ${entry} is only on ${joinWords(holders)}, and conflicts with a newer log.`,
+      discarded: `${joinWords(holders)} has deleted entry ${entry}, and holds the leader's entry in its place.`,
     }[fate];
   },
 
   network: (name: string, machines: Names) =>
     machines.length === 0
       ? `No machine has set up the network ${name}.`
-      : `The network ${name} is set up on ${listed(machines)}.`,
+      : `The network ${name} is set up on ${joinWords(machines)}.`,
   onItsWay: (target?: string) => `A request${to(target)} is on its way.`,
   requestFails: (target?: string) => `The request${to(target)} fails.`,
   requestSucceeds: (target?: string) => `The request${to(target)} gets an answer.`,

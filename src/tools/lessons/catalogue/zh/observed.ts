@@ -2,6 +2,7 @@
 
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
+import { serviceNames } from '../../../../lab/observe/views.ts';
 import type { Condition, ConditionOf } from '../../../../lab/properties/conditions/condition.ts';
 import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
@@ -97,7 +98,7 @@ function recordsClause(condition: AboutRecords, session: Session): string | unde
 }
 
 function convergenceClause({ swarm, inspector }: Session): string {
-  const names = (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
+  const names = serviceNames(swarm);
   const waiting = names.filter((name) => !inspector.converged(name));
   return waiting.length === 0 ? '所有服务都已达到期望状态' : `${waiting.join('、')} 还没有达到期望状态`;
 }
