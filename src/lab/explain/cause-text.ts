@@ -29,6 +29,7 @@ import type {
   WaitingCommand,
 } from '../observe/cause/cause.ts';
 import { isBlocked } from '../observe/cause/cause-of.ts';
+import { isLostToFault } from '../observe/cause/losses.ts';
 import type { NoRollback } from '../observe/cause/no-rollback.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
@@ -187,7 +188,7 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
       if (loss === undefined) return [what];
       const image = shortImage(loss.task.spec.container.image);
       // A release that fails by itself would exceed any sensible ratio.
-      if (loss.kind !== 'machine' && loss.kind !== 'given up')
+      if (!isLostToFault(loss))
         return [msg('asClause', what, lossClause(loss, image)), ...lossDetails(loss, cause)];
       return [
         msg('asClause', what, lossClause(loss, msg('newTaskOf', image))),
@@ -202,9 +203,9 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
       return [outagesClause(cause.outages)];
     case 'data lost': {
       const targets = spec.task.container.mounts.map(({ target }) => target);
-      if (targets.length === 0) return [msg('dataIsLost'), msg('hasNoVolume')];
+      if (targets.length === 0) return [msg('dataIsLost', 'none'), msg('hasNoVolume')];
       return [
-        msg('dataIsLost'),
+        msg('dataIsLost', cause.unmounted ? 'elsewhere' : 'local'),
         cause.unmounted
           ? msg('writesOutsideMounts', cause.unmounted, list(targets))
           : msg('volumeIsLocal', list(targets)),
@@ -441,6 +442,8 @@ export function lossClause(loss: Loss, who: string | Message): Message {
       return msg('healthCheckOpen', who, loss.command === '' ? '' : quote(loss.command), true);
     case 'registry':
       return msg('lacksRegistry', who, shortImage(loss.task.spec.container.image));
+    case 'killed':
+      return msg('wasKilled', who);
     case 'out of memory':
       return msg('runsOutOfMemory', who);
     case 'exit':
@@ -455,7 +458,6 @@ export function lossClause(loss: Loss, who: string | Message): Message {
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return updateDetails(cause);
-  if (loss.kind === 'registry' && cause.noRollback === 'action') return updateDetails(cause);
   if (loss.kind === 'new leader') return [msg('keepsOnlyNewTask')];
   if (loss.kind === 'error' && loss.unpushed) return [msg('pushElsewhere')];
   if (loss.kind === 'unhealthy') return [msg(loss.mistake ? 'testForms' : 'unhealthyIsStopped')];

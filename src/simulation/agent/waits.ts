@@ -1,5 +1,6 @@
 // What the agent knows about a task that does not run: what it waits for, and why its container has ended.
 
+import { killSignal } from '../model/signal.ts';
 import type { Container } from './container.ts';
 import { nextProbeDelay, probeResult } from './health.ts';
 import { dependencyExitCode } from './program.ts';
@@ -72,4 +73,9 @@ export function wouldHavePassed({
   const readyAfter =
     health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
   return readyAfter !== undefined && readyAfter > finishedAt - startedAt;
+}
+
+/** Whether SIGKILL has ended the program, although Swarm was not stopping it. */
+export function wasKilled({ signals, stopping, outOfMemory }: Container): boolean {
+  return signals.includes(killSignal) && stopping === undefined && !outOfMemory;
 }

@@ -8,7 +8,7 @@ import { defaultUpdateMonitor } from '../model/defaults.ts';
 import { readClock } from '../sim/clock.ts';
 import type { SwarmState } from './swarm-view.ts';
 
-export { missedDependency, wouldHavePassed } from '../agent/waits.ts';
+export { missedDependency, wasKilled, wouldHavePassed } from '../agent/waits.ts';
 export type { UpdateFailure };
 
 /** A wait that a timer ends. */

@@ -2,6 +2,7 @@
 // more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
 import type { Cause, NoNode, ServiceCause, ServiceCount, Shortfall } from '../../lab/observe/cause/cause.ts';
+import { isLostToFault } from '../../lab/observe/cause/losses.ts';
 import { rolloutOf } from '../../lab/observe/quiescence.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -121,7 +122,8 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
     case 'update stopped':
       return [
         cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod,
-        (loss?.kind === 'machine' || loss?.kind === 'given up') &&
+        loss !== undefined &&
+          isLostToFault(loss) &&
           cause.failure !== undefined &&
           edit.higherFailureRatio(cause.failure),
       ];

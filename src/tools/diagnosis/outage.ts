@@ -131,7 +131,7 @@ async function describe(
     };
   }
   // What is left when nothing more changes takes all the remaining time.
-  const cause = longestCause(readings.slice(-quietPeriod / second));
+  const cause = longestCause(readings.slice(-quietPeriod / second), readings);
   const awaited = repair && {
     machines: cause === undefined ? [] : awaitedMachines(cause, repair.drained),
     ...(to !== undefined && { seconds: (to - world.now) / second }),

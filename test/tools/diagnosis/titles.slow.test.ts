@@ -44,7 +44,7 @@ const cases = [
     faults: 'registry at 1s for 2m',
     workload: update,
     expected: [
-      /app\.1 cannot pull app:2 while the registry is down/,
+      /stop-first\), and app\.1 cannot pull app:2 while the registry is down/,
       /then app\.1 waits for the registry/,
       /fix Update app start-first \(--update-order start-first\)\. Tested/,
     ],
@@ -76,6 +76,25 @@ const cases = [
     property: 'app.running >= 1 within 40s',
     workload: update,
     expected: [/then app\.1 fails and is restarted, again and again \(--update-monitor 5s\)/],
+  },
+  {
+    name: 'a kill pauses the update of a good release',
+    setup: [`${create} --replicas 3 --update-parallelism 0 --update-monitor 1m app:1`],
+    property: 'eventually update app completed within 2m',
+    faults: 'kill app at 20s',
+    workload: update,
+    expected: [
+      /because a task of app:2 was killed/,
+      /\(--update-max-failure-ratio 0\) why/,
+      /fix Raise the failure ratio/,
+    ],
+  },
+  {
+    name: 'a task moves away from its volume',
+    setup: [`${create} --mount type=volume,src=data,dst=/data app:1`],
+    property: 'app keeps its data',
+    workload: [`docker node update --availability drain "$(docker service ps app --format '{{.Node}}')"`],
+    expected: [/lacks the old data, which was in a local mount/],
   },
   {
     name: 'the start period is too short',

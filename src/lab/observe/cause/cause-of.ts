@@ -141,7 +141,8 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   const nodes = running.filter(shouldRun).flatMap(({ nodeId }) => state.get('node', nodeId) ?? []);
   const outages = outagesOf(swarm, nodes).filter((each) => each.state === 'cut off');
   if (about === 'requests' && outages.length > 0) return { ...count, kind: 'unreachable', outages };
-  if (surplus && surplus.why !== 'start-first') return { ...count, ...surplus };
+  if (surplus && surplus.why !== 'start-first' && (about !== 'update' || !isUpdating(service)))
+    return { ...count, ...surplus };
   if (unreported) return { ...count, ...unreported };
   if (isUpdating(service)) return { ...count, kind: 'updating', ...lostSuccessor(scope) };
   return { ...count, ...(stopped ?? lastReplacement(scope, slots) ?? { kind: 'unknown' }) };

@@ -136,9 +136,9 @@ export interface UnreportedTask extends Silence {
 /** Why a task has ended. `times` counts the consecutive tasks of its slot that ended in the same way. */
 export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
-  | { readonly kind: 'node left' | 'update' | 'out of memory' }
-  /** Its machine lacks the image, and the registry is down. */
-  | { readonly kind: 'registry' }
+  | { readonly kind: 'node left' | 'update' | 'out of memory' | 'killed' }
+  /** Its machine lacks the image, and the registry is down. `before`: the loss of the last task that had an image. */
+  | { readonly kind: 'registry'; readonly before: Loss | undefined }
   | { readonly kind: 'exit'; readonly code: number }
   /** The task was stopped for a reason that no longer applies. `restart`: of its machine or engine. */
   | { readonly kind: 'given up'; readonly machine: string; readonly why?: 'node down' | 'drain' | 'restart' }

@@ -2,7 +2,7 @@
 // remember it (cluster/waits.ts).
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
-import { missedDependency, stopReasonOf } from '../../../simulation/cluster/waits.ts';
+import { missedDependency, stopReasonOf, wasKilled } from '../../../simulation/cluster/waits.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -47,6 +47,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   if (container?.health.status === 'unhealthy')
     return { ...base, kind: 'unhealthy', ...healthTestOf(task, container) };
   if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
+  if (container !== undefined && wasKilled(container)) return { task, times: 1, kind: 'killed' };
   const address = container && missedDependency(container);
   if (address !== undefined) return { ...base, kind: 'dependency', address };
   const removed = removedFile(scope, task);
@@ -57,7 +58,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     machineOf(scope, task) !== '' &&
     lacksRegistry(scope, task)
   )
-    return { ...base, kind: 'registry' };
+    return { ...base, kind: 'registry', before: lossOf(scope, older.slice(base.times - 1)) };
   const unpushed =
     state === TaskState.Rejected ? findUnpushed(scope.swarm.world, task.spec.container.image) : undefined;
   if (unpushed && !unpushed.machines.includes(machineOf(scope, task)))
@@ -65,6 +66,11 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   return hasEnded && err !== ''
     ? { ...base, kind: 'error', error: err }
     : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };
+}
+
+/** False if the task has ended because of its image or its settings, or through an update. */
+export function isLostToFault({ kind }: Loss): boolean {
+  return kind === 'machine' || kind === 'given up' || kind === 'killed';
 }
 
 /** Returns a loss if a fault of its machine has ended the task, even if that machine is back. */

@@ -3,14 +3,15 @@
 
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
-import type { Cause } from './cause.ts';
+import type { Cause, Shortfall } from './cause.ts';
 import { isBlocked, isSameEvent } from './cause-of.ts';
 
 /**
  * The cause that the most readings have. Of those readings, it returns the latest with the fewest running tasks.
  * @param readings at equal intervals, oldest first
+ * @param all the readings of the whole outage
  */
-export function longestCause(readings: readonly Cause[]): Cause | undefined {
+export function longestCause(readings: readonly Cause[], all = readings): Cause | undefined {
   const hasFailedRequests = readings.some(({ kind }) => kind === 'not serving');
   const [longest] = groupsOf(readings.toReversed(), phaseOf).toSorted(
     byDescending(
@@ -32,8 +33,18 @@ export function longestCause(readings: readonly Cause[]): Cause | undefined {
   // The loss is what went wrong first, unless the tasks keep ending in one way.
   const first = earlier.find(({ names, loss }) => loss && names.some((name) => worst.names.includes(name)));
   const loss = (isCrashLoop(worst) ? undefined : first?.loss) ?? worst.loss;
-  const other = [first?.other, worst.other].find((each) => each && loss && !isSameEvent(each.loss, loss));
+  const update = loss?.kind === 'registry' ? updateBefore(all) : undefined;
+  const other = [update, first?.other, worst.other].find(
+    (each) => each && loss && !isSameEvent(each.loss, loss),
+  );
   return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }), other };
+}
+
+/** Without an update, a task would still run although the registry is down. Swarm soon deletes that task's record. */
+function updateBefore(readings: readonly Cause[]): Shortfall['other'] {
+  const first = readings.find((each) => each.kind === 'shortfall');
+  const loss = first?.loss?.kind === 'registry' ? first.loss.before : first?.loss;
+  return first && loss?.kind === 'update' ? { loss, names: first.names } : undefined;
 }
 
 /** The cause of an outage that goes on. If its last cause will not pass by itself, that one takes the most time. */

@@ -7,6 +7,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Loss, StoppedUpdate } from '../cause/cause.ts';
+import { isLostToFault } from '../cause/losses.ts';
 import { whyNoRollback } from '../cause/no-rollback.ts';
 import { gapOf } from '../cause/obstacles.ts';
 import { containerOf, type ServiceScope, type Slot } from '../cause/slots.ts';
@@ -73,7 +74,7 @@ function loopSetting(scope: ServiceScope, slot: Slot, { kind, task }: Loss): Set
 
 /** The ratio counts if a fault has failed the task. A release that fails by itself would exceed any ratio. */
 export function stoppedUpdateWait({ loss, failure }: StoppedUpdate): LastingWait {
-  const isFault = loss?.kind === 'machine' || loss?.kind === 'given up';
+  const isFault = loss !== undefined && isLostToFault(loss);
   const ratio = isFault &&
     failure && { setting: '--update-max-failure-ratio', value: String(failure.maxFailureRatio) };
   return { kind: 'update stopped', isLasting: true, ...ratio };

@@ -19,7 +19,7 @@ import { type LowPoint, recordLowPoints } from './low-points.ts';
 export interface PlacedContainer {
   readonly service: string;
   readonly machine: string;
-  readonly isOfJob: boolean;
+  readonly isOfJob?: boolean;
   /** Set only during an update of the service: whether the container has the new spec. */
   readonly isNew?: boolean;
   /** Set only during an update: how many failed tasks the update tolerates. */

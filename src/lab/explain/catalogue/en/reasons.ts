@@ -98,6 +98,7 @@ export const reasons = {
     `With ${failed} of ${count(slots, 'task')} failed, the update exceeds its failure ratio (--update-max-failure-ratio ${ratio}).`,
   updateIsPausedToo: () => 'Its update is paused too, and does not continue by itself.',
   runsOnlyOn: (platforms: string) => `Its image is built only for ${platforms}.`,
+  wasKilled: (task: string) => `${task} was killed`,
   runsOutOfMemory: (task: string) => `${task} runs out of memory`,
   commandEnds: (task: string, isRepeated: boolean, code: number) =>
     `${task} ${isRepeated ? 'keeps exiting' : 'has exited'} with code ${code}`,
@@ -185,7 +186,8 @@ export const reasons = {
         ? 'its rollback is paused'
         : 'its update was rolled back',
   notServing: (how: keyof typeof notServing) => notServing[how],
-  dataIsLost: () => 'its new task lacks the old data',
+  dataIsLost: (mount: 'none' | 'elsewhere' | 'local') =>
+    `its new task lacks the old data, which was ${{ none: 'in no volume', elsewhere: 'outside its mounts', local: 'in a local mount' }[mount]}`,
   hasNoVolume: () => 'It has no volume, so its files end with each container.',
   writesOutsideMounts: (path: string, targets: string) =>
     `Its image writes to ${path}, but it mounts only ${targets}.`,

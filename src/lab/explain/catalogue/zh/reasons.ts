@@ -85,6 +85,7 @@ export const reasons: typeof english = {
     zh`${slots} 个任务中有 ${failed} 个失败，超过了更新的失败比例（--update-max-failure-ratio ${ratio}）。`,
   updateIsPausedToo: () => '它的更新也已暂停，不会自行继续。',
   runsOnlyOn: (platforms) => zh`它的镜像只为 ${platforms} 构建。`,
+  wasKilled: (task) => zh`${task} 被强制终止`,
   runsOutOfMemory: (task) => zh`${task} 内存耗尽`,
   commandEnds: (task, isRepeated, code) => zh`${task} ${isRepeated ? '反复' : '已'}以退出码 ${code} 结束`,
   exitEndsTask: () => '命令结束时，任务连同后台进程一起结束。只有作业可以结束。',
@@ -161,7 +162,8 @@ export const reasons: typeof english = {
         ? '它的回滚已暂停'
         : '它的更新已被回滚',
   notServing: (how) => notServing[how],
-  dataIsLost: () => '它的新任务没有原来的数据',
+  dataIsLost: (mount) =>
+    `它的新任务没有原来的数据，那些数据${{ none: '不在任何卷里', elsewhere: '在挂载点之外', local: '在本地挂载里' }[mount]}`,
   hasNoVolume: () => '它没有卷，所以文件随容器一起消失。',
   writesOutsideMounts: (path, targets) => zh`它的镜像写入 ${path}，但它只挂载了 ${targets}。`,
   volumeIsLocal: (targets) =>
