@@ -14,6 +14,7 @@ import { replayTo } from './past.ts';
 import type { Run } from './run.ts';
 import { type PageBranch, runOf } from './worlds.ts';
 
+/** Is called before the replay, and may add watchers. */
 type OnReplay = (swarm: Run['swarm']) => void;
 
 /** The chart of an update has about two pixels for each of this many slots. */
@@ -33,7 +34,6 @@ export async function presentationOf(branches: Branches, entrySince?: number): P
   return { steps, versions, updates: history?.until(branches.run.now) ?? [] };
 }
 
-/** @param onReplay is called before the replay, and may add watchers */
 export async function stepsOfShown(
   branches: Branches,
   entrySince: number | undefined,
@@ -64,11 +64,8 @@ async function withPast({ base, session, served, swarm }: Run): Promise<Run | un
 }
 
 /** The events from a time on, in order. */
-function eventsOf(
-  { past, swarm, timeline, now }: Run,
-  from: number,
-  onReplay?: OnReplay,
-): readonly StepEvent[] {
+function eventsOf(run: Run, from: number, onReplay?: OnReplay): readonly StepEvent[] {
+  const { past, swarm, timeline, now } = run;
   const events: StepEvent[] = [];
   const replayed = swarm.at(past.at(swarm.world, from - 1));
   for (const watch of [watchElections, watchEntries, watchServices])

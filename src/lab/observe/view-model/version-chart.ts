@@ -13,9 +13,12 @@ export interface ChartRow {
   readonly running: readonly string[];
 }
 
-/** A task is `starting` until the managers know that it runs. A `failed` bar has no length. */
+/**
+ * A task is `starting` until the managers know that it runs. A failure has no length, and is
+ * `failed-start` if the task has never run.
+ */
 export interface VersionBar extends Period {
-  readonly kind: 'starting' | 'running' | 'failed';
+  readonly kind: 'starting' | 'running' | 'failed' | 'failed-start';
   readonly task: string;
   /** The name of its version. */
   readonly version: string;
@@ -37,12 +40,16 @@ export function chartRows(update: UpdateViewModel, now: number, versions: Versio
   }));
 }
 
-/** One bar of each version that has run, and then one of each other kind. */
+/** The chart's key: a running bar of each version, and then a bar without a task for each other sign that is drawn. */
 export function keyOf(rows: readonly ChartRow[]): readonly VersionBar[] {
   const bars = rows.flatMap(({ slots }) => slots.flat()).sort((a, b) => a.from - b.from);
-  return groupsOf(bars, ({ kind, version }) => [kind, kind === 'running' ? version : ''])
-    .map(([first]) => first)
-    .sort((a, b) => Number(a.kind !== 'running') - Number(b.kind !== 'running'));
+  const versions = groupsOf(bars, ({ version }) => version).map(
+    ([first]): VersionBar => ({ ...first, kind: 'running' }),
+  );
+  const signs = (['starting', 'failed'] as const).filter((kind) =>
+    bars.some((bar) => bar.kind.startsWith(kind)),
+  );
+  return [...versions, ...signs.map((kind) => ({ kind, task: '', version: '', from: 0, to: 0 }))];
 }
 
 function hasPassed(time: number | undefined, now: number): boolean {
@@ -60,7 +67,7 @@ function barsOf(
   if (created < started) bars.push({ kind: 'starting', task, version, from: created, to: started });
   if (hasPassed(running, now)) bars.push({ kind: 'running', task, version, from: started, to });
   if (verdict !== undefined && hasPassed(ended, now))
-    bars.push({ kind: 'failed', task, version, from: to, to });
+    bars.push({ kind: running === undefined ? 'failed-start' : 'failed', task, version, from: to, to });
   return bars;
 }
 

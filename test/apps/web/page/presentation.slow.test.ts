@@ -100,4 +100,36 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     }
     expectSteady(layouts, minText);
   });
+
+  test('moves a task from Pending to its machine, except with reduced motion', inFullRun, async () => {
+    const page = await present('test/tools/chapters/presented/place.ts');
+    let step = 1;
+    for (
+      await arrivalAt(page, step);
+      (await page.locator('.tray .task').count()) === 0;
+      await arrivalAt(page, ++step)
+    )
+      await page.keyboard.press('ArrowRight');
+    const pending = await page.locator('.tray [data-slot="db.1"]').boundingBox();
+    // Holds each animation at its start.
+    await page.evaluate(() => {
+      const { animate } = Element.prototype;
+      Element.prototype.animate = function (...parameters) {
+        const animation = animate.apply(this, parameters);
+        animation.pause();
+        return animation;
+      };
+    });
+    const placedAt = async () => {
+      await page.keyboard.press('ArrowRight');
+      await arrivalAt(page, step + 1);
+      const box = await page.locator('.node [data-slot="db.1"]').boundingBox();
+      await page.keyboard.press('ArrowLeft');
+      await arrivalAt(page, step);
+      return Math.hypot((box?.x ?? 0) - (pending?.x ?? 0), (box?.y ?? 0) - (pending?.y ?? 0));
+    };
+    expect(await placedAt()).toBeLessThan(2);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    expect(await placedAt()).toBeGreaterThan(50);
+  });
 });

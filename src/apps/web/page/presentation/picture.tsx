@@ -28,9 +28,15 @@ const maxManagers = 7;
 export function Picture(props: PictureProps): JSX.Element {
   const { event } = props.step;
   const printed = printedBy(event);
+  const look = `printed ${event.what === 'result' && event.hasFailed ? 'failed' : ''}`;
+  // A table is set small enough that its rows do not wrap.
+  const widths = event.what === 'result' ? event.output.split('\n').map((row) => row.trimEnd().length) : [];
+  const style = { '--letters': Math.max(100, ...widths) };
   if (printed !== undefined)
     return (
-      <pre class={`printed ${event.what === 'result' && event.hasFailed ? 'failed' : ''}`}>{printed}</pre>
+      <pre class={look} style={style}>
+        {printed}
+      </pre>
     );
   return (
     // It is inert, because the menus and explanations that a click would open are in the sandbox.

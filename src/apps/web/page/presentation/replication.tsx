@@ -20,16 +20,16 @@ export function Replication(props: Props): JSX.Element {
   const seatsOf = (names: readonly string[]) =>
     shape.places.filter((_, i) => names.includes(managers[i]?.name ?? ''));
   const regions = sides.map(({ machines, hasQuorum }) => {
-    const seats = seatsOf(machines);
-    const outline = `M${seats.map(({ x, y }) => `${x} ${y}`).join('L')}Z`;
-    if (seats.length === 0 || seats.length === managers.length) return null;
-    return <path class={`region ${hasQuorum ? '' : 'minority'}`} d={outline} />;
+    const corners = seatsOf(machines).map(({ x, y }) => `${x} ${y}`);
+    const isPart = corners.length > 0 && corners.length < managers.length;
+    return isPart && <path class={`region ${hasQuorum ? '' : 'minority'}`} d={`M${corners.join('L')}Z`} />;
   });
   const walls = new Set(sides.map(({ machines }) => wallOf(shape.places, seatsOf(machines))));
   const events = now.value < step.at ? [] : step.merged;
   // The message that has caused the step has arrived, so an arrow stands for it.
   const arrows = events.flatMap((event) => {
-    const [[from], [to]] = 'leader' in event ? [seatsOf([event.leader]), seatsOf([event.machine])] : [[], []];
+    const sender = 'leader' in event ? event.leader : event.what === 'refused' ? event.candidate : '';
+    const [[from], [to]] = [seatsOf([sender]), seatsOf('machine' in event ? [event.machine] : [])];
     const end = from && to && between(from, to, shape.radius + 6, 1);
     return end ? <path class="arrived" d={`M${from.x} ${from.y}L${end.x} ${end.y}`} /> : [];
   });

@@ -17,7 +17,7 @@ export function VersionChart({ update }: { readonly update: UpdateViewModel }): 
   const bar = ({ kind, task, from, to }: VersionBar) => (
     <i class={`${kind} ${lookOf(update.serviceId, task)}`} style={place(from, to)} />
   );
-  const turns = update.transitions.filter(({ at, cause }) => cause === 'failures' && at <= present);
+  const turn = update.transitions.findLast(({ at, cause }) => cause === 'failures' && at <= present);
   return (
     <figure class="chart" style={{ '--rows': rows.length }}>
       <figcaption>
@@ -36,17 +36,11 @@ export function VersionChart({ update }: { readonly update: UpdateViewModel }): 
         </div>
       ))}
       <div class="ticks">{ticks}</div>
-      <div class="turns">
-        {turns.map(({ at, to }) => (
-          <b key={at} style={place(at, at)}>
-            {to && t.updateStates[to]}
-          </b>
-        ))}
-      </div>
+      <div class="turns">{turn?.to && <b style={place(turn.at, turn.at)}>{t.updateStates[turn.to]}</b>} </div>
       <ul class="legend">
         {keyOf(rows).map((each, i) => (
           <li key={i}>
-            {bar(each)} {each.kind === 'running' ? each.version : w.bars[each.kind]}
+            {bar(each)} {each.version || (each.kind === 'starting' ? t.lanes.starting : t.taskStates.failed)}
           </li>
         ))}
       </ul>

@@ -17,7 +17,6 @@ export const presentationTexts = {
     minority: 'no quorum',
     signs: 'T: term · ● request · ○ response · ◔ election timeout',
   },
-  bars: { starting: 'not running yet', failed: 'failed' },
   excluded: (services: readonly string[]) => `not for ${services.join(', ')}`,
   chartOf: (service: string) => `The version in each slot of ${service}`,
   runsNow: 'Running now',

@@ -18,7 +18,6 @@ export const presentationTexts: typeof english = {
     minority: '不足法定人数',
     signs: 'T：任期 · ● 请求 · ○ 应答 · ◔ 选举超时',
   },
-  bars: { starting: '尚未运行', failed: '失败' },
   excluded: (services) => `不能运行 ${services.join('、')}`,
   chartOf: (service) => `${service} 各槽位中的版本`,
   runsNow: '正在运行',
