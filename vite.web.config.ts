@@ -11,6 +11,11 @@ import { trimmedModules } from './bundling/trimmed-modules.ts';
 
 const licensePlugins = licenses();
 
+/** These scripts are never imported for their side effects, so one of which nothing is used can go. */
+const treeshake = {
+  moduleSideEffects: [{ test: /(?:node_modules|src[\\/](?:simulation|lab|tools))[\\/].*\.(?:m?js|ts)$/, sideEffects: false }],
+};
+
 export default defineConfig({
   logLevel: 'warn',
   root: 'src/apps/web/page',
@@ -32,8 +37,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       optimization: { inlineConst: { mode: 'all' } },
-      // No library is imported for its side effects, so a module of which nothing is used can go.
-      treeshake: { moduleSideEffects: [{ test: /node_modules/, sideEffects: false }] },
+      treeshake,
       output: {
         minify: true,
         comments: false,
@@ -66,6 +70,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       optimization: { inlineConst: { mode: 'all' } },
+      treeshake,
       // As in the worker, one chunk for the first render is smaller than several.
       output: { comments: false, codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },
     },
