@@ -2,6 +2,7 @@
 // swarmlab does not set, and objects that a library creates when it loads. The bundler then drops all that only the
 // removed code has used. The build fails if a new version of a library no longer matches a pattern.
 
+import { createRequire } from 'node:module';
 import { type MinifyOptions, minify, type Plugin } from 'vite';
 
 type Edit = readonly [pattern: RegExp, replacement: string];
@@ -13,8 +14,16 @@ const editsByFile: Readonly<Record<string, readonly Edit[]>> = {
     [/if \(this\.options\.entityDecoder\)/, 'if (true)'],
     [/this\.entityDecoder\.(?=reset|setXmlVersion|addInputEntities)/g, 'this.entityDecoder?.'],
     [/if \(shouldParse && typeof val === 'string'\)/, 'if (false)'],
+    [/if \(stopNodesOpts && stopNodesOpts\.length > 0\)/, 'if (false)'],
   ],
-  'fast-xml-builder/src/fxb.js': [[/if \(this\.options\.preserveOrder\)/, 'if (false)']],
+  'fast-xml-builder/src/fxb.js': [
+    [/if \(this\.options\.(?:preserveOrder|stopNodes && .*)\) \{/g, 'if (false) {'],
+  ],
+  // yq reads CSV from strings, not from files, streams or other workers.
+  'papaparse/papaparse.js': [
+    [/^\tfunction ((?:Network|File|\w+Stream)Streamer)\(.*?^\t\}$/gms, 'function $1() {}'],
+    [/if \(_config\.worker && Papa\.WORKERS_SUPPORTED\)/, 'if (false)'],
+  ],
   // Lessons use only the lexer. The end of the file creates the default parser, with its HTML renderer.
   'marked/lib/marked.esm.js': [
     [/var \w+=new \w+;function [^\n]*export\{.*?(\w+ as Lexer).*\}/, 'export{$1}'],
@@ -40,6 +49,14 @@ export function trimmedLibraries(): Plugin {
   return {
     name: 'trimmed-libraries',
     enforce: 'pre',
+    // The file that papaparse has for browsers is minified, so the patterns need its source.
+    resolveId: {
+      filter: { id: /^papaparse$/ },
+      handler: () =>
+        createRequire(import.meta.url)
+          .resolve('papaparse')
+          .replaceAll('\\', '/'),
+    },
     transform: {
       filter: { id: /\/node_modules\// },
       async handler(code, id) {

@@ -33,9 +33,10 @@ test("jq's mathematics", async () => {
   expect(results(await trimmed('src/lab/bash/tools/jq/math.ts'))).toEqual(results(math));
 });
 
-test("yq's XML", async () => {
-  const text =
+test("yq's XML and CSV", async () => {
+  const xml =
     '<?xml version="1.0"?><!DOCTYPE a [<!ENTITY e "x">]><a n="1">&e; &amp;<b>007</b><b><![CDATA[<c>]]></b></a>';
+  const csv = 'a;b\n1;"x;""y"" "\n\ntrue;';
   const options: yq.FormatOptions = {
     indent: 2,
     isCompact: false,
@@ -46,8 +47,9 @@ test("yq's XML", async () => {
     csvDelimiter: '',
     hasCsvHeader: true,
   };
-  const results = ({ formats: { xml } }: typeof yq) =>
-    xml.read(text, options).map((value) => [value, xml.write(value, options)]);
+  const rewritten = ({ read, write }: yq.Format, text: string) =>
+    read(text, options).map((value) => [value, write(value, options)]);
+  const results = ({ formats }: typeof yq) => [rewritten(formats.xml, xml), rewritten(formats.csv, csv)];
   expect(results(await trimmed('src/lab/bash/tools/yq/formats.ts'))).toEqual(results(yq));
 });
 
