@@ -130,3 +130,12 @@ test('a caption shows the services that it mentions, once they exist', async () 
     ['db', 'web'],
   ]);
 });
+
+test('tasks that fail within a moment share a step, and a promotion makes no leader its own follower', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 2
+    lab image bad:1 --exit 1 --after 2s; lab crash manager1; lab restart manager1; sleep 5
+    lab say Promote; docker node promote worker1; sleep 2
+    lab say Crash; docker service create -d --name bad --replicas 6 bad:1; sleep 8`);
+  expect(kinds(steps)).not.toContain('follows');
+  expect(steps.find(({ merged }) => merged[0].what === 'failed')?.merged.length).toBeGreaterThan(3);
+});

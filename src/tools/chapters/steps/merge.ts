@@ -107,7 +107,15 @@ function kindOf(event: StepEvent): string {
   const { what } = event;
   if (faults.includes(what) || faultEffects.includes(what)) return 'fault';
   if (what === 'timeout' || what === 'leads' || what === 'result') return JSON.stringify(event);
-  const isAnyService = ['checking', 'started', 'stopped', 'finished', 'created', 'removed'].includes(what);
+  const isAnyService = [
+    'checking',
+    'started',
+    'stopped',
+    'finished',
+    'failed',
+    'created',
+    'removed',
+  ].includes(what);
   return isAnyService ? what : topicOf(event);
 }
 
@@ -183,10 +191,14 @@ function joined(runs: readonly Run[]): readonly Run[] {
   const result: Run[] = [];
   for (const run of runs) {
     const earlier = result.at(-1);
+    const isSamePhase = earlier?.phase === run.phase;
+    // Failures within a moment are one turning point.
     const continues =
-      earlier?.phase === run.phase &&
+      earlier !== undefined &&
       kindOf(earlier.events[0]) === kindOf(run.events[0]) &&
-      ((earlier.isRepetition && run.isRepetition) || areClose(earlier.events[0], lastOf(run.events)));
+      (areClose(earlier.events[0], lastOf(run.events))
+        ? isSamePhase || run.events[0].what === 'failed'
+        : isSamePhase && earlier.isRepetition && run.isRepetition);
     if (!continues) result.push(run);
     else
       result[result.length - 1] = {

@@ -66,7 +66,7 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
       terms.set(machine, term);
       if (!leader || followed.get(machine) === term) return;
       const win = wins.get(term);
-      if (win !== undefined && at - win.at > second && followed.has(machine))
+      if (win !== undefined && win.leader !== machine && at - win.at > second && followed.has(machine))
         onEvent({ what: 'follows', at, machine, term, leader: win.leader });
       followed.set(machine, term);
     },

@@ -29,7 +29,7 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => s
 function placement({ all, names, service, machines, rule, spread }: TaskGroup): string {
   if (rule === 'global') return `The global service ${service} gets a task on ${listOf(machines, 6)}.`;
   if (rule === 'only node')
-    return `The scheduler places ${listOf(names)} on ${listOf(machines)}, the only eligible node.`;
+    return `The scheduler places ${listOf(names)} on ${listOf(machines)}, the only node that is eligible now.`;
   const places = listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))]);
   if (spread !== undefined)
     return `The scheduler places ${places}. It spreads ${service} by ${spread.label}, which now gives ${shares(spread)}.`;

@@ -28,7 +28,7 @@ function tasksText({ names, machines, rule }: TaskGroup): string {
 
 function placement({ all, names, service, machines, rule, spread }: TaskGroup): string {
   if (rule === 'global') return `全局服务 ${service} 在 ${on(machines)}得到任务。`;
-  if (rule === 'only node') return `只有 ${list(machines)} 符合条件，调度器把 ${list(names)} 分配给它。`;
+  if (rule === 'only node') return `此时只有 ${list(machines)} 符合条件，调度器把 ${list(names)} 分配给它。`;
   const places = list([...new Set(all.map(({ task, machine }) => `${task} 到 ${machine}`))], '，');
   if (spread !== undefined) {
     const shares = spread.shares.map(
