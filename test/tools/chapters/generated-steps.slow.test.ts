@@ -88,7 +88,7 @@ test.each(caseSeeds(2, 20))('the steps of generated run %i are true', inBothTier
 const scenarios = [
   [
     roll,
-    /waits for its health check.*shop.1 and shop.3 have started with shop:3.*has failed the health check.*rolls shop back.*falls to 0 of 3.*completed the rollback/s,
+    /waits for its health check.*shop.1 and shop.3 have started with shop:3.*shop.3 on worker3 has failed the health check.*rolls shop back.*falls to 0 of 3.*completed the rollback/s,
   ],
   [
     part,

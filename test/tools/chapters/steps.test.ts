@@ -137,5 +137,8 @@ test('tasks that fail within a moment share a step, and a promotion makes no lea
     lab say Promote; docker node promote worker1; sleep 2
     lab say Crash; docker service create -d --name bad --replicas 6 bad:1; sleep 8`);
   expect(kinds(steps)).not.toContain('follows');
-  expect(steps.find(({ merged }) => merged[0].what === 'failed')?.merged.length).toBeGreaterThan(3);
+  expect(steps.find(({ merged }) => merged[0].what === 'failed')?.merged.map(({ what }) => what)).toEqual([
+    ...Array(6).fill('failed'),
+    'outage',
+  ]);
 });

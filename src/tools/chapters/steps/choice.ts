@@ -107,6 +107,12 @@ function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
           event.wanted > 0 ||
           !isFollowedBy(event, (next) => next.what === 'placed' && next.service === event.service)
         );
+      // A container that exits at once has not waited.
+      case 'checking':
+        return !isFollowedBy(
+          event,
+          (next) => next.what === 'failed' && next.task === event.task && next.image === event.image,
+        );
       // The picture of an election has no tasks.
       case 'tasks-lost':
         return !isFollowedBy(event, ({ what }) => what === 'no-leader');

@@ -120,7 +120,7 @@ function kindOf(event: StepEvent): string {
 }
 
 function areClose(earlier: StepEvent, later: StepEvent): boolean {
-  const isSlow = isTaskEvent(later) || ['believed', 'created', 'removed'].includes(later.what);
+  const isSlow = isTaskEvent(later) || ['outage', 'believed', 'created', 'removed'].includes(later.what);
   return later.at - earlier.at < (isSlow ? 2 * second : 50 * millisecond);
 }
 
@@ -214,9 +214,13 @@ function importanceOf({ events, isRepetition }: Run): number {
   const last = lastOf(events);
   const rank = dispensable.findIndex((kinds) => kinds.includes(last.what));
   if (rank < 0) return 2 * dispensable.length;
-  // The later slots of an update are the cause of what happens to them next.
-  const isProgress = last.what === 'started' && isInProgress(last.update) && !last.isOutdated;
-  if (isRepetition && !isProgress) return rank;
+  // What becomes of the later slots of an update explains how it ends.
+  const isProgress =
+    isTaskEvent(last) &&
+    ['started', 'unhealthy'].includes(last.what) &&
+    isInProgress(last.update) &&
+    !last.isOutdated;
+  if (isRepetition) return isProgress ? dispensable.length + 2 : rank;
   return dispensable.length + (events.some(isRemarkable) ? dispensable.length - 1 : rank);
 }
 
