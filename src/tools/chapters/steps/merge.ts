@@ -214,12 +214,10 @@ function importanceOf({ events, isRepetition }: Run): number {
   const last = lastOf(events);
   const rank = dispensable.findIndex((kinds) => kinds.includes(last.what));
   if (rank < 0) return 2 * dispensable.length;
-  // What becomes of the later slots of an update explains how it ends.
+  // What becomes of further slots, as in an update, explains how the chapter ends.
   const isProgress =
-    isTaskEvent(last) &&
-    ['started', 'unhealthy'].includes(last.what) &&
-    isInProgress(last.update) &&
-    !last.isOutdated;
+    (last.what === 'started' || last.what === 'unhealthy') &&
+    (last.nth === 1 || (isInProgress(last.update) && !last.isOutdated));
   if (isRepetition) return isProgress ? dispensable.length + 2 : rank;
   return dispensable.length + (events.some(isRemarkable) ? dispensable.length - 1 : rank);
 }

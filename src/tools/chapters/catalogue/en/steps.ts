@@ -119,7 +119,8 @@ export const stepTexts = {
       `${tasksText(group)} ${verb(group.names, 'waits for its health check', 'wait for their health checks')}, with ${group.image}, and ${verb(group.names, 'does', 'do')} not count as running yet.${group.sharesSlot ? ` The old ${verb(group.names, 'task keeps', 'tasks keep')} running.` : ''}`,
     started: (group: TaskGroup) => {
       const { names, image, replaced, sharesSlot } = group;
-      if (replaced === undefined) return `${has(group)} started, with ${image}.`;
+      if (replaced === undefined)
+        return `${has(group)} started${group.nth > 1 ? ' again' : ''}, with ${image}.`;
       return names.length === 1
         ? `${tasksText(group)} now runs ${image}, ${sharesSlot ? 'beside' : 'in place of'} ${replaced}.`
         : `${has(group)} started with ${image}, ${sharesSlot ? 'each while it still ran' : 'in place of'} ${replaced}.`;

@@ -98,7 +98,8 @@ export const stepTexts: StepTexts = {
       `${tasksText(group)} 正在等待健康检查，镜像是 ${group.image}，通过之前不算运行。${group.sharesSlot ? '旧任务继续运行。' : ''}`,
     started: (group) => {
       const { names, image, replaced, sharesSlot } = group;
-      if (replaced === undefined) return `${tasksText(group)} 已启动，镜像是 ${image}。`;
+      if (replaced === undefined)
+        return `${tasksText(group)} 已${group.nth > 1 ? '再次' : ''}启动，镜像是 ${image}。`;
       return names.length === 1
         ? `${tasksText(group)} 现在运行 ${image}，${sharesSlot ? `${replaced} 也还在运行` : `取代了 ${replaced}`}。`
         : `${tasksText(group)} 已先后启动 ${image}，${sharesSlot ? `启动时各自的 ${replaced} 还在运行` : `取代了 ${replaced}`}。`;
