@@ -131,7 +131,6 @@ export default {
     lab.expect('web.running = 4');
 
     lab.say(`${leader} returns as a follower in the new term. It gets its global task, but no task of web.`, {
-      subject: ['service agent', 'service web'],
       zh: `${leader} 恢复后成为新任期中的跟随者。它得到全局服务的任务，但 web 的任务不会迁回。`,
     });
     const beforeReturn = webTasks();
