@@ -6,14 +6,15 @@ import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { oneFile } from './bundling/one-file.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
-import { trimmedLibraries } from './bundling/trimmed-libraries.ts';
 import { trimmedModules } from './bundling/trimmed-modules.ts';
 
 const licensePlugins = licenses();
 
 /** These scripts are never imported for their side effects, so one of which nothing is used can go. */
 const treeshake = {
-  moduleSideEffects: [{ test: /(?:node_modules|src[\\/](?:simulation|lab|tools))[\\/].*\.(?:m?js|ts)$/, sideEffects: false }],
+  moduleSideEffects: [
+    { test: /(?:node_modules|src[\\/](?:simulation|lab|tools))[\\/].*\.(?:m?js|ts)$/, sideEffects: false },
+  ],
 };
 
 export default defineConfig({
@@ -22,17 +23,10 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [
-    licensePlugins.build,
-    trimmedModules(),
-    trimmedLibraries(),
-    lessonTexts(),
-    ruleTexts(),
-    oneFile(),
-  ],
+  plugins: [licensePlugins.build, trimmedModules(), lessonTexts(), ruleTexts(), oneFile()],
   worker: {
     format: 'es',
-    plugins: () => [licensePlugins.worker, trimmedModules(), trimmedLibraries()],
+    plugins: () => [licensePlugins.worker, trimmedModules()],
     // These keep the download within its budget. The licenses are in a file of their own.
     rolldownOptions: {
       checks: { bundlerTimings: false },

@@ -62,7 +62,7 @@ test('data that is lost comes first, apart from data that waits for its machine'
     properties,
   });
   const text = toleranceText(report, { verbose: true });
-  expect(text).toMatch(/^RESULT .*\n\n.*lacks the old data\.\n +property +free keeps its data\n/);
+  expect(text).toMatch(/^RESULT .*\n\n.*lacks the old data, .*\.\n +property +free keeps its data\n/);
   expect(toleranceText(report).match(/its new task lacks the old data/g)).toHaveLength(1);
 });
 

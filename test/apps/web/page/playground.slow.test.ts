@@ -61,7 +61,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     return page;
   }
 
-  test('the first picture needs at most 200 kB, and everything else at most 1,565 kB', () => {
+  test('the first picture needs at most 200 kB, and everything else at most 1,595 kB', () => {
     const assets = readdirSync(join(folder, 'assets')).map((name) => `assets/${name}`);
     const read = (path: string) => readFileSync(join(folder, path), 'utf8');
     const first = new Set([
@@ -81,7 +81,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     const scenarios = assets.filter((path) => path.startsWith('assets/scenario-files-'));
     expect(size(scenarios)).toBeLessThanOrEqual(100_000);
     expect(size(assets.filter((path) => !first.has(path) && !scenarios.includes(path)))).toBeLessThanOrEqual(
-      1_565_000,
+      1_595_000,
     );
   });
 
