@@ -172,8 +172,10 @@ export class ChapterRecorder implements Narrator {
       const result = hasFailed
         ? shortOutput('', printed, false)
         : shortOutput(command.stderr, isQuiet ? '' : printed, isReceipt);
+      const place = hasFailed && words[0] === 'docker' && { machine };
       const isShown = hasFailed ? !(isQuiet && isCheck) : result.output !== '';
-      if (isShown) this.#add({ what: 'result', at: this.#now, line: entry.line, hasFailed, ...result });
+      if (isShown)
+        this.#add({ what: 'result', at: this.#now, line: entry.line, hasFailed, ...place, ...result });
       else if (!command.hasActed && !isListed) this.#dropped.add(entry);
     };
   }

@@ -92,7 +92,7 @@ const scenarios = [
   ],
   [
     part,
-    /two leaders now.*a majority is enough.*now run twice.*older log gets no vote.*manager5 wins term 10[^\n]*\n[^\n]*discards entry 30/s,
+    /two leaders now.*fails on manager1.*a majority is enough.*now run twice.*have not recovered yet.*answers a message of manager5 with term 7.*older log gets no vote.*manager5 wins term 10[^\n]*\n[^\n]*discards entry 30/s,
   ],
   [
     place,

@@ -22,10 +22,12 @@ const states = {
 
 /** A number that the event increases. Undefined for the kinds that the tests of chapters check. */
 function measure(event: StepEvent, swarm: Swarm): number | undefined {
-  const raft = 'machine' in event ? swarm.managerOf(event.machine)?.raft : undefined;
+  const raft = 'machine' in event ? swarm.managerOf(event.machine ?? '')?.raft : undefined;
   switch (event.what) {
     case 'timeout':
       return Number(raft?.role === 'candidate' && raft.term === event.term);
+    case 'higher-term':
+      return Number(raft?.term === event.term && raft.role !== 'leader');
     case 'follows':
       return Number(raft?.term === event.term && raft.leader === swarm.managerOf(event.leader)?.raft.id);
     case 'checking':

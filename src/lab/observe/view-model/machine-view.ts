@@ -10,7 +10,7 @@ import { plainContainersOn } from '../plain-containers.ts';
 import { servicePrograms } from '../programs.ts';
 import type { RunningContainer } from '../running.ts';
 import { shortLine } from './object-view.ts';
-import { isRecent, isShown, type StartWait, taskView } from './task-view.ts';
+import { isRecent, isShown, type StartWait, shouldRun, taskView } from './task-view.ts';
 import type { MachineDetails, MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
 
 export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 'leads' | 'truth'> {
@@ -102,8 +102,10 @@ function tasksOn(
     .filter(({ spec }) => spec.attachment === undefined)
     .sort((a, b) => a.meta.createdAt - b.meta.createdAt || a.slot - b.slot)
     .flatMap((task): readonly TaskViewModel[] => {
-      // A task that was starting makes no progress without a daemon.
-      if (isDown && !isTerminal(task.status.state)) return [{ ...taskView(task), state: 'silent' }];
+      // A task that was starting makes no progress without a daemon, or if it was given up before its agent got it.
+      const isAbandoned = !shouldRun(task) && node?.status.state === 'down' && !local?.has(task.id);
+      if ((isDown || isAbandoned) && !isTerminal(task.status.state))
+        return [{ ...taskView(task), state: 'silent' }];
       const live = containers.get(task.id);
       const wait = task.status.state === TaskState.Ready ? waits.get(task.id) : undefined;
       if (live === undefined) return isShown(task, world.now) ? [{ ...taskView(task), ...wait }] : [];

@@ -42,6 +42,8 @@ export type SavedEntry = {
   /** The end of the command `line`. `omitted` counts the lines that `output` lacks. */
   | {
       readonly what: 'result';
+      /** Where a docker command has failed. */
+      readonly machine?: string;
       readonly line: string;
       readonly hasFailed: boolean;
       readonly output: string;

@@ -38,7 +38,7 @@ const record =
 
 const entries: Readonly<Record<SavedEntry['what'], Test>> = {
   command: record({ line: text, isRead: optional(boolean) }),
-  result: record({ line: text, hasFailed: boolean, output: text, omitted: integer }),
+  result: record({ machine: optional(text), line: text, hasFailed: boolean, output: text, omitted: integer }),
   task: record({ change: oneOf(taskChanges), task: text, machine: text, error: text }),
   check: record({ text, held: boolean }),
   end: record({}),

@@ -25,7 +25,14 @@ export const faults: Kinds = [
   'healed',
   'fault',
 ];
-const faultEffects: Kinds = ['steps-down', 'no-leader', 'quorum-lost', 'quorum-back', 'tasks-lost'];
+const faultEffects: Kinds = [
+  'higher-term',
+  'steps-down',
+  'no-leader',
+  'quorum-lost',
+  'quorum-back',
+  'tasks-lost',
+];
 /** What follows one of these is news, even if the same has happened earlier in the chapter. */
 const causes: Kinds = [
   ...faults,
@@ -157,7 +164,7 @@ function campaignOutcomes(runs: readonly Run[]): (event: StepEvent) => string | 
 /** The timeouts of different managers repeat each other. */
 function actorOf(event: StepEvent): string {
   if (isTaskEvent(event) && event.rule !== 'global') return event.task;
-  return 'machine' in event && event.what !== 'timeout' ? event.machine : '';
+  return 'machine' in event && event.what !== 'timeout' ? (event.machine ?? '') : '';
 }
 
 /** Marks the repetitions. Of those that tell the same about the same task or machine, it keeps only the last. */

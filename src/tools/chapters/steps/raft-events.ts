@@ -4,6 +4,8 @@ import { machineOutage } from '../../../lab/observe/cause/outages.ts';
 import { commandOfEntry } from '../../../lab/observe/raft/entry-command.ts';
 import { reachableFrom } from '../../../lab/observe/raft/groups.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
+import { isConnected } from '../../../simulation/manager/peers.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { lastIndex, termAt } from '../../../simulation/raft/index.ts';
@@ -15,6 +17,14 @@ function reachOf(swarm: Swarm, machine: string, manager: ManagerState) {
   return { managers: manager.members.size, reachable: reachableFrom(swarm, machine, manager) };
 }
 
+function unconnectedPeers(swarm: Swarm, machine: string, manager: ManagerState): readonly string[] {
+  if (machineOutage(swarm, machine) !== undefined) return [];
+  return [...manager.members.values()]
+    .filter(({ host, raftId }) => !isConnected(manager, raftId) && swarm.managerOf(host) !== undefined)
+    .flatMap(({ host }) => (machineOutage(swarm, host) === undefined ? host : []))
+    .sort(compareNatural);
+}
+
 export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
   const { world } = swarm;
   const currentTerms = () => new Map(swarm.managers().map(([host, { raft }]) => [host, raft.term]));
@@ -23,6 +33,7 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
   const followed = currentTerms();
   const wins = new Map<number, { readonly leader: string; readonly at: number }>();
   const candidates = new Set<string>();
+  const leaders = new Set<string>();
   let isFirst = true;
   swarm.watch({
     note: (machine, note) => {
@@ -51,16 +62,31 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
       const { granted, preVote, term } = body.message;
       if (granted && !preVote) onEvent({ what: 'voted', at: world.now, machine, candidate, term });
     },
-    handled: ({ at, to: machine, body }, state) => {
+    handled: ({ at, from: sender, to: machine, body }, state) => {
       const manager = state?.role === 'node' ? state.manager : undefined;
       if (manager === undefined || manager.members.size < 2) return;
       const { term, role, leader } = manager.raft;
       if (body.kind === 'manager.tick' && role === 'candidate' && term !== terms.get(machine)) {
         const isRace = swarm.leader() === undefined && swarm.managers().length > 1;
         const facts = { isFirst: isFirst && isRace, isRepeated: candidates.has(machine) };
-        onEvent({ what: 'timeout', at, machine, term, ...facts, ...reachOf(swarm, machine, manager) });
+        const unconnected = unconnectedPeers(swarm, machine, manager);
+        onEvent({
+          what: 'timeout',
+          at,
+          machine,
+          term,
+          ...facts,
+          unconnected,
+          ...reachOf(swarm, machine, manager),
+        });
         isFirst = false;
       }
+      if (body.kind === 'raft' && leaders.has(machine) && term !== terms.get(machine)) {
+        const isReply = body.message.kind.endsWith('-response');
+        onEvent({ what: 'higher-term', at, machine, term, sender, isReply });
+      }
+      if (role === 'leader') leaders.add(machine);
+      else leaders.delete(machine);
       if (role === 'candidate') candidates.add(machine);
       else candidates.delete(machine);
       terms.set(machine, term);

@@ -27,7 +27,7 @@ const sorted = (names: readonly string[]): readonly string[] => [...new Set(name
 /** @param events those of one topic */
 function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[] {
   const event = lastOf(events);
-  const machines = sorted(events.flatMap((each) => ('machine' in each ? each.machine : [])));
+  const machines = sorted(events.flatMap((each) => ('machine' in each ? (each.machine ?? []) : [])));
   switch (event.what) {
     case 'placed':
     case 'checking':
@@ -38,7 +38,12 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'failed':
       return taskSentences(event, events.filter(isTaskEvent), t);
     case 'timeout':
-      return t.timeout(event, isOnMajority({ holders: event.reachable, managers: event.managers }));
+      return [
+        t.timeout(event, isOnMajority({ holders: event.reachable, managers: event.managers })),
+        ...(event.unconnected.length > 0 ? [t.unconnected(event.unconnected)] : []),
+      ];
+    case 'higher-term':
+      return t.higherTerm(event.machine, event.sender, event.term, event.isReply);
     case 'voted':
       return t.voted(machines, event.candidate, event.term);
     case 'follows':
@@ -53,7 +58,7 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'copied':
       return t.copied(machines, event, isOnMajority(event));
     case 'update-started':
-      return t.updateStarted(event.service, event.formerImage, event.image);
+      return [t.updateStarted(event.service, event.formerImage, event.image), t.pace(event.config)];
     case 'excluded':
       return t.excluded(event.service, event.reasons, event.constraints);
     case 'outage':
@@ -74,7 +79,7 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'note':
       return printedBy(event) === undefined ? event.text : t.longNote;
     case 'result':
-      return t.result(event.hasFailed);
+      return t.result(event.hasFailed, event.machine);
     case 'violated':
       return t.violated(event.property);
     case 'start':

@@ -12,6 +12,7 @@ import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
 import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../../simulation/model/constraint.ts';
+import { defaultUpdateConfig } from '../../../simulation/model/defaults.ts';
 import { lookupLabel, noLabels } from '../../../simulation/model/labels.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
@@ -106,7 +107,16 @@ function watchChanges(swarm: Swarm, onEvent: OnEvent): void {
         const update = updateStatus?.state;
         if (update !== 'updating' || event.before.updateStatus?.state === update) continue;
         const [image, formerImage] = [imageOf(spec.task), imageOf(previousSpec.task)];
-        onEvent({ what: 'update-started', at: world.now, service: spec.name, update, image, formerImage });
+        const config = spec.update ?? defaultUpdateConfig;
+        onEvent({
+          what: 'update-started',
+          at: world.now,
+          service: spec.name,
+          update,
+          image,
+          formerImage,
+          config,
+        });
       }
       if (event.kind !== 'task' || event.action !== 'update' || event.after.spec.attachment) continue;
       const { before, after: task } = event;
@@ -185,7 +195,9 @@ function choiceOf(task: Task, verdicts: readonly NodeVerdict[], state: Reader): 
   if (label === undefined)
     return { rule: others.some(({ rank }) => rank.failures > 0) ? 'fewest failures' : 'fewest tasks' };
   const values = placed
-    .map(({ nodeId }) => labelValue(state.get('node', nodeId), label))
+    .map(({ nodeId }) => state.get('node', nodeId))
+    // The tasks of a node that is down are about to be replaced.
+    .flatMap((node) => (node?.status.state === 'down' ? [] : labelValue(node, label)))
     .sort(compareNatural);
   const shares = groupsOf(values, (value) => value).map(({ 0: value, length }) => ({ value, tasks: length }));
   return { rule: 'spread', spread: { label, shares } };

@@ -8,6 +8,7 @@ import type { DiagramSubject } from '../../../lab/observe/view-model/subject.ts'
 import type { Caption, SavedEntry } from '../../../lab/session/plan/narration.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts';
+import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
 
 export interface Step {
@@ -32,6 +33,8 @@ export type RaftEvent = { readonly at: number; readonly machine: string; readonl
   | { readonly what: 'elected'; readonly votes: number; readonly managers: number }
   /** The leader of an earlier term has not stepped down yet. */
   | { readonly what: 'two-leaders'; readonly rival: string; readonly rivalTerm: number }
+  /** A leader gets a message with this higher term, and so will step down. */
+  | { readonly what: 'higher-term'; readonly sender: string; readonly isReply: boolean }
   /** A manager that has missed an election learns who won it. */
   | { readonly what: 'follows'; readonly leader: string }
   | EntryProgress
@@ -49,6 +52,8 @@ interface Timeout extends Reach {
   readonly isFirst: boolean;
   /** It was a candidate already. */
   readonly isRepeated: boolean;
+  /** The managers that the network reaches again, but its connections do not yet (R-R231). */
+  readonly unconnected: readonly string[];
 }
 
 /** The log entry of a docker command. `holders` counts the managers that have it, including `machine`. */
@@ -65,7 +70,12 @@ export type ServiceEvent = {
   readonly service: string;
   readonly update: UpdateState | undefined;
 } & (
-  | { readonly what: 'update-started'; readonly image: string; readonly formerImage: string }
+  | {
+      readonly what: 'update-started';
+      readonly image: string;
+      readonly formerImage: string;
+      readonly config: UpdateConfig;
+    }
   /** The nodes that cannot take a new task, under the first filter that rejects each. */
   | {
       readonly what: 'excluded';
@@ -157,6 +167,12 @@ export function machinesOf({ merged }: Step): readonly string[] {
   return [...new Set(merged.flatMap(machinesIn))].sort(compareNatural);
 }
 
+/** The manager whose message has caused an event. Empty if there is none. */
+export function senderOf(event: StepEvent): string {
+  if (event.what === 'refused') return event.candidate;
+  return 'leader' in event ? event.leader : 'sender' in event ? event.sender : '';
+}
+
 function machinesIn(event: StepEvent): readonly string[] {
   if (event.what === 'excluded') return event.reasons.flatMap(({ machines }) => machines);
   if (event.what === 'split') return event.candidates.map(({ name }) => name);
@@ -165,7 +181,8 @@ function machinesIn(event: StepEvent): readonly string[] {
     return 'host' in fault ? [fault.host] : 'from' in fault ? [fault.from, fault.to].flat() : [];
   }
   return [
-    'machine' in event ? event.machine : [],
+    ('machine' in event && event.machine) || [],
+    'sender' in event ? event.sender : [],
     'candidate' in event ? event.candidate : [],
     'leader' in event ? event.leader : [],
     'rival' in event ? event.rival : [],

@@ -20,6 +20,7 @@ const elections: readonly StepEvent['what'][] = [
   'leads',
   'two-leaders',
   'follows',
+  'higher-term',
   'steps-down',
 ];
 /** The number of services that a step draws, if its chapter concerns several. */

@@ -7,6 +7,7 @@ import { openMenu } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';
 import { lessonView, namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
+import { presentation } from '../state/presentation.ts';
 import { marks, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
@@ -113,7 +114,9 @@ function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element
   return (
     <>
       <span class={running === 0 && wanted > 0 ? 'alarm' : ''}>{t.count(running, wanted)}</span>{' '}
-      {believed !== undefined && <span class="belief">{t.managersBelieve(...believed)}</span>}
+      {believed !== undefined && (
+        <span class="belief">{(presentation.value ? t.listed : t.managersBelieve)(...believed)}</span>
+      )}
     </>
   );
 }

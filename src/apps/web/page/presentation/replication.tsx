@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { logEndOf } from '../../../../lab/observe/view-model/log-end.ts';
 import type { SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
-import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { machinesOf, type Step, senderOf } from '../../../../tools/chapters/steps/step.ts';
 import { classOf, type Dot } from '../diagram/messages.tsx';
 import { Ring } from '../diagram/ring.tsx';
 import { between, type Place } from '../diagram/ring-layout.ts';
@@ -28,8 +28,8 @@ export function Replication(props: Props): JSX.Element {
   const events = now.value < step.at ? [] : step.merged;
   // The message that has caused the step has arrived, so an arrow stands for it.
   const arrows = events.flatMap((event) => {
-    const sender = 'leader' in event ? event.leader : event.what === 'refused' ? event.candidate : '';
-    const [[from], [to]] = [seatsOf([sender]), seatsOf('machine' in event ? [event.machine] : [])];
+    const sender = senderOf(event);
+    const [[from], [to]] = [seatsOf([sender]), seatsOf('machine' in event ? [event.machine ?? ''] : [])];
     const end = from && to && between(from, to, shape.radius + 6, 1);
     return end ? <path class="arrived" d={`M${from.x} ${from.y}L${end.x} ${end.y}`} /> : [];
   });

@@ -1,6 +1,8 @@
 // The sentences of steps in English.
 
+import { timeText } from '../../../../lab/base/time.ts';
 import { count, listOf } from '../../../../lab/base/wording.ts';
+import type { UpdateConfig } from '../../../../simulation/model/spec.ts';
 import type { EntryEvent, Exclusion, Spread, TaskEvent, TimeoutEvent } from '../../steps/step.ts';
 
 type Names = readonly string[];
@@ -26,18 +28,21 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => s
   volumes: () => 'the cluster volume is not available',
 };
 
-function placement({ all, names, service, machines, rule, spread }: TaskGroup): string {
+const places = ({ all }: TaskGroup) =>
+  listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))]);
+
+function placement(group: TaskGroup): string {
+  const { names, service, machines, rule, spread } = group;
   if (rule === 'global') return `The global service ${service} gets a task on ${listOf(machines, 6)}.`;
   if (rule === 'only node')
     return `The scheduler places ${listOf(names)} on ${listOf(machines)}, the only node that is eligible now.`;
-  const places = listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))]);
   if (spread !== undefined)
-    return `The scheduler places ${places}. It spreads ${service} by ${spread.label}, which now gives ${shares(spread)}.`;
+    return `The scheduler places ${places(group)}. It spreads ${service} by ${spread.label}, which now gives ${shares(spread)}.`;
   const preference =
     rule === 'fewest failures'
       ? `avoids nodes on which ${service} has failed repeatedly`
       : `prefers eligible nodes with few tasks of ${service}`;
-  return `The scheduler ${preference}, and places ${places}.`;
+  return `The scheduler ${preference}, and places ${places(group)}.`;
 }
 
 const shares = (spread: Spread) =>
@@ -65,8 +70,8 @@ export const stepTexts = {
   start: 'This is the swarm at the start.',
   end: 'The run ends here. What if something else had happened?',
   violated: (property: string) => `The property “${property}” is violated.`,
-  result: (hasFailed: boolean): string =>
-    hasFailed ? 'This command fails.' : 'A command prints its result.',
+  result: (hasFailed: boolean, machine = ''): string =>
+    hasFailed ? `This command fails${machine && ` on ${machine}`}.` : 'A command prints its result.',
   longNote: 'The run prints this text.',
 
   power: (machines: Names, isBack: boolean) =>
@@ -79,10 +84,16 @@ export const stepTexts = {
 
   timeout: ({ machine, term, isFirst, isRepeated, reachable, managers }: TimeoutEvent, canWin: boolean) =>
     `The random election timeout of ${machine} runs out${isRepeated ? ' again' : isFirst ? ' first' : ''}, so it starts term ${term} as a candidate.${canWin ? '' : ` It cannot win: it reaches only ${reachable} of ${managers} managers, itself included.`}`,
+  unconnected: (machines: Names) =>
+    `Its ${verb(machines, 'connection', 'connections')} to ${listOf(machines)} ${verb(machines, 'has', 'have')} not recovered yet, so it cannot ask ${verb(machines, 'that manager', 'them')}.`,
+  higherTerm: (leader: string, sender: string, term: number, isReply: boolean) =>
+    isReply
+      ? `${sender} answers a message of ${leader} with term ${term}.`
+      : `${leader} gets a message of term ${term} from ${sender}.`,
   asks: (machine: string, term: number) =>
-    `${machine} votes for itself in term ${term}, and asks the other managers for their votes.`,
+    `${machine} votes for itself in term ${term}, and asks the managers that it can reach for their votes.`,
   voted: (voters: Names, candidate: string, term: number) =>
-    `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is up to date.`,
+    `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is not older than ${verb(voters, 'its own', 'theirs')}.`,
   wins: (machine: string, term: number, votes: number, managers: number) =>
     `${machine} wins term ${term}, because it has the votes of a majority: ${votes} of ${managers} managers.`,
   oldLog: 'A candidate with an older log gets no vote.',
@@ -104,6 +115,8 @@ export const stepTexts = {
     `For ${service}, the scheduler excludes ${reasons.map(({ reason, machines }) => `${listOf(machines)}: ${exclusions[reason](constraints)}`).join('; and ')}.`,
   updateStarted: (service: string, from: string, to: string) =>
     `The update of ${service} starts${from === to ? '' : `, from ${from} to ${to}`}.`,
+  pace: ({ parallelism, delay, order }: UpdateConfig) =>
+    `It replaces ${parallelism > 0 ? `${count(parallelism, 'task')} at a time` : 'all tasks at once'}, ${order}${delay > 0 && parallelism > 0 ? `, with pauses of ${timeText(delay)}` : ''}.`,
   created: (service: string) => `You created ${service}.`,
   notReached: (task: string, isRollback: boolean) =>
     `The ${isRollback ? 'rollback' : 'update'} has not reached ${task} yet.`,
@@ -119,8 +132,9 @@ export const stepTexts = {
       `${tasksText(group)} ${verb(group.names, 'waits for its health check', 'wait for their health checks')}, with ${group.image}, and ${verb(group.names, 'does', 'do')} not count as running yet.${group.sharesSlot ? ` The old ${verb(group.names, 'task keeps', 'tasks keep')} running.` : ''}`,
     started: (group: TaskGroup) => {
       const { names, image, replaced, sharesSlot } = group;
-      if (replaced === undefined)
-        return `${has(group)} started${group.nth > 1 ? ' again' : ''}, with ${image}.`;
+      if (replaced === undefined && group.nth > 1)
+        return `${verb(names, 'A replacement has', 'Replacements have')} started, with ${image}: ${places(group)}.`;
+      if (replaced === undefined) return `${has(group)} started, with ${image}.`;
       return names.length === 1
         ? `${tasksText(group)} now runs ${image}, ${sharesSlot ? 'beside' : 'in place of'} ${replaced}.`
         : `${has(group)} started with ${image}, ${sharesSlot ? 'each while it still ran' : 'in place of'} ${replaced}.`;

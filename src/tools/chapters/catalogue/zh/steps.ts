@@ -1,5 +1,6 @@
 // The sentences of steps in Chinese.
 
+import { timeText } from '../../../../lab/base/time.ts';
 import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
 import type { Exclusion } from '../../steps/step.ts';
 import type { StepTexts, TaskGroup } from '../en/steps.ts';
@@ -51,7 +52,8 @@ export const stepTexts: StepTexts = {
   start: '这是开始时的集群。',
   end: '运行到此结束。如果当时发生了别的事呢？',
   violated: (property) => `性质“${property}”被违反。`,
-  result: (hasFailed) => (hasFailed ? '这条命令失败了。' : '一条命令输出了结果。'),
+  result: (hasFailed, machine = '') =>
+    hasFailed ? `这条命令${machine && `在 ${machine} 上`}失败了。` : '一条命令输出了结果。',
   longNote: '运行输出了这段文字。',
 
   power: (machines, isBack) => `${list(machines)} ${isBack ? '恢复供电' : '断电'}。`,
@@ -62,9 +64,14 @@ export const stepTexts: StepTexts = {
 
   timeout: ({ machine, term, isFirst, isRepeated, reachable, managers }, canWin) =>
     `${machine} 的随机选举超时${isRepeated ? '再次' : isFirst ? '最先' : ''}到期，于是它作为候选者开启任期 ${term}。${canWin ? '' : `它无法当选：算上自己，它只能联系到 ${managers} 个管理节点中的 ${reachable} 个。`}`,
-  asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向其他管理节点请求投票。`,
+  unconnected: (machines) => `它到 ${list(machines)} 的连接还没有恢复，所以无法向对方请求投票。`,
+  higherTerm: (leader, sender, term, isReply) =>
+    isReply
+      ? `${sender} 用任期 ${term} 回复了 ${leader} 的消息。`
+      : `${leader} 收到 ${sender} 在任期 ${term} 的消息。`,
+  asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向能联系到的管理节点请求投票。`,
   voted: (voters, candidate, term) =>
-    `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选者的日志足够新。`,
+    `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选者的日志不比自己的旧。`,
   wins: (machine, term, votes, managers) =>
     `${machine} 赢得任期 ${term}，因为它得到了多数票：${managers} 个管理节点中的 ${votes} 票。`,
   oldLog: '日志较旧的候选者得不到选票。',
@@ -84,6 +91,8 @@ export const stepTexts: StepTexts = {
   excluded: (service, reasons, constraints) =>
     `调度器为 ${service} 排除了 ${reasons.map(({ reason, machines }) => `${list(machines)}：${exclusions[reason](constraints)}`).join('；以及 ')}。`,
   updateStarted: (service, from, to) => `${service} 开始更新${from === to ? '' : `，从 ${from} 到 ${to}`}。`,
+  pace: ({ parallelism, delay, order }) =>
+    `它${parallelism > 0 ? `每次替换 ${parallelism} 个任务` : '一次替换所有任务'}，顺序是 ${order}${delay > 0 && parallelism > 0 ? `，每批间隔 ${timeText(delay)}` : ''}。`,
   created: (service) => `你创建了 ${service}。`,
   notReached: (task, isRollback) => `${isRollback ? '回滚' : '更新'}还没有轮到 ${task}。`,
   outage: (service, replicas) =>
@@ -98,8 +107,10 @@ export const stepTexts: StepTexts = {
       `${tasksText(group)} 正在等待健康检查，镜像是 ${group.image}，通过之前不算运行。${group.sharesSlot ? '旧任务继续运行。' : ''}`,
     started: (group) => {
       const { names, image, replaced, sharesSlot } = group;
-      if (replaced === undefined)
-        return `${tasksText(group)} 已${group.nth > 1 ? '再次' : ''}启动，镜像是 ${image}。`;
+      const places = [...new Set(group.all.map(({ task, machine }) => `${task} 在 ${machine}`))];
+      if (replaced === undefined && group.nth > 1)
+        return `替代任务已启动，镜像是 ${image}：${list(places, '，')}。`;
+      if (replaced === undefined) return `${tasksText(group)} 已启动，镜像是 ${image}。`;
       return names.length === 1
         ? `${tasksText(group)} 现在运行 ${image}，${sharesSlot ? `${replaced} 也还在运行` : `取代了 ${replaced}`}。`
         : `${tasksText(group)} 已先后启动 ${image}，${sharesSlot ? `启动时各自的 ${replaced} 还在运行` : `取代了 ${replaced}`}。`;

@@ -99,6 +99,8 @@ export const diagramTexts = {
   stackNamed: (stack: string) => `Stack ${stack}`,
   count: (running: number, wanted: number) => `${running} of ${wanted}`,
   completed: (done: number, total: number) => `${done} of ${total} completed`,
+  /** The presentation has no room to explain that this count includes tasks which the managers have given up. */
+  listed: (running: number, wanted: number) => `(docker service ls: ${running}/${wanted})`,
   managersBelieve: (running: number, wanted: number) => `(managers believe ${running}/${wanted})`,
   updatedCount: (updated: number, wanted: number) => `${updated} of ${wanted} replaced and running`,
   rolledBackCount: (done: number, wanted: number) => `${done} of ${wanted} on the earlier version`,

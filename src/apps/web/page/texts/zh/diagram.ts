@@ -95,6 +95,7 @@ export const diagramTexts: typeof english = {
   stackNamed: (stack) => `堆栈 ${stack}`,
   count: (running, wanted) => `${running}/${wanted}`,
   completed: (done, total) => `已完成 ${done}/${total}`,
+  listed: (running, wanted) => `（docker service ls：${running}/${wanted}）`,
   managersBelieve: (running, wanted) => `（管理节点认为 ${running}/${wanted}）`,
   updatedCount: (updated, wanted) => `${updated}/${wanted} 已替换并在运行`,
   rolledBackCount: (done, wanted) => `${done}/${wanted} 运行先前的版本`,
