@@ -41,10 +41,10 @@ export function machineKey(
       if (isTerminal(task.status.state)) mix(Number(isRecent(task, now)));
     }
   }
-  for (const { container, isHealthy } of running) {
+  for (const { task, container, isHealthy } of running) {
     mix(container.pid);
     mix(Number(isHealthy) + 2 * Number(container.paused === undefined));
-    mix(Number(container.stopping === undefined));
+    mix(Number(isToldToStop(memory, task.id)));
     mix(container.health.failures);
   }
   for (const { startsAt = 0 } of waits.values()) mix(startsAt);
@@ -81,6 +81,15 @@ function roleOf(node: Node | undefined, memory: NodeMemory | undefined): Machine
   return node?.role ?? memory?.identity?.role ?? (memory?.locked === undefined ? 'none' : 'manager');
 }
 
+/** An agent that has been told can take a moment until it signals the container. */
+function isToldToStop(memory: MachineFacts['memory'], taskId: string): boolean {
+  const local = memory?.agent?.tasks.get(taskId);
+  return (
+    memory?.agent?.containers.get(taskId)?.stopping !== undefined ||
+    (local !== undefined && !shouldRun(local.task))
+  );
+}
+
 function tasksOn(
   world: SwarmWorld,
   { truth, node, stored, memory, running, waits }: MachineFacts,
@@ -110,7 +119,7 @@ function tasksOn(
       const wait = task.status.state === TaskState.Ready ? waits.get(task.id) : undefined;
       if (live === undefined) return isShown(task, world.now) ? [{ ...taskView(task), ...wait }] : [];
       const digest = memory?.images.get(live.container.imageId)?.digest;
-      return [taskView(task, { ...live, digest })];
+      return [taskView(task, { ...live, digest, isToldToStop: isToldToStop(memory, task.id) })];
     });
 }
 

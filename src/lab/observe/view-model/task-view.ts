@@ -46,6 +46,7 @@ export function shortDigest(digest: string): ShortDigest {
 export interface LiveContainer extends Pick<RunningContainer, 'container' | 'isHealthy'> {
   /** The digest of the container's image; undefined if the image has been removed. */
   readonly digest: string | undefined;
+  readonly isToldToStop: boolean;
 }
 
 export function taskView(task: Task, live?: LiveContainer): TaskViewModel {
@@ -81,8 +82,8 @@ export function startWaits(swarm: SwarmState, tasks: readonly Task[]): ReadonlyM
   return waits;
 }
 
-function liveState({ container, isHealthy }: LiveContainer): TaskStateWord {
-  if (isHealthy) return container.stopping === undefined ? 'running' : 'stopping';
+function liveState({ container, isHealthy, isToldToStop }: LiveContainer): TaskStateWord {
+  if (isHealthy) return isToldToStop ? 'stopping' : 'running';
   if (container.paused !== undefined) return 'paused';
   return container.health.status === 'starting' ? 'starting' : 'unhealthy';
 }

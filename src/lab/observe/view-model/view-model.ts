@@ -319,7 +319,7 @@ export interface TaskViewModel {
   readonly wanted: 'run' | 'stop';
   /**
    * The task's real state, in Docker's terms. `running` or `stopping`: exactly when properties count its
-   * container as running and healthy, and `stopping` once its machine has begun to stop it. `silent`: the task was
+   * container as running and healthy, and `stopping` once its machine has been told to stop it. `silent`: the task was
    * last reported as running but does not run, or it has not ended and its daemon is down.
    */
   readonly state: TaskStateWord;

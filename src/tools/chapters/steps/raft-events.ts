@@ -121,7 +121,7 @@ export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
     }
   };
   swarm.watch({
-    handled: ({ at, to: machine }, state) => {
+    handled: ({ at, from, to: machine, body }, state) => {
       const manager = state?.role === 'node' ? state.manager : undefined;
       if (manager === undefined) return;
       addNew(machine, manager);
@@ -135,6 +135,7 @@ export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
             machine,
             ...facts,
             holders: holders.size,
+            ...(what === 'committed' && body.kind === 'raft' && { sender: from }),
             ...reachOf(swarm, machine, manager),
           });
         const isHeld = termAt(log, entry.index) === entry.term;

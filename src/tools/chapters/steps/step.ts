@@ -62,6 +62,8 @@ interface EntryProgress extends Reach {
   readonly index: number;
   readonly command: string;
   readonly holders: number;
+  /** At a commit, the manager whose acknowledgement has completed the majority. */
+  readonly sender?: string;
 }
 
 /** At the time at which the managers record it, unless only a machine knows it. `update` is the update status of the service at that time. */
@@ -170,7 +172,7 @@ export function machinesOf({ merged }: Step): readonly string[] {
 /** The manager whose message has caused an event. Empty if there is none. */
 export function senderOf(event: StepEvent): string {
   if (event.what === 'refused') return event.candidate;
-  return 'leader' in event ? event.leader : 'sender' in event ? event.sender : '';
+  return 'leader' in event ? event.leader : 'sender' in event ? (event.sender ?? '') : '';
 }
 
 function machinesIn(event: StepEvent): readonly string[] {
@@ -182,7 +184,7 @@ function machinesIn(event: StepEvent): readonly string[] {
   }
   return [
     ('machine' in event && event.machine) || [],
-    'sender' in event ? event.sender : [],
+    event.what === 'higher-term' ? event.sender : [],
     'candidate' in event ? event.candidate : [],
     'leader' in event ? event.leader : [],
     'rival' in event ? event.rival : [],

@@ -68,7 +68,9 @@ function ownSubjects(group: Group<StepEvent>, earlier: readonly StepEvent[]): Su
   // A bar has no length when it starts, so the first changes of an update are clearer on the machines.
   if (isInProgress(event.update))
     return event.what === 'failed' || group.length > 1 ? [{ kind: 'update', name: event.service }] : services;
+  // The history of a task would not show that its update is paused.
   const isRestart =
+    event.update !== 'paused' &&
     event.rule !== 'global' &&
     group.every((each) => isTaskEvent(each) && each.task === event.task) &&
     earlier.some((each) => each.what === 'failed' && each.task === event.task);

@@ -38,12 +38,16 @@ test('a restarted task starts when its countdown ends', async () => {
   expect(((start?.now ?? 0) - (waiting?.startsAt ?? Number.NaN)) / second).toBeCloseTo(0, 0);
 });
 
-test('a task is not stopping before its machine has been told', async () => {
+test('a task is stopping from when its machine has been told', async () => {
   const views = await viewsAfter('lab isolate worker1; sleep 40; lab heal', 100);
   const unwanted = tasksIn(views.filter(({ sides }) => sides === undefined)).filter(
     ({ machine, wanted }) => machine === 'worker1' && wanted === 'stop',
   );
   expect([...new Set(unwanted.map(({ state }) => state))].slice(0, 2)).toEqual(['running', 'stopping']);
+  // The agent gets its tasks with its new session, and signals the container only a second later.
+  const lastDown = views.findLast(({ machines }) => machines.some(({ belief }) => belief === 'down'));
+  const told = unwanted.find(({ state }) => state === 'stopping');
+  expect((told?.now ?? Number.NaN) - (lastDown?.now ?? 0)).toBeLessThan(second / 2);
 });
 
 test('a leader keeps its mark until it steps down', async () => {

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { logEndOf } from '../../../../lab/observe/view-model/log-end.ts';
 import type { SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
-import { machinesOf, type Step, senderOf } from '../../../../tools/chapters/steps/step.ts';
+import { isEntryEvent, machinesOf, type Step, senderOf } from '../../../../tools/chapters/steps/step.ts';
 import { classOf, type Dot } from '../diagram/messages.tsx';
 import { Ring } from '../diagram/ring.tsx';
 import { between, type Place } from '../diagram/ring-layout.ts';
@@ -89,10 +89,11 @@ function messageAt({ x, y }: Place, dot: Dot, { step, swarm }: Props): JSX.Eleme
   const message = swarm.messages[(dot.number ?? 0) - 1];
   const append = message?.type === 'append' ? message : undefined;
   const hasEntries = kind === 'entries' && append?.entries !== 0;
-  const isOnTopic = topic === 'entry' ? hasEntries || kind in entrySigns : kind in voteSigns;
+  const index = append ? append.index + 1 : swarm.managers.find(({ name }) => name === from)?.indexes?.last;
+  const isLater = isEntryEvent(step.event) && (index ?? 0) > step.event.index;
+  const isOnTopic = topic === 'entry' ? (hasEntries && !isLater) || kind in entrySigns : kind in voteSigns;
   const isNamed = classOf(dot) === 'reply' && machinesOf(step).includes(from);
   if (speed.value === 0 && topic !== 'message' && !isOnTopic && !isNamed) return null;
-  const index = append ? append.index + 1 : swarm.managers.find(({ name }) => name === from)?.indexes?.last;
   const state = dot.isLost ? 'lost' : 'sent';
   if (hasEntries) return entryAt(x - cell.width / 2, y - cell.height / 2, { state, index });
   const sign = voteSigns[kind] ?? entrySigns[kind] ?? '';

@@ -91,7 +91,7 @@ export const stepTexts = {
       ? `${sender} answers a message of ${leader} with term ${term}.`
       : `${leader} gets a message of term ${term} from ${sender}.`,
   asks: (machine: string, term: number) =>
-    `${machine} votes for itself in term ${term}, and asks the managers that it can reach for their votes.`,
+    `${machine} votes for itself in term ${term}, and asks the other managers for their votes.`,
   voted: (voters: Names, candidate: string, term: number) =>
     `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is not older than ${verb(voters, 'its own', 'theirs')}.`,
   wins: (machine: string, term: number, votes: number, managers: number) =>

@@ -69,7 +69,7 @@ export const stepTexts: StepTexts = {
     isReply
       ? `${sender} 用任期 ${term} 回复了 ${leader} 的消息。`
       : `${leader} 收到 ${sender} 在任期 ${term} 的消息。`,
-  asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向能联系到的管理节点请求投票。`,
+  asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向其他管理节点请求投票。`,
   voted: (voters, candidate, term) =>
     `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选者的日志不比自己的旧。`,
   wins: (machine, term, votes, managers) =>
