@@ -85,7 +85,7 @@ async function expectOutage(file: string, property: string, report: string) {
     (await withLateRepair(interrupted)) ?? (await withLateRepair(last)) ?? last ?? {};
   const time = (pattern: RegExp) => duration('the row', groupOf(pattern, row));
   if (row.startsWith('until')) {
-    const more = row.endsWith(' more') ? time(/and then (\S+) more/) : 0;
+    const more = /^until [^.]*?, and then \S+ more/.test(row) ? time(/and then (\S+) more/) : 0;
     // The repair comes at another moment. Managers then need up to 105 s to reconnect and to elect a leader.
     const tolerance = report.includes('no quorum') ? 105 * second : Math.max(20 * second, more / 4);
     expect(to).toBeGreaterThanOrEqual(repairAt);
@@ -122,6 +122,7 @@ describe.each(
       /FAILED .*? causes? (.*?) property .*?(?: why (.*?))? (?:fix|no fix|note|repeat) /.exec(
         await report(),
       ) ?? [];
-    expect(`${title} ${why}`).toMatch(new RegExp(header('expect'), 'i'));
+    const outage = groupOf(/ outage (.*?) odds /, await report());
+    expect(`${title} ${outage} ${why}`).toMatch(new RegExp(header('expect'), 'i'));
   });
 });

@@ -99,7 +99,7 @@ export const answers: Readonly<Record<string, readonly Claim[]>> = {
     ['.ring .leader, .won', 0],
   ],
   '22:3': [
-    ['tr:has(th:has-text("manager1")) del:text-is("motd")', 1],
+    ['tr:has(th:has-text("manager1")) .discarded[title*="motd"] del', 1],
     ['.conflict', 0],
   ],
   '23:2': [
