@@ -124,7 +124,13 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
     if (event.action !== 'update') {
       const what = event.action === 'create' ? 'created' : 'removed';
       const stack = stackOf(record.spec);
-      this.#log.record({ what, service, wanted: wantedOf(record), ...(stack !== undefined && { stack }) });
+      const wanted = wantedOf(record);
+      this.#log.record({
+        what,
+        service,
+        ...(wanted !== undefined && { wanted }),
+        ...(stack !== undefined && { stack }),
+      });
       if (event.action === 'remove') this.#complete.delete(record.id);
       else this.useImage(shortImage(record.spec.task.container.image));
       this.#touched.add(record.id);
@@ -132,7 +138,7 @@ export class ServiceTimeline<Extra extends ExtraEvent> {
     }
     const { before, after } = event;
     this.#touched.add(after.id);
-    const [from, to] = [wantedOf(before), wantedOf(after)];
+    const [from = 0, to = 0] = [wantedOf(before), wantedOf(after)];
     if (from < to) this.#complete.delete(after.id);
     const image = shortImage(after.spec.task.container.image);
     const change = specChangeOf(before, after);
@@ -294,7 +300,7 @@ function shouldBeUp({ spec: { mode } }: Service): boolean {
   return mode.kind === 'global' || (mode.kind === 'replicated' && mode.replicas > 0);
 }
 
-function wantedOf({ spec: { mode } }: Service): number {
+function wantedOf({ spec: { mode } }: Service): number | undefined {
   if (mode.kind === 'replicated') return mode.replicas;
-  return mode.kind === 'replicated-job' ? mode.totalCompletions : 0;
+  return mode.kind === 'replicated-job' ? mode.totalCompletions : undefined;
 }

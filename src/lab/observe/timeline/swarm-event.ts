@@ -41,7 +41,8 @@ export type SwarmEvent = { readonly at: number } & (
   | {
       readonly what: 'created' | 'removed';
       readonly service: string;
-      readonly wanted: number;
+      /** Absent for a global service or job. */
+      readonly wanted?: number;
       readonly stack?: string;
     }
   /** Several services of a stack that were created or removed at once. Only the page combines them. */

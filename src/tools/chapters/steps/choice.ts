@@ -104,7 +104,7 @@ function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
       // A global service has nothing to show until its tasks are placed.
       case 'created':
         return (
-          event.wanted > 0 ||
+          event.wanted !== undefined ||
           !isFollowedBy(event, (next) => next.what === 'placed' && next.service === event.service)
         );
       // A container that exits at once has not waited.

@@ -68,9 +68,6 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'power-lost':
     case 'power-back':
       return t.power(machines, event.what === 'power-back');
-    // The timeline takes a service without replicas for a global one.
-    case 'created':
-      return event.wanted === 0 ? t.created(event.service) : plain(t.chapters.event(event));
     case 'believed':
       return t.believed(machines, event.belief === 'down');
     case 'opening':

@@ -30,8 +30,8 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'line':
       return say`${event.machine} $ ${b(event.line)}`;
     case 'created':
-      return event.wanted === 0
-        ? say`You created ${b(event.service)}, with one task on each node.`
+      return event.wanted === undefined
+        ? say`You created the global service ${b(event.service)}.`
         : say`You created ${b(event.service)} with ${many(event.wanted, 'replica')}.`;
     case 'removed':
       return say`You removed ${b(event.service)}.`;

@@ -35,8 +35,8 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'line':
       return say`${event.machine} $ ${b(event.line)}`;
     case 'created':
-      return event.wanted === 0
-        ? say`你创建了 ${b(event.service)}，每台机器一个任务。`
+      return event.wanted === undefined
+        ? say`你创建了全局服务 ${b(event.service)}。`
         : say`你创建了 ${b(event.service)}，有 ${event.wanted} 个副本。`;
     case 'removed':
       return say`你移除了 ${b(event.service)}。`;

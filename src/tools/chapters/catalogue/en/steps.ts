@@ -117,7 +117,6 @@ export const stepTexts = {
     `The update of ${service} starts${from === to ? '' : `, from ${from} to ${to}`}.`,
   pace: ({ parallelism, delay, order }: UpdateConfig) =>
     `It replaces ${parallelism > 0 ? `${count(parallelism, 'task')} at a time` : 'all tasks at once'}, ${order}${delay > 0 && parallelism > 0 ? `, with pauses of ${timeText(delay)}` : ''}.`,
-  created: (service: string) => `You created ${service}.`,
   notReached: (task: string, isRollback: boolean) =>
     `The ${isRollback ? 'rollback' : 'update'} has not reached ${task} yet.`,
   outage: (service: string, replicas: number | undefined) =>

@@ -93,7 +93,6 @@ export const stepTexts: StepTexts = {
   updateStarted: (service, from, to) => `${service} 开始更新${from === to ? '' : `，从 ${from} 到 ${to}`}。`,
   pace: ({ parallelism, delay, order }) =>
     `它${parallelism > 0 ? `每次替换 ${parallelism} 个任务` : '一次替换所有任务'}，顺序是 ${order}${delay > 0 && parallelism > 0 ? `，每批间隔 ${timeText(delay)}` : ''}。`,
-  created: (service) => `你创建了 ${service}。`,
   notReached: (task, isRollback) => `${isRollback ? '回滚' : '更新'}还没有轮到 ${task}。`,
   outage: (service, replicas) =>
     `${service} 中断了：${replicas === undefined ? '没有任务在运行' : `运行中的任务降到 0/${replicas}`}。`,
