@@ -90,6 +90,21 @@ test.each([
   expect((await run(lines(`${flags} ${fix}`), {})).code).toBe(0);
 });
 
+test.each([
+  ['--replicas 2 --rollback-parallelism 2', '--rollback-parallelism 1'],
+  ['--replicas 1', '--rollback-order start-first'],
+])('the fix for a rollback with "%s" makes the script pass', inFullRun, async (flags, expected) => {
+  const lines = (more: string) => [
+    'lab cluster --managers 1 --workers 0; lab image web:1 --stop 5s; lab image web:2 --stop 5s',
+    `docker service create -q --name web ${more} web:1; docker service update -q --image web:2 web`,
+    "lab property 'web.running >= 1'; docker service rollback -q web",
+  ];
+  const { text } = await run(lines(flags), {});
+  const [, fix] = / fix .*?\((--.*?)\)/.exec(unwrapped(text)) ?? [];
+  expect(fix, text).toBe(expected);
+  expect((await run(lines(`${flags} ${fix}`), {})).code).toBe(0);
+});
+
 test('a change that passes only because it blocks the update is no fix', inFullRun, async () => {
   const flags = `--replicas 3 -p 80:80 --update-order start-first --health-cmd true --health-interval 1s`;
   const lines = script('', flags, 'always web responds within 15s');
