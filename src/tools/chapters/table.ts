@@ -1,6 +1,6 @@
 // Aligns the cells of a table in columns of text.
 
-import { widthOf } from '../../lab/base/wrap.ts';
+import { padded, widthOf } from '../../lab/base/wrap.ts';
 
 export type Table = readonly (readonly string[])[];
 
@@ -11,7 +11,7 @@ export function tableLines(rows: Table, width = Number.POSITIVE_INFINITY): reado
   const [labels = [], ...columns] = (rows[0] ?? []).map((_, i) => {
     const cells = rows.map((row) => row[i] ?? '');
     const widest = Math.max(...cells.map(widthOf));
-    return cells.map((cell) => cell + ' '.repeat(widest - widthOf(cell) + gap));
+    return cells.map((cell) => padded(cell, widest + gap));
   });
   const bands: (readonly string[])[] = [];
   for (const column of columns) {

@@ -1,6 +1,6 @@
 // The network view in text, for a terminal. Each function returns rows of at most 80 columns.
 
-import { widthOf } from '../../../base/wrap.ts';
+import { alignedLines, padded, widthOf } from '../../../base/wrap.ts';
 import type { Labels } from '../../catalogue/en/network.ts';
 import type { NetworkMap, OverlayViewModel, PathStop, RequestTrace, TraceStep } from './network-view.ts';
 import { mainRequest, outboundSteps, outcomeLines, packetAddresses } from './summary.ts';
@@ -103,17 +103,10 @@ function box(title: string, rows: readonly string[]): string[] {
 }
 
 function table(rows: readonly (readonly string[])[]): string[] {
-  const widthAt = (i: number) => Math.min(maxCell, Math.max(...rows.map((row) => widthOf(row[i] ?? ''))));
-  return rows.map((row) => {
-    const cells = row.map((cell, i) =>
-      i === row.length - 1 ? cell : padded(clipped(cell, maxCell), widthAt(i)),
-    );
-    return clipped(cells.join('  ').trimEnd(), maxColumns);
-  });
-}
-
-function padded(text: string, width: number): string {
-  return text + ' '.repeat(width - widthOf(text));
+  const cells = rows.map((row) =>
+    row.map((cell, i) => (i === row.length - 1 ? cell : clipped(cell, maxCell))),
+  );
+  return alignedLines(cells).map((line) => clipped(line.trimEnd(), maxColumns));
 }
 
 function clipped(text: string, width: number): string {
