@@ -23,8 +23,10 @@ export function phaseLines(
   // The outage of a quorum is one wait by its nature.
   if (phases.every(({ kind }) => kind === 'election' || kind === 'no quorum') && phases.length === 1)
     return [];
-  const { shown, rest } = mainPhases(phases);
   const last = isEndless ? phases.at(-1) : undefined;
+  // Nothing that is waited for would end the outage, so the earlier waits do not explain it.
+  if (last?.kind === 'other') return [];
+  const { shown, rest } = mainPhases(phases);
   const lengthOf = (seconds: number): string => timeText(Math.round(seconds) * second);
   const textOf = ({ kind, task = '', awaited = '', setting, value = '' }: Phase): string => {
     const argument = typeof value === 'string' ? value : timeText(Math.round(value * second));

@@ -142,7 +142,7 @@ function causeRows(
   if (culprit !== undefined)
     return [
       ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
-      ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
+      ...row('advice', 'Check its exit status, and retry it until it succeeds.'),
     ];
   const afterRepair = outage?.causeAfterRepair;
   const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');

@@ -118,6 +118,24 @@ describe('a report', () => {
     expect(await run(script)).toMatch(expected);
   });
 
+  test('names the number of replicas of a service that asks for too few', async () => {
+    const report = await run([small, `${create} web:1`, within('5s'), 'docker service scale -d web=0']);
+    expect(report).toContain('by itself then the service asks for too few tasks (--replicas 0)');
+  });
+
+  test('shows no phases of an update that was never sent, and calls untested words advice', async () => {
+    const script = [
+      'lab cluster --managers 3 --workers 1',
+      `${create} web:1`,
+      "lab property 'eventually image web web:2 within 1m'",
+      'lab faults begin; sleep 2; docker service update -d --image web:2 web; true',
+    ];
+    const report = await run(script, '--faults', 'crash manager1 at 0s', '--no-repair');
+    expect(report).toMatch(
+      / outage it does not end, even if the faults are repaired cause .* advice Check its exit/,
+    );
+  });
+
   test('gives the time of a slow first start', async () => {
     const script = [small, 'lab image web:1 --pull 20m', `${create} web:1`];
     expect(await run(script, '--measure', 'web.running >= 1')).toMatch(

@@ -5,7 +5,7 @@ import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultUpdateConfig, defaultUpdateMonitor } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Loss, StoppedUpdate } from '../cause/cause.ts';
 import { isLostToFault } from '../cause/losses.ts';
 import { whyNoRollback } from '../cause/no-rollback.ts';
@@ -40,8 +40,16 @@ function placementSetting({ swarm }: ServiceScope, { status, spec, endpoint }: T
   return filters.includes('platform') ? {} : constraintSetting(placement.constraints);
 }
 
-export function constraintSetting(constraints: readonly string[]): Setting {
+function constraintSetting(constraints: readonly string[]): Setting {
   return constraints.length === 0 ? {} : { setting: '--constraint', value: constraints.join(', ') };
+}
+
+/** A global service wants a task for each suitable node. */
+export function tooFewWantedWait({ spec: { mode, task } }: Service): LastingWait {
+  if (mode.kind === 'global' || mode.kind === 'global-job')
+    return { kind: 'no node', isLasting: true, ...constraintSetting(task.placement.constraints) };
+  const replicas = mode.kind === 'replicated' ? mode.replicas : mode.totalCompletions;
+  return { kind: 'replicas', isLasting: true, setting: '--replicas', value: String(replicas) };
 }
 
 export function restartWait({ spec }: Task): LastingWait {

@@ -18,6 +18,7 @@ export type PhaseKind =
   | 'scheduling'
   | 'no node'
   | 'no address'
+  | 'replicas'
   | 'not restarted'
   | 'restart delay'
   | 'old task'

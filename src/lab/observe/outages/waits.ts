@@ -24,11 +24,11 @@ import { containerOf, machineOf, type ServiceScope, type Slot, slotsOf } from '.
 import { quorumCause } from '../cause/votes.ts';
 import { shouldRun } from '../converged.ts';
 import {
-  constraintSetting,
   crashLoopWait,
   nodeWait,
   restartWait,
   stoppedUpdateWait,
+  tooFewWantedWait,
 } from './lasting-waits.ts';
 import type { Wait } from './phases.ts';
 
@@ -82,13 +82,7 @@ function settingOf(setting: string, microseconds: number): Pick<Step, 'setting' 
 /** What a service waits for while none of its tasks does. */
 function serviceStep(scope: Scope, question: Question): Step | undefined {
   const cause = serviceCause(scope, question);
-  const { mode, task } = scope.service.spec;
-  if (cause.kind === 'too few wanted')
-    return {
-      kind: 'no node',
-      isLasting: true,
-      ...(mode.kind === 'global' && constraintSetting(task.placement.constraints)),
-    };
+  if (cause.kind === 'too few wanted') return tooFewWantedWait(scope.service);
   if (cause.kind === 'update stopped') return stoppedUpdateWait(cause);
   if (cause.kind === 'silent manager') return { kind: 'silent manager', awaited: cause.machine };
   const [awaited] = (cause.kind === 'updating' && cause.lost?.outages[0]?.machines) || [];

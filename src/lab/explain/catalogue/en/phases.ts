@@ -12,6 +12,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     scheduling: `Swarm assigns and reports ${task || 'tasks'}`,
     'no node': `${task || 'the service'} waits for a suitable node`,
     'no address': `${task} waits for an address`,
+    replicas: 'the service asks for too few tasks',
     'not restarted': `${task} is not restarted`,
     'restart delay': `${task} waits for its restart delay`,
     'old task': `${task} waits for its old task to stop`,

@@ -14,6 +14,7 @@ function clauses(task: string, awaited: string): Readonly<Record<PhaseKind, stri
     scheduling: zh`Swarm 分配并报告 ${task || '任务'}`,
     'no node': zh`${task || '服务'} 等待合适的节点`,
     'no address': zh`${task} 等待地址`,
+    replicas: '服务要求的任务数太少',
     'not restarted': zh`${task} 不再重启`,
     'restart delay': zh`${task} 等待重启延迟`,
     'old task': zh`${task} 等待旧任务停止`,
