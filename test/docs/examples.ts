@@ -58,7 +58,8 @@ async function sessionOutputs(project: Project, blocks: readonly CodeBlock[]): P
   const { output } = await project.simulate(
     commands.map(({ command }) => `${command}\nprintf '\\001\\n'\n`).join(''),
   );
-  return output.split('\u0001\n');
+  // A shell names no file and line for a command that was typed.
+  return output.replace(/ \(example\.sh: line \d+\)/g, '').split('\u0001\n');
 }
 
 /** Runs a block, and returns what its code should be. */
