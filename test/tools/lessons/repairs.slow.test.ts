@@ -131,7 +131,7 @@ const moreRepairs: readonly Repair[] = [
   [
     'e2',
     '3',
-    'docker swarm init --force-new-cluster; lab wait 30s; docker service scale -d web=4',
+    `docker swarm init --force-new-cluster; lab wait 30s; ${update} --replicas 4 --constraint-add node.hostname==worker1 web`,
     ['single manager', 'single machine'],
   ],
   [
