@@ -11,13 +11,21 @@ const limit = 'db.running >= 1 within 5s';
 const workload = 'the workload succeeds';
 
 describe('for generated tests, the verdicts equal those of the original run', inBothTiers, () => {
-  const numbers = cases([12], [1, 3, 4, 10, ...caseSeeds(0, 8)]);
-  test.each(numbers.map(generateTest))('$name: $faults', async ({ script, faults }) => {
+  const tests = [
+    ...cases([12], [1, 3, 4, 10]).map((number) => ({ ...generateTest(number), isDrawn: false })),
+    ...caseSeeds(0, 8).map((number) => ({ ...generateTest(number), isDrawn: true })),
+  ];
+  test.each(tests)('$name: $faults', async ({ script, faults, isDrawn }) => {
     const folder = new Folder();
     const { code } = await folder.export('a.sh', script, { faults });
     const { exitCode, output } = await folder.simulate(`${script.split('\n')[1]}\n${confirm}`);
-    expect(output).toContain('Confirmed: 2 of 2');
-    expect(exitCode).toBe(code);
+    // The exported script has its own timing. It can get the other verdict, if the prediction warns of that.
+    if (isDrawn && output.includes('Not confirmed: 1 of 2')) {
+      expect(output).toMatch(/swarmlab: .* with [1-6] of 6 other seeds/);
+    } else {
+      expect(output).toContain('Confirmed: 2 of 2');
+      expect(exitCode).toBe(code);
+    }
   });
 });
 
