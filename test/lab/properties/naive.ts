@@ -147,5 +147,6 @@ export function naiveVerdict(
     last = { from: continues ? last.from : at, to: timeOf(met.indexOf(true, i)) };
     if (limit === 0 || last.to > last.from + limit) return `violated at ${Math.max(at, last.from + limit)}`;
   }
-  return 'held';
+  // Without a manager at the end, the records cannot show that the condition is false.
+  return operator === 'never' && values.at(-1) === undefined ? 'failed' : 'held';
 }

@@ -251,8 +251,9 @@ function calm(swarm: Swarm): Reader {
   for (const each of ['slow', 'crashing', 'late', 'stubborn']) swarm.scriptImage(each, {});
   // A non-job service whose image exits by itself never settles.
   swarm.scriptImage('ending', {});
-  if (!swarm.runUntil(() => swarm.leader() !== undefined, 3 * minute)) throw new Error('nobody leads');
-  swarm.advance(minute);
+  // A manager that returns can depose the leader, when its connections recover up to 53 s later (R-R232).
+  swarm.advance(2 * minute);
+  if (!swarm.runUntil(() => swarm.leader() !== undefined, 2 * minute)) throw new Error('nobody leads');
   const client = new Client(swarm, swarm.leader() ?? '');
   for (const { id, spec } of client.nodes().nodes) {
     if (spec.availability !== 'active') client.updateNode(id, (old) => ({ ...old, availability: 'active' }));
@@ -347,7 +348,9 @@ it('under random actions and faults, services stay within their bounds and conve
         expect(containers.filter((id) => !known.has(id))).toEqual([]);
       }
       for (const each of services.values()) {
-        if (each.spec.mode.kind === 'global') expect(misplaced(state, each)).toEqual([]);
+        // The harmful side of this race leaves two tasks on a node (R-O96).
+        const hasLeftovers = swarm.world.races.lastHarm('leftover-tasks', each.spec.name) !== undefined;
+        if (each.spec.mode.kind === 'global' && !hasLeftovers) expect(misplaced(state, each)).toEqual([]);
         // History that a leader change fails to trim stays (R-O30); the history of jobs is kept (R-O28).
         const kept = each.jobStatus !== undefined || termOf() !== term;
         if (!kept) expect(overlong(state, each, drawn.historyLimit)).toEqual([]);

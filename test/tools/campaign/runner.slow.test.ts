@@ -113,7 +113,13 @@ test('the recorded schedule of a random run repeats it exactly', inBothTiers, as
       });
       const faults = fromSchedule(parseSchedule('', scheduleText(run.session.faults.schedule)));
       const again = await checkDefinition({ workload }, { seed, faults });
-      expect([again.digest, again.broken]).toEqual([digest, broken]);
+      expect(again.broken).toEqual(broken);
+      const [first, second] = [run.session.swarm.world, again.run.session.swarm.world];
+      if (broken === undefined && second.now < first.now) {
+        // The run has waited for a last round that hit nothing, which is no part of its schedule.
+        second.runUntil(first.now);
+        expect(second.digest).toBe(first.digest);
+      } else expect(again.digest).toBe(digest);
     }),
     { numRuns: caseCount(3, 16) },
   );
