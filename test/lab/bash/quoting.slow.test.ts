@@ -69,7 +69,7 @@ const word = fc
     { minLength: 1, maxLength: 3 },
   )
   .map((parts) => parts.join('') || "''");
-/** As in docs/guides/scripts.md. */
+/** Words that are known to differ from bash. */
 const knownDifferences = [
   /^echo.*\$#/s,
   /^echo.*\$'(?:[^'\\]|\\[^'"])*(?:"|\\['"])/s,

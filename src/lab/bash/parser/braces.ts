@@ -22,13 +22,18 @@ export function withBraces(word: WordNode): WordNode {
     const group = open.at(-1);
     if (sign === '{') open.push({ ended: [], current: [] });
     else if (sign === ',' && group !== undefined) group.ended.push(group.current.splice(0));
-    else if (sign === '}' && group !== undefined) {
+    else if (sign === '}' && group !== undefined && (open.length > 1 || endsOutermost(group, parts))) {
       open.pop();
       add(closed(group));
     } else add([part]);
   }
   add(open.splice(0).flatMap(asWritten));
   return { ...word, parts };
+}
+
+/** Bash reads on until it has seen a comma or a range, so `{a}b,c}` is `a}b` and `c`. A leading `{}` is text. */
+function endsOutermost({ ended, current }: Group, before: readonly Part[]): boolean {
+  return ended.length > 0 || rangeOf(current) !== undefined || before.length + current.length === 0;
 }
 
 function splitAtSigns(part: Part): readonly Part[] {
