@@ -29,10 +29,13 @@ const plans: fc.Arbitrary<Plan> = fc.record({
   steps: fc.array(fc.tuple(action, fc.constantFrom(1, 8, 25)), { minLength: 1, maxLength: 3 }),
 });
 
+/** In seconds, before the gap of the first step. */
+const firstStepAfter = 3;
+
 function run({ seed, behaviour, steps }: Plan, ...first: string[]) {
   const create = `lab image nginx:1 ${behaviour}; docker service create -d --name web --replicas 2 -p 80:80 nginx:1`;
   const lines = [...first, create].map((line): Line => ['0s', line]);
-  let time = 3;
+  let time = firstStepAfter;
   for (const [line, gap] of steps) {
     time += gap;
     lines.push([`${time}s`, line]);
@@ -50,13 +53,20 @@ test(
       fc.constantFrom(...silent, 'web responds'),
       async (plan, condition) => {
         const { properties } = await run(plan, `lab measure '${condition}'`);
-        const [{ outages, longest } = expect.unreachable()] = properties.meters.map((meter) => meter.read());
+        const [{ outages, longest, firstTrueAfter = 0 } = expect.unreachable()] = properties.meters.map(
+          (meter) => meter.read(),
+        );
         const isOver = outages.every((outage) => outage.isOver);
+        // Only a property joins the outages of a crash loop, and counts the rest of a start that a fault has met.
+        const isStricter =
+          plan.behaviour.includes('--exit') || firstTrueAfter > firstStepAfter + (plan.steps[0]?.[1] ?? 0);
         // The limits are the nearest milliseconds on both sides of the longest outage.
         const limits = isOver ? [Math.ceil(1000 * longest) - 1, Math.floor(1000 * longest) + 1] : [60_000];
         for (const limit of limits.filter((each) => each > 0)) {
+          const isLonger = !isOver || 1000 * longest > limit;
+          if (!isLonger && isStricter) continue;
           const limited = await run(plan, `lab property 'always ${condition} within ${limit}ms'`);
-          expect(limited.properties.hasFailed, `${limit} ms`).toBe(!isOver || 1000 * longest > limit);
+          expect(limited.properties.hasFailed, `${limit} ms`).toBe(isLonger);
           seen.add(limited.properties.hasFailed);
         }
       },
