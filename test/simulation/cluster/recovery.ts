@@ -58,6 +58,8 @@ function restoreLeader(swarm: Swarm): boolean {
 
 /** The operator's repair of machines that are in no swarm or in another one, and of nodes that are gone. */
 function reunite(swarm: Swarm): void {
+  // An engine that was still stopping at the first repair is down by now.
+  clearFaults(swarm);
   restoreLeader(swarm);
   const leader = swarm.leader();
   const manager = leader === undefined ? undefined : swarm.managerOf(leader);
