@@ -44,6 +44,11 @@ test.each([
     'http://*=php pattern=\\.php$; http://*=php exact; http://*=',
   ],
   [`server { location ~ ^/a(b+)+c { ${pass} } }`, 'http://*/a=app unknown; http://*='],
+  // nginx 1.31 answers the failed request with the redirect of its error page.
+  [
+    'server { location = /e { return 301 /a; } location / { error_page 502 /e; set $to app; proxy_pass http://$to; } }',
+    'http://*/e= status=301 exact unknown; http://*=app status=502 unknown',
+  ],
   [site(`proxy_connect_timeout 2; ${pass}`), 'http://*=app connect=2s'],
   [site(`auth_basic "Staff"; ${pass}`), 'http://*=app'],
   [site(`auth_request /gate; ${pass}`), 'http://*=app unknown'],

@@ -33,12 +33,19 @@ export function handlingOf(location: Location, visit: Visit, redirects = 0): Han
   );
   const isForwarded = handling.hosts.length > 0 && handling.status === undefined;
   const errorPages = isForwarded ? [] : inherited(scopes, 'error_page');
+  const leadsToRedirect = ({ args }: Directive): boolean => {
+    if (!args.includes(String(handling.status)) || redirects >= maxInternalRedirects) return false;
+    const page = locationAt(server, args.at(-1) ?? '');
+    const status = (page && handlingOf(page, visit, redirects + 1).status) ?? 0;
+    return status >= 300 && status < 400;
+  };
   const firstDoubt = [
     doubt,
     ...unmodelled,
     ...(result === undefined ? restrictionsOf(scopes) : []),
     // An `error_page` with `=`, a named location or a URL can replace nginx's own response with any other.
     ...errorPages.filter(({ args }) => args.some((word) => /^(?:=|@|https?:)/.test(word))),
+    ...errorPages.filter(leadsToRedirect),
     isVague ? innermost : undefined,
   ].find(Boolean);
   return firstDoubt ? { ...handling, doubt: notUnderstood(firstDoubt) } : handling;
