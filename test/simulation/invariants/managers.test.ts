@@ -372,6 +372,24 @@ describe(leaderLease.name, () => {
   });
 });
 
+test.each([false, true])('a heartbeat starts a grace period, unless its node is removed: %s', (isRemoved) => {
+  const swarm = Swarm.create('silence', ordinaryCluster(1, 0));
+  assembleSwarm(swarm);
+  const manager = managerOf(swarm, 'manager1');
+  const { dispatcher } = defined(manager.leadership?.reactors);
+  const { nodeId } = manager.self;
+  const known = defined(dispatcher.nodes.get(nodeId));
+  const { checks, result } = standaloneChecks(swarm, heartbeatTimeout);
+  checks.sessions?.(manager);
+  if (isRemoved) known.removed = true;
+  // The checks see no later heartbeat, so the node seems to be silent.
+  checks.called?.({ method: 'dispatcher.heartbeat', nodeId, sessionId: defined(known.session).id }, manager);
+  delete known.removed;
+  swarm.advance(20 * second);
+  checks.leaderTick?.(manager, 'manager1');
+  expect(result.broken).toBe(!isRemoved);
+});
+
 test(removedMembers.name, () => {
   const swarm = Swarm.create('removed', ordinaryCluster(1, 0));
   assembleSwarm(swarm);

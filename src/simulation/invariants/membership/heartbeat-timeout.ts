@@ -144,7 +144,9 @@ export const heartbeatTimeout: Invariant = {
         if (dispatcher === undefined || leader === undefined || leader.term !== manager.leadership?.term)
           return;
         const { nodeId, sessionId: session } = call;
-        if (dispatcher.nodes.get(nodeId)?.session?.id !== session) return;
+        const known = dispatcher.nodes.get(nodeId);
+        // The heartbeat of a removed node is refused, so its last grace period runs on.
+        if (known?.session?.id !== session || known.removed) return;
         const { period } = dispatcher;
         leader.contacts.set(nodeId, { session, at: world.now, mayBeEarlier: false, period });
         leader.nextDeadline = Math.min(leader.nextDeadline, world.now + gracePeriods * period);
