@@ -6,6 +6,7 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { transformWithOxc } from 'vite';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
+import { tierSettings } from '../support/tiers.ts';
 import { heapFlags } from './cpu-limit.ts';
 import type { Baseline } from './probes.ts';
 import { type Files, makeBuildFolder, root, sources } from './sources.ts';
@@ -71,6 +72,8 @@ export async function runTests(cpuLimits: ReadonlyMap<string, number>, edited: F
         log,
       },
     },
+    // Without the filter of a tier, because any test may catch a mutant.
+    tags: tierSettings.tags,
     sequence: { sequencer: GivenOrder },
     testTimeout,
     hookTimeout: testTimeout,
