@@ -5,9 +5,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Size } from '../../sim-scenarios/large/swarm3k.ts';
+import { besideBase, buildOfBase, cpuTime } from './base-release.ts';
 import type { BenchRow } from './budget.ts';
 import { measureCommand, type Usage, usageText } from './cli-run.ts';
-import { heapOperationSeconds } from './hold.ts';
 import { isSmall, sized } from './size.ts';
 
 const cli = 'dist/cli.js';
@@ -18,17 +18,14 @@ const compiled = new URL('../../sim-scenarios/large/swarm3k.js', import.meta.url
 const rounds = sized(3, 1);
 const tiny = { workers: 2, tasks: 70 };
 
+/** Most of the time is spent waiting for memory, so a heap that fits in the cache would be no reference. */
 export async function benchSwarm3k(): Promise<BenchRow[]> {
+  const started = isSmall ? 1 : cpuTime(buildOfBase(), [process.execPath, cli, 'run', swarm3k]);
   const { cpu, memory } = isSmall ? measureWorkload(base) : measureCommand(cli, ['run', swarm3k]);
-  const operations = Math.round(cpu / heapOperationSeconds() / 1e6);
+  const before = await started;
+  const figure = `${cpu.toFixed(0)} s, was ${before.toFixed(0)} s`;
   return [
-    {
-      name: 'swarm3k: 4700 workers, 70000 tasks',
-      figure: `${cpu.toFixed(1)} s`,
-      ratio: `${operations} million heap operations`,
-      value: operations,
-      kind: 'relative cost',
-    },
+    besideBase('swarm3k: 4700 workers, 70000 tasks', figure, cpu / before),
     {
       name: 'swarm3k: peak memory',
       figure: `${memory.toFixed(0)} MB`,

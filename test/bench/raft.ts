@@ -1,125 +1,47 @@
-// Committing entries one at a time through an in-process pump of 3, 5 and 7 nodes with storage in memory, as
-// heap operations. etcd's library in Go takes 12.4, 20 and 34 microseconds an entry on a machine where a heap
-// operation takes 0.25.
+// The time to commit an entry on 3, 5 and 7 nodes, beside the Raft of release 1.0.0. The machine's speed changes
+// from second to second, so the two take turns of about a millisecond.
 
-import { Bench } from 'tinybench';
-import {
-  advance,
-  campaign,
-  compact,
-  type Entry,
-  type Environment,
-  type HardState,
-  hasReady,
-  keepSnapshot,
-  lastIndex,
-  propose,
-  type RaftState,
-  restart,
-  SWARM_CONFIG,
-  step,
-  takeReady,
-  termAt,
-  votersOnly,
-} from '../../src/simulation/raft/index.ts';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { besideBase, buildOfBase } from './base-release.ts';
 import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
+import type * as Pump from './raft-pump.ts';
+import { ENTRIES } from './raft-pump.ts';
+import { isSmall, sized } from './size.ts';
 
-const SIZES = [3, 5, 7];
+const turns = sized(2_000, 2);
 
-/** Entries in one call of a pump. */
-const ENTRIES = 200;
-
-const PAYLOAD = 'x'.repeat(100);
-
-/** Entries applied since the last snapshot that make a node compact its log (R-R6). */
-const SNAPSHOT_INTERVAL = 10_000;
-
-const ENVIRONMENT: Environment<string> = { random: (bound) => bound - 1, sizeOf: (data) => data.length };
-
-/** A node and its disk: an array. */
-interface Host {
-  readonly raft: RaftState<string, string>;
-  stored: Entry<string>[];
-  hardState: HardState | null;
+/** Each build gets its own copy of the pump, because V8 optimizes code for the objects that it has seen. */
+async function pumpOf(build: string, nodes: number): Promise<() => void> {
+  const library: Pump.Library = await import(pathToFileURL(join(build, 'dist/raft/index.js')).href);
+  const { pump }: typeof Pump = await import(`./raft-pump.js?${encodeURIComponent(build)}`);
+  return pump(library, nodes);
 }
 
-/** Elects a leader among `count` nodes and returns a function that commits ENTRIES entries on all of them. */
-function pump(count: number): () => void {
-  const ids = Array.from({ length: count }, (_, position) => position + 1);
-  const snapshot = { index: 1, term: 1, configuration: votersOnly(ids), data: '' };
-  const hosts = ids.map((id): Host => {
-    const durable = { id, config: SWARM_CONFIG, hardState: null, snapshot, entries: [] };
-    return { raft: restart<string, string>(durable, ENVIRONMENT), stored: [], hardState: null };
-  });
-  const leader = hosts[0]?.raft;
-  if (leader === undefined) throw new Error('no nodes');
-  campaign(leader, ENVIRONMENT);
-  settle(hosts);
-  return () => {
-    for (let done = 0; done < ENTRIES; done += 1) {
-      propose(leader, ENVIRONMENT, PAYLOAD);
-      settle(hosts);
-    }
-    for (const { raft } of hosts) {
-      if (raft.log.applied !== lastIndex(leader.log)) throw new Error(`node ${raft.id} lags behind`);
-    }
-  };
-}
-
-/** Processes rounds and delivers their messages until nothing is left to do. */
-function settle(hosts: readonly Host[]): void {
-  for (let busy = true; busy; ) {
-    busy = false;
-    for (const host of hosts) {
-      if (!hasReady(host.raft)) continue;
-      busy = true;
-      const ready = takeReady(host.raft, ENVIRONMENT);
-      for (const entry of ready.entries) host.stored.push(entry);
-      if (ready.hardState !== null) host.hardState = ready.hardState;
-      for (const message of ready.messages) {
-        const to = hosts[message.to - 1];
-        if (to !== undefined) step(to.raft, ENVIRONMENT, message);
-      }
-      advance(host.raft, ENVIRONMENT);
-      compactIfDue(host);
+/** The median time of a call of each function, in microseconds. */
+function mediansOf(calls: readonly (() => void)[]): number[] {
+  const measured = calls.map((call) => ({ call, times: new Float64Array(turns) }));
+  for (let turn = 0; turn < turns; turn += 1) {
+    for (const { call, times } of measured) {
+      const start = performance.now();
+      call();
+      times[turn] = (performance.now() - start) * 1_000;
     }
   }
+  return measured.map(({ times }) => times.sort()[turns / 2] ?? Number.NaN);
 }
 
-function compactIfDue(host: Host): void {
-  const { raft } = host;
-  const { applied, baseIndex } = raft.log;
-  if (applied - baseIndex < SNAPSHOT_INTERVAL) return;
-  const term = termAt(raft.log, applied);
-  keepSnapshot(raft, { index: applied, term, configuration: raft.configuration, data: '' });
-  compact(raft, applied);
-  host.stored = [];
-}
-
-/** Measures the pumps against the heap, in one run. */
 export async function benchRaft(): Promise<BenchRow[]> {
-  const bench = new Bench({ time: 1_000, warmupTime: 300 });
-  bench.add('heap', heapReference());
-  for (const nodes of SIZES) bench.add(`raft ${nodes}`, pump(nodes));
-  await bench.run();
-  const heapOperation = medianOf(bench, 'heap') / OPERATIONS;
-  return SIZES.map((nodes) => {
-    const entry = medianOf(bench, `raft ${nodes}`) / ENTRIES;
-    const taken = entry / heapOperation;
-    return {
-      name: `raft: commit an entry on ${nodes} nodes`,
-      figure: `${(entry * 1_000).toFixed(2)} µs`,
-      ratio: `${taken.toFixed(1)} heap operations`,
-      value: taken,
-      kind: 'relative cost',
-    };
-  });
-}
-
-/** The median time of a task's call, in milliseconds. */
-function medianOf(bench: Bench, name: string): number {
-  const result = bench.getTask(name)?.result;
-  if (result === undefined || !('latency' in result)) throw new Error(`${name} was not measured`);
-  return result.latency.p50;
+  // A shallow clone lacks the base.
+  const base = isSmall ? '.' : buildOfBase();
+  const rows: BenchRow[] = [];
+  for (const nodes of [3, 5, 7]) {
+    const calls = [await pumpOf('.', nodes), await pumpOf(base, nodes), heapReference()];
+    const [now = 0, before = 0, heap = 0] = mediansOf(calls);
+    // Heap operations relate the time to etcd's, which was measured on another machine.
+    const figure = `${(now / ENTRIES / (heap / OPERATIONS)).toFixed(0)} heap operations`;
+    rows.push(besideBase(`raft: commit an entry on ${nodes} nodes`, figure, now / before));
+  }
+  return rows;
 }

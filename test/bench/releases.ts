@@ -1,24 +1,20 @@
 // CPU times beside those of release 1.0.0. The two commands run side by side, so that both meet the same machine.
 
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { text } from 'node:stream/consumers';
+import { besideBase, buildOfBase, cpuTime } from './base-release.ts';
 import type { BenchRow } from './budget.ts';
 import { isSmall, sized } from './size.ts';
 
 interface Comparison {
   /** It runs in the folder of each build. */
   readonly command: () => readonly string[];
-  /** The budget, as a share of the base's time. Default: 1.15. */
+  /** The budget, as a share of the base's time, if it is not the usual one. */
   readonly atMost?: number;
   /** Short runs vary most, so they are repeated. Default: 1. */
   readonly rounds?: number;
 }
 
-/** Release 1.0.0. A base that moved with each release would hide how the regressions add up. */
-const commit = '1e61777c';
 const swarmlab = [process.execPath, 'dist/cli.js'];
 const sites = resolve('test/bench/eight-sites.yml');
 
@@ -38,9 +34,6 @@ function written(name: string, text: string): string {
   writeFileSync(file, text);
   return file;
 }
-
-const largeSwarm = `import { workload } from './sim-scenarios/large/swarm3k.js';
-export default workload(${JSON.stringify(sized({ workers: 2000, tasks: 28000, services: 7 }, { workers: 2, tasks: 7, services: 7 }))});`;
 
 const smallScript = 'lab cluster --managers 1 --workers 2\ndocker service create -q --name web nginx';
 
@@ -94,63 +87,19 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     rounds: 3,
   },
   tour: { command: () => ['npm', 'start'], rounds: 5 },
-  large: { command: () => [...swarmlab, 'run', written('large-swarm.mjs', largeSwarm)] },
 };
 
 export const releaseSuites = Object.entries(comparisons).map(
   ([name, comparison]) => [`releases/${name}`, () => compare(name, comparison)] as const,
 );
 
-async function compare(
-  name: string,
-  { command, atMost = 1.15, rounds = 1 }: Comparison,
-): Promise<BenchRow[]> {
+async function compare(name: string, { command, atMost, rounds = 1 }: Comparison): Promise<BenchRow[]> {
   const words = command();
   // A shallow clone lacks the base.
   const [before, now] = await Promise.all([
     isSmall ? 1 : cpuTime(buildOfBase(), words, rounds),
     cpuTime('.', words, sized(rounds, 1)),
   ]);
-  return [
-    {
-      name: `releases: ${name}, beside 1.0.0`,
-      figure: `${now.toFixed(1)} s, was ${before.toFixed(1)} s`,
-      ratio: `${(now / before).toFixed(2)} times the CPU time`,
-      value: now / before,
-      kind: { atMost },
-    },
-  ];
-}
-
-/** Builds the base once, with the packages of its own lock file. */
-function buildOfBase(): string {
-  const folder = resolve('build/releases', commit);
-  const stamp = `${folder}/dist/complete`;
-  if (existsSync(stamp)) return folder;
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  const input = execFileSync('git', ['archive', commit, '.', ':!test'], { maxBuffer: 2 ** 30 });
-  execFileSync('tar', ['-x'], { cwd: folder, input });
-  execFileSync('npm', ['ci', '--ignore-scripts', '--silent'], { cwd: folder });
-  execFileSync('node_modules/.bin/vite', ['build', '--logLevel', 'error'], { cwd: folder });
-  // A build that fails leaves a part of its output behind.
-  writeFileSync(stamp, '');
-  return folder;
-}
-
-/** The least of all rounds, in seconds. Bash measures it, because that includes the processes that npm starts. */
-async function cpuTime(cwd: string, words: readonly string[], rounds: number): Promise<number> {
-  const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
-  const env = { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C' };
-  let least = Number.POSITIVE_INFINITY;
-  for (let round = 0; round < rounds; round++) {
-    const child = spawn('bash', ['-c', script, 'bash', ...words], { cwd, env });
-    const [errors, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
-    // A search that finds a violation exits with 1.
-    if (status > 1 || errors.includes('internal error'))
-      throw new Error(`${words.join(' ')} exited with ${status} in ${cwd}: ${errors}`);
-    const [user, system] = errors.trim().split(/\s/).slice(-2);
-    least = Math.min(least, Number(user) + Number(system));
-  }
-  return least;
+  const figure = `${now.toFixed(1)} s, was ${before.toFixed(1)} s`;
+  return [besideBase(`releases: ${name}`, figure, now / before, atMost)];
 }

@@ -1,0 +1,51 @@
+// Release 1.0.0 as a reference. It does the same work as the current build at the same time, so a busy processor,
+// cache or memory slows both down alike.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { BenchRow } from './budget.ts';
+
+/** A base that moved with each release would hide how the regressions add up. */
+const commit = '1e61777c';
+
+/** @param share the current build's time, divided by that of the base */
+export function besideBase(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
+  const ratio = `${share.toFixed(2)} times the CPU time`;
+  return { name: `${name}, beside 1.0.0`, figure, ratio, value: share, kind: { atMost } };
+}
+
+/** Builds the base once, with the packages of its own lock file. */
+export function buildOfBase(): string {
+  const folder = resolve('build/releases', commit);
+  const stamp = `${folder}/dist/complete`;
+  if (existsSync(stamp)) return folder;
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  const input = execFileSync('git', ['archive', commit, '.', ':!test'], { maxBuffer: 2 ** 30 });
+  execFileSync('tar', ['-x'], { cwd: folder, input });
+  execFileSync('npm', ['ci', '--ignore-scripts', '--silent'], { cwd: folder });
+  execFileSync('node_modules/.bin/vite', ['build', '--logLevel', 'error'], { cwd: folder });
+  // A build that fails leaves a part of its output behind.
+  writeFileSync(stamp, '');
+  return folder;
+}
+
+/** The least of all rounds, in seconds. Bash measures it, because that includes the processes that npm starts. */
+export async function cpuTime(cwd: string, words: readonly string[], rounds = 1): Promise<number> {
+  const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
+  const env = { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C' };
+  let least = Number.POSITIVE_INFINITY;
+  for (let round = 0; round < rounds; round++) {
+    const child = spawn('bash', ['-c', script, 'bash', ...words], { cwd, env });
+    const [errors, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+    // A search that finds a violation exits with 1.
+    if (status > 1 || errors.includes('internal error'))
+      throw new Error(`${words.join(' ')} exited with ${status} in ${cwd}: ${errors}`);
+    const [user, system] = errors.trim().split(/\s/).slice(-2);
+    least = Math.min(least, Number(user) + Number(system));
+  }
+  return least;
+}
