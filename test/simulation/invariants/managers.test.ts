@@ -380,10 +380,14 @@ test.each([false, true])('a heartbeat starts a grace period, unless its node is 
   const { nodeId } = manager.self;
   const known = defined(dispatcher.nodes.get(nodeId));
   const { checks, result } = standaloneChecks(swarm, heartbeatTimeout);
-  checks.sessions?.(manager);
+  checks.sessions?.(manager, 'manager1');
   if (isRemoved) known.removed = true;
   // The checks see no later heartbeat, so the node seems to be silent.
-  checks.called?.({ method: 'dispatcher.heartbeat', nodeId, sessionId: defined(known.session).id }, manager);
+  checks.called?.(
+    { method: 'dispatcher.heartbeat', id: 1, nodeId, sessionId: defined(known.session).id },
+    manager,
+    'manager1',
+  );
   delete known.removed;
   swarm.advance(20 * second);
   checks.leaderTick?.(manager, 'manager1');
