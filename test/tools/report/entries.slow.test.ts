@@ -33,7 +33,9 @@ describe('a command that fails under a fault', () => {
   test.each([activate, `${activate} 2>/dev/null || true`])('is the cause: %s', async (line) => {
     const text = unwrapped((await run(script(line, 'docker service ls; true'), { faults })).text);
     expect(text).toContain('web runs 0 of 1 tasks: web.1 waits for a node, because worker1 is drained.');
-    expect(text).toMatch(new RegExp(`cause \\S+ line 7: this command failed .*?: ${activate} .* fix Check`));
+    expect(text).toMatch(
+      new RegExp(`cause \\S+ line 7: this command failed .*?: ${activate} .* advice Check`),
+    );
   });
 
   test('is not the cause if the run fails without it', async () => {
