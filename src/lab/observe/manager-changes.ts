@@ -1,6 +1,8 @@
 // A counter for observers of the managers: of who runs, who leads, and what their store holds.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmTypes } from '../../simulation/cluster/types.ts';
+import type { SimEvent } from '../../simulation/sim/event.ts';
 
 const counters = new WeakMap<Swarm, ManagerChanges>();
 
@@ -9,6 +11,7 @@ export class ManagerChanges {
   #managers = 0;
   #leader: string | undefined;
   #startsAndStops = 0;
+  #isStale = true;
 
   static of(swarm: Swarm): ManagerChanges {
     const counter = counters.get(swarm) ?? new ManagerChanges(swarm);
@@ -18,15 +21,32 @@ export class ManagerChanges {
 
   private constructor(swarm: Swarm) {
     this.#swarm = swarm;
+    swarm.watch({
+      event: ({ body }) => {
+        this.#isStale ||= !isDataPlane(body);
+      },
+    });
   }
 
+  /** Do not read it while an event is being handled. */
   get version(): number {
-    // A daemon that shuts down stops its manager, and Raft steps down, before the swarm notes any change.
+    if (this.#isStale) this.#refresh();
+    return this.#swarm.changes + this.#startsAndStops;
+  }
+
+  /** A daemon that shuts down stops its manager, and Raft steps down, before the swarm notes any change. */
+  #refresh(): void {
     const managers = this.#swarm.managers().length;
     const leader = this.#swarm.leader();
     if (managers !== this.#managers || leader !== this.#leader) this.#startsAndStops += 1;
     this.#managers = managers;
     this.#leader = leader;
-    return this.#swarm.changes + this.#startsAndStops;
+    this.#isStale = false;
   }
+}
+
+/** The most frequent events of gossip and requests, in which no manager takes part. */
+function isDataPlane(body: SimEvent<SwarmTypes>['body']): boolean {
+  if (body.kind === 'agent.network') return body.what === 'probe' || body.what === 'news';
+  return body.kind === 'gossip.ping' || body.kind === 'gossip.pong' || body.kind === 'requests.alarm';
 }

@@ -91,20 +91,9 @@ export class Quiescence {
   #check(now: number): boolean {
     const swarm = this.#swarm;
     const state = swarm.state();
-    const updating = state?.list('service').filter(isUpdating) ?? [];
-    const pause = Math.max(0, ...updating.map(longestPause));
-    const updatedTasks = updating.flatMap(({ id, specVersion }) =>
-      (state?.tasksOfService(id) ?? []).filter(
-        (task) => task.specVersion === specVersion && task.desiredState <= TaskState.Running,
-      ),
-    ).length;
-    if (updatedTasks !== this.#updatedTasks || swarm.hasScheduledInputs) this.#busySince = now + pause;
-    this.#updatedTasks = updatedTasks;
-
-    const versions = [swarm.world.struck, ...swarm.managers().map(([, { store }]) => store.version)].join();
-    const containers = swarm.machines.flatMap(({ name }) =>
-      swarm.world.isPaused(name) ? [] : [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])],
-    );
+    const pause = this.#followUpdates(state, now);
+    const versions = `${swarm.world.struck} ${swarm.managers().map(([, { store }]) => store.version)}`;
+    const containers = containersOfAwakeMachines(swarm);
     const awaited = containers.filter(({ startedAt }) => startedAt >= this.#awaitsExitsFrom);
     const isPending =
       versions !== this.#versions ||
@@ -116,25 +105,55 @@ export class Quiescence {
     this.#versions = versions;
     if (isPending) {
       this.#quietSince = now;
-      this.#wakeAt = awaited
-        .flatMap(({ commands }) => [...(commands?.table.processes.values() ?? [])])
-        .map(({ waiting }) => waiting?.until ?? 0)
-        .reduce((latest, until) => (until > now + longestSleep ? latest : Math.max(latest, until)), 0);
+      this.#wakeAt = lastWakeup(awaited, now);
     }
     const quietFor = now - this.#quietSince;
-    // A leader without a quorum steps down only after up to two election timeouts.
-    const stepDownTime = 2 * slowestTicks(swarm.machines).electionTick * second;
-    // A health check notices a change only at its next run.
     return (
-      quietFor >= Math.max(quietPeriod, stepDownTime) + pause &&
+      quietFor >= quietPeriod + pause &&
+      // A leader without a quorum steps down only after up to two election timeouts.
+      quietFor >= 2 * slowestTicks(swarm.machines).electionTick * second + pause &&
       now > this.#wakeAt + second &&
       quietFor > balancerCatchUpTime(swarm) &&
-      containers.every(({ proxy }) => proxy === undefined || quietFor > catchUpTime(proxy)) &&
-      containers.every(
-        ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
-      )
+      containers.every((container) => hasCaughtUp(container, quietFor))
     );
   }
+
+  /** Notes the progress of the updates, and returns the longest time for which one of them may rest. */
+  #followUpdates(state: Reader | undefined, now: number): number {
+    let pause = 0;
+    let updatedTasks = 0;
+    for (const service of state?.list('service').filter(isUpdating) ?? []) {
+      pause = Math.max(pause, longestPause(service));
+      for (const task of state?.tasksOfService(service.id) ?? [])
+        if (task.specVersion === service.specVersion && task.desiredState <= TaskState.Running)
+          updatedTasks += 1;
+    }
+    if (updatedTasks !== this.#updatedTasks || this.#swarm.hasScheduledInputs) this.#busySince = now + pause;
+    this.#updatedTasks = updatedTasks;
+    return pause;
+  }
+}
+
+function containersOfAwakeMachines(swarm: Swarm): readonly Container[] {
+  const containers: Container[] = [];
+  for (const { name } of swarm.machines) {
+    const agent = swarm.world.isPaused(name) ? undefined : swarm.memoryOf(name)?.agent;
+    if (agent !== undefined) for (const container of agent.containers.values()) containers.push(container);
+  }
+  return containers;
+}
+
+function lastWakeup(containers: readonly Container[], now: number): number {
+  return containers
+    .flatMap(({ commands }) => [...(commands?.table.processes.values() ?? [])])
+    .map(({ waiting }) => waiting?.until ?? 0)
+    .reduce((latest, until) => (until > now + longestSleep ? latest : Math.max(latest, until)), 0);
+}
+
+/** A health check notices a change only at its next run. */
+function hasCaughtUp({ proxy, healthCheck: check }: Container, quietFor: number): boolean {
+  if (proxy !== undefined && quietFor <= catchUpTime(proxy)) return false;
+  return check === undefined || quietFor >= check.interval + check.timeout;
 }
 
 /** A proxy learns of a change at its next poll, and then checks the new backends. Requests need a moment to show that. */

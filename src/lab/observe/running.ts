@@ -70,6 +70,10 @@ function lingeringOn(world: SwarmWorld, machine: string): readonly string[] {
   return services;
 }
 
+function isSame(known: RunningContainer | undefined, found: RunningContainer): known is RunningContainer {
+  return known?.container === found.container && known.isHealthy === found.isHealthy;
+}
+
 interface ServiceContainers {
   readonly members: Set<RunningContainer>;
   healthy: number;
@@ -187,33 +191,48 @@ export class ContainerTracker {
   }
 
   #refresh(): void {
+    if (this.#staleMachines.size > 0 || this.#swarm.world.struck !== this.#struck) this.#scanStale();
+  }
+
+  #scanStale(): void {
     const { world, machines } = this.#swarm;
     if (world.struck !== this.#struck) for (const { name } of machines) this.#scan(name);
     else for (const host of this.#staleMachines) if (this.#byMachine.has(host)) this.#scan(host);
     this.#struck = world.struck;
-    if (this.#staleMachines.size > 0) this.#staleMachines.clear();
+    this.#staleMachines.clear();
   }
 
   #scan(machine: string): void {
-    const before = this.#byMachine.get(machine) ?? [];
-    const after = runningContainersOn(this.#swarm.world, machine).map((each, i) => {
-      const known = before[i];
-      return known?.container === each.container && known.isHealthy === each.isHealthy ? known : each;
-    });
-    this.#byMachine.set(machine, after);
-    const lingering = lingeringOn(this.#swarm.world, machine);
-    for (const service of this.#lingering.get(machine) ?? []) this.#containersOf(service).lingering -= 1;
-    for (const service of lingering) this.#containersOf(service).lingering += 1;
-    if (lingering.length !== (this.#lingering.get(machine)?.length ?? 0)) this.#version += 1;
-    this.#lingering.set(machine, lingering);
-    for (const { container } of after) {
+    const before = this.#byMachine.get(machine);
+    const found = runningContainersOn(this.#swarm.world, machine);
+    const isUnchanged = before?.length === found.length && found.every((each, i) => isSame(before[i], each));
+    for (const each of isUnchanged ? before : this.#replace(machine, found)) {
+      const { container } = each;
       if (container.lacks !== undefined) this.#lacking.add(container);
       else if (this.#lacking.delete(container)) this.#version += 1;
+      if (each.isHealthy && container.stopping !== undefined) this.#noteStop(each);
     }
-    for (const [i, each] of before.entries()) if (after[i] !== each) this.#update(each, -1);
-    for (const [i, each] of after.entries()) if (before[i] !== each) this.#update(each, 1);
-    for (const each of after)
-      if (each.isHealthy && each.container.stopping !== undefined) this.#noteStop(each);
+    const lingering = lingeringOn(this.#swarm.world, machine);
+    if (lingering.length > 0 || this.#lingering.get(machine)?.length)
+      this.#replaceLingering(machine, lingering);
+  }
+
+  /** Returns the machine's new list, in which a container that has not changed keeps its entry. */
+  #replace(machine: string, found: readonly RunningContainer[]): readonly RunningContainer[] {
+    const before = this.#byMachine.get(machine) ?? [];
+    const after = found.map((each, i) => (isSame(before[i], each) ? before[i] : each));
+    this.#byMachine.set(machine, after);
+    for (const gone of before.filter((each, i) => after[i] !== each)) this.#update(gone, -1);
+    for (const added of after.filter((each, i) => before[i] !== each)) this.#update(added, 1);
+    return after;
+  }
+
+  #replaceLingering(machine: string, services: readonly string[]): void {
+    const before = this.#lingering.get(machine) ?? [];
+    for (const service of before) this.#containersOf(service).lingering -= 1;
+    for (const service of services) this.#containersOf(service).lingering += 1;
+    if (services.length !== before.length) this.#version += 1;
+    this.#lingering.set(machine, services);
   }
 
   #noteStop(running: RunningContainer): void {

@@ -105,8 +105,34 @@ export function rivalsFromElsewhere(swarm: Swarm, service: Service, replicas: nu
   return rivals.map(({ spec }) => spec.name).sort(compareNames);
 }
 
+type Classes = readonly (readonly string[])[];
+
+interface KnownClasses {
+  readonly nodes: readonly Node[];
+  readonly services: readonly Service[];
+  readonly machineCount: number;
+  readonly byService: Map<string | undefined, Classes>;
+}
+
+/** Each fault asks for a service's classes once per property. A store returns the same list until a record changes. */
+const knownClasses = new WeakMap<Swarm, KnownClasses>();
+
 /** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */
-export function classesOf(swarm: Swarm, service: string | undefined): readonly (readonly string[])[] {
+export function classesOf(swarm: Swarm, service: string | undefined): Classes {
+  const state = swarm.state();
+  const [nodes, services] = [state?.list('node') ?? [], state?.list('service') ?? []];
+  const machineCount = swarm.machines.length;
+  let known = knownClasses.get(swarm);
+  if (known?.nodes !== nodes || known.services !== services || known.machineCount !== machineCount) {
+    known = { nodes, services, machineCount, byService: new Map() };
+    knownClasses.set(swarm, known);
+  }
+  const classes = known.byService.get(service) ?? findClasses(swarm, service);
+  known.byService.set(service, classes);
+  return classes;
+}
+
+function findClasses(swarm: Swarm, service: string | undefined): Classes {
   const state = swarm.state();
   const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));
   const all = state?.list('service') ?? [];
