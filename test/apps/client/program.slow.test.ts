@@ -96,6 +96,11 @@ test('the command that repeats a run has the flags of the setup', async () => {
   expect(out).toMatch(/swarmlab campaign .* --stand-in git --arg=production .*--faults /);
 });
 
+test('the command that repeats a run keeps a fault that the run never reached', async () => {
+  const { out } = await campaign(twoReads, { faults: 'lose response to request 9' });
+  expect(out).toMatch(/NOT TESTED.*--faults 'lose response to request 9'/s);
+});
+
 const scaled = '[ $(docker service inspect -f {{.Spec.Mode.Replicated.Replicas}} web) = 3 ]';
 
 test.each<[Partial<ProgramFlags>, number, string]>([

@@ -181,7 +181,8 @@ function replayLine(
       .filter((key) => flags[key] === true)
       .map(flagOf),
     ...(seed === '1' ? [] : ['--seeds', seed]),
-    ...['--faults', schedule, '--', ...command],
+    // The schedule of a run lacks the given faults that it never reached.
+    ...['--faults', flags.faults ?? schedule, '--', ...command],
   ]
     .map(quoted)
     .join(' ');
