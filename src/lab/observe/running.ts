@@ -36,6 +36,14 @@ export interface RunningContainer {
   readonly isHealthy: boolean;
 }
 
+/** After a pause, failed probes do not change the status (`Probes.isInterrupted`), so their number decides. */
+export function isHealthy({ paused, healthCheck, health: { status, failures } }: Container): boolean {
+  if (paused !== undefined) return false;
+  return (
+    healthCheck === undefined || status === 'none' || (status === 'healthy' && failures < healthCheck.retries)
+  );
+}
+
 export function runningContainersOn(world: SwarmWorld, machine: string): readonly RunningContainer[] {
   const state = world.stateOf(machine);
   const agent = state?.role === 'node' && !world.isPaused(machine) ? state.agent : undefined;
@@ -43,9 +51,7 @@ export function runningContainersOn(world: SwarmWorld, machine: string): readonl
   for (const container of agent?.containers.values() ?? []) {
     const task = container.phase === 'running' ? agent?.tasks.get(container.taskId)?.task : undefined;
     if (task === undefined) continue;
-    const { status } = container.health;
-    const isHealthy = container.paused === undefined && (status === 'none' || status === 'healthy');
-    running.push({ task, machine, container, isHealthy });
+    running.push({ task, machine, container, isHealthy: isHealthy(container) });
   }
   return running;
 }

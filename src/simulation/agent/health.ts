@@ -31,6 +31,16 @@ export interface Probes {
   isScripted?: true;
   /** Set once the check's command has needed something that is not simulated. */
   hasFallenBack?: true;
+  /**
+   * Set from `docker pause` until a probe passes. The daemon calls the container unhealthy in that time, but sends no
+   * event, so `Health.status` stays what the agent has last heard (moby, container/health.go).
+   */
+  isInterrupted?: true;
+}
+
+interface ProbedContainer {
+  readonly health: Health;
+  readonly probes: Probes;
 }
 
 export interface ProbeResult {
@@ -107,8 +117,12 @@ export function scriptedHealthCheck(
  * Microseconds until the next probe. Probes are more frequent in the start period, until the first one
  * passes.
  */
-export function nextProbeDelay(check: HealthCheck, health: Health, uptime: number): number {
-  return inStartPeriod(check, health, uptime) ? check.startInterval : check.interval;
+export function nextProbeDelay(
+  check: HealthCheck,
+  { health, probes }: ProbedContainer,
+  uptime: number,
+): number {
+  return !probes.isInterrupted && inStartPeriod(check, health, uptime) ? check.startInterval : check.interval;
 }
 
 /** The result of a probe whose command cannot be run. A probe that hangs fails after the check's timeout. */
@@ -130,15 +144,21 @@ export function probeResult(
  * period do not count.
  * @param uptime the container's uptime when the probe started
  */
-export function applyProbeResult(check: HealthCheck, health: Health, passed: boolean, uptime: number): void {
+export function applyProbeResult(
+  check: HealthCheck,
+  { health, probes }: ProbedContainer,
+  passed: boolean,
+  uptime: number,
+): void {
   if (passed) {
     health.status = 'healthy';
     health.failures = 0;
-    return;
+    if (probes.isInterrupted) delete probes.isInterrupted;
+  } else if (probes.isInterrupted) health.failures += 1;
+  else if (!inStartPeriod(check, health, uptime)) {
+    health.failures += 1;
+    if (health.failures >= check.retries) health.status = 'unhealthy';
   }
-  if (inStartPeriod(check, health, uptime)) return;
-  health.failures += 1;
-  if (health.failures >= check.retries) health.status = 'unhealthy';
 }
 
 function inStartPeriod(check: HealthCheck, health: Health, uptime: number): boolean {

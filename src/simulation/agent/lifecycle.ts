@@ -11,7 +11,14 @@ import type { AgentContext, ContainerMoment } from './context.ts';
 import { claimMemory, memoryKills } from './memory.ts';
 import { mountVolumes, removeAnonymousVolumes } from './mounts.ts';
 import { bindPorts } from './ports.ts';
-import { clearTimer, handleContainerTimer, setTimer, startContainer, stopManually } from './program.ts';
+import {
+  clearTimer,
+  handleContainerTimer,
+  scheduleProbe,
+  setTimer,
+  startContainer,
+  stopManually,
+} from './program.ts';
 import type { AgentState } from './state.ts';
 
 /** The back-off of restart policies (moby: restartmanager/restartmanager.go). */
@@ -140,9 +147,11 @@ export function pause(container: Container): void {
 }
 
 export function unpause(context: AgentContext, container: Container): void {
-  const due = container.phase === 'running' ? (container.paused?.due ?? []) : [];
+  const { paused, phase, healthCheck, probes } = container;
   container.paused = undefined;
-  for (const what of due) if (!container.timers.has(what)) setTimer(context, container, what, 0);
+  if (paused === undefined || phase !== 'running') return;
+  for (const what of paused.due) if (!container.timers.has(what)) setTimer(context, container, what, 0);
+  if (probes.isInterrupted && healthCheck !== undefined) scheduleProbe(context, container, healthCheck);
 }
 
 /**

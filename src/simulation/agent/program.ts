@@ -390,13 +390,13 @@ export function writeLines(
   context.save(diskKey(container, 'log'), { kind: 'log', lines: container.lines });
 }
 
-function scheduleProbe(context: AgentContext, container: Container, check: HealthCheck): void {
+export function scheduleProbe(context: AgentContext, container: Container, check: HealthCheck): void {
   if (!isProbed(check)) return;
   setTimer(
     context,
     container,
     'probe',
-    nextProbeDelay(check, container.health, context.now() - container.startedAt),
+    nextProbeDelay(check, container, context.now() - container.startedAt),
   );
 }
 
@@ -443,18 +443,32 @@ function runsProbeCommand({
   return !isScripted && lacks === undefined;
 }
 
+function endProbeCommand(context: AgentContext, container: Container): void {
+  clearTimer(context, container, 'probe-timeout');
+  if (container.commands !== undefined) removeSession(container.commands.table, probeSession);
+}
+
+/** Stops the probes of a container that is being paused. A probe in progress gets no result. */
+export function interruptProbes(context: AgentContext, container: Container): void {
+  const { probes, timers } = container;
+  if (!timers.has('probe') && probes.begunAt === undefined) return;
+  clearTimer(context, container, 'probe');
+  endProbeCommand(context, container);
+  probes.begunAt = undefined;
+  probes.isInterrupted = true;
+}
+
 export function finishProbe(
   context: AgentContext,
   container: Container,
   result: ProbeResult['result'],
   command?: ProbeResult['command'],
 ): void {
-  clearTimer(context, container, 'probe-timeout');
-  if (container.commands !== undefined) removeSession(container.commands.table, probeSession);
+  endProbeCommand(context, container);
   const { healthCheck, health, probes, startedAt } = container;
   assert(healthCheck !== undefined, 'only a container with a health check has probe results');
   const begunAt = recordProbe(probes, result, context.now(), command);
-  applyProbeResult(healthCheck, health, result === 'passed', begunAt - startedAt);
+  applyProbeResult(healthCheck, container, result === 'passed', begunAt - startedAt);
   if (health.status === 'unhealthy' && runsProbeCommand(container)) {
     const ended = {
       container: container.key,

@@ -52,8 +52,8 @@ function nextProbeOf(container: Container, now: number): NextProbe | undefined {
   return {
     kind: 'probe',
     number: probes.count - Number(isProbing),
-    interval: nextProbeDelay(healthCheck, health, uptime),
-    isStartInterval: uptime < healthCheck.startPeriod,
+    interval: nextProbeDelay(healthCheck, container, uptime),
+    isStartInterval: !probes.isInterrupted && uptime < healthCheck.startPeriod,
     isReady: last !== undefined && lacks === undefined && !passesAt(last.start) && passesAt(now),
   };
 }

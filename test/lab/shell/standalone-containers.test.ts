@@ -22,6 +22,40 @@ async function linesOf(script: string): Promise<readonly string[]> {
   return all.trimEnd().split('\n');
 }
 
+// moby: `CloseMonitorChannel` in container/health.go, and `handleProbeResult` in daemon/health.go.
+describe('a container that was paused', () => {
+  const setup = `quiet docker service create -q --name web --constraint node.role==manager \\
+      --health-cmd 'test ! -e /tmp/broken' --health-interval 10s alpine sleep 1d
+    id=$(docker ps -q)
+    health() { docker inspect -f '{{.State.Health.Status}}' $id; }
+    events() { docker events --since 0 --until 0s -f event=health_status --format '{{.Status}}' | wc -l; }
+    quiet docker pause $id; sleep 15; quiet docker unpause $id`;
+
+  test('is unhealthy until a probe passes, a whole interval later', async () => {
+    expect(await linesOf(`${setup}; sleep 9; health; events; sleep 3; health; events`)).toEqual([
+      'unhealthy',
+      '1',
+      'healthy',
+      '2',
+    ]);
+  });
+
+  test('keeps its task if no probe passes again, because the agent gets no event', async () => {
+    expect(
+      await linesOf(`${setup}; docker exec $id touch /tmp/broken; sleep 90
+        health; events; docker service ps -q web | wc -l
+        lab expect web.running '>=' 1 &> /dev/null || echo does not count`),
+    ).toEqual(['unhealthy', '1', '1', 'does not count']);
+  });
+
+  test('loses its task if it fails after a probe has passed', async () => {
+    expect(
+      await linesOf(`${setup}; sleep 12; docker exec $id touch /tmp/broken; sleep 90
+        docker service ps -q web | wc -l`),
+    ).toEqual(['2']);
+  });
+});
+
 describe('a standalone container', () => {
   test('is created, started, paused, restarted, stopped and removed', async () => {
     expect(

@@ -15,7 +15,6 @@ import { hasCrashed } from '../../observe/cause/no-rollback.ts';
 import {
   containerOf,
   hasEndedByItself,
-  isHealthy,
   machineOf,
   runs,
   type ServiceScope,
@@ -24,6 +23,7 @@ import {
 } from '../../observe/cause/slots.ts';
 import { ConvergenceCache, desiredTaskCount, isConverged, isYetToComplete } from '../../observe/converged.ts';
 import { hasStarted } from '../../observe/programs.ts';
+import { isHealthy } from '../../observe/running.ts';
 import { homeNodes } from '../placement/home-nodes.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 

@@ -21,7 +21,7 @@ import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
 import { isUpdating, rolloutOf } from '../quiescence.ts';
-import { runningContainersOn } from '../running.ts';
+import { isHealthy, runningContainersOn } from '../running.ts';
 import type {
   Cause,
   Loss,
@@ -41,7 +41,6 @@ import { findUnreported } from './silence.ts';
 import {
   containerOf,
   hasEndedByItself,
-  isHealthy,
   isStoppedWithEngine,
   machineOf,
   runs,

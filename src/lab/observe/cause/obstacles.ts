@@ -18,13 +18,13 @@ import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import { rolloutOf } from '../quiescence.ts';
+import { isHealthy } from '../running.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { lossOf, machineLoss } from './losses.ts';
 import { outagesOf } from './outages.ts';
 import {
   containerOf,
   healthTestOf,
-  isHealthy,
   isStoppedWithEngine,
   machineOf,
   runs,

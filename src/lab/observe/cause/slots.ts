@@ -51,10 +51,6 @@ export function runs(scope: ServiceScope, task: Task): boolean {
   return containerOf(scope, task)?.phase === 'running' && !scope.swarm.world.isPaused(machineOf(scope, task));
 }
 
-export function isHealthy({ paused, health: { status } }: Container): boolean {
-  return paused === undefined && (status === 'none' || status === 'healthy');
-}
-
 /** The command of a health check, which is empty if it comes from the image, and the mistake in its form. */
 export function healthTestOf({ spec }: Task, { healthCheck }: Container) {
   const mistake = mistakeIn(healthCheck?.test);

@@ -20,6 +20,7 @@ import { claimMemory } from '../../agent/memory.ts';
 import { ensureVolumes, missingSourceError } from '../../agent/mounts.ts';
 import {
   hangContainer,
+  interruptProbes,
   killContainer,
   signalContainer,
   stopManually,
@@ -141,8 +142,10 @@ export function handleContainer(context: AgentContext, daemon: AgentState, comma
         return;
       case 'node.pause-container':
         updateCpuMeter(context, daemon, container);
-        if (command.paused) pause(container);
-        else unpause(context, container);
+        if (command.paused) {
+          pause(container);
+          interruptProbes(context, container);
+        } else unpause(context, container);
         return;
       case 'node.connect-container':
         container.networks = [...container.networks, command.network];

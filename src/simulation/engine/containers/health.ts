@@ -12,9 +12,10 @@ export function healthStatusOf({
   healthCheck,
   paused,
   phase,
+  probes,
 }: Container): Health['status'] {
   if (!isProbed(healthCheck)) return 'none';
-  return paused !== undefined || phase === 'exited' ? 'unhealthy' : status;
+  return paused !== undefined || probes.isInterrupted || phase === 'exited' ? 'unhealthy' : status;
 }
 
 /** Undefined if the container has no health check. */

@@ -178,7 +178,7 @@ export class LocalEventWatcher {
       paused: container.paused !== undefined,
       restarting: false,
       phase,
-      health: health.status,
+      health: probes.isInterrupted ? 'unhealthy' : health.status,
       probes: probes.count,
       probing: probes.begunAt !== undefined,
       signals: phase === 'created' ? 0 : signals.length,
@@ -203,7 +203,8 @@ export class LocalEventWatcher {
     if (before !== phase && phase === 'running') this.#emitStart(seen);
     else if (phase === 'running') this.#emitConnections(seen);
     this.#emitProbes(seen);
-    if (seen.health !== health.status) {
+    if (container.probes.isInterrupted) seen.health = 'unhealthy';
+    else if (seen.health !== health.status) {
       seen.health = health.status;
       this.#emit('container', `health_status: ${health.status}`, container.id, attributes);
     }
