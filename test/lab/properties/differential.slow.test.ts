@@ -104,6 +104,14 @@ const whileStarting = {
   within: 2,
 };
 
+/** With a count that stays true and one that never is, each operator holds and fails, whatever the random plans do. */
+const scalingDown = {
+  seed: '1',
+  behaviour: '',
+  steps: [{ action: 'docker service scale -d web=1 &', gap: 25 }],
+  within: 2,
+};
+
 /** The conditions for which a crash loop is no recovery. */
 const needingContainers: Partial<Record<Operator, RegExp>> = {
   always: /running [>=]|converged|tasks|image/,
@@ -186,10 +194,18 @@ test.each(Object.entries(conditions))(
       },
     );
     const entries = Object.entries(forms);
+    const [isUp, hasTooMany] = kind === 'running' ? entries : [];
     await fc.assert(check, {
-      numRuns: 1 + entries.length,
+      numRuns: entries.length + (isUp ? 3 : 1),
       endOnFailure: true,
-      examples: kind === 'running' ? entries.slice(0, 1).map((form) => [whileStarting, form]) : [],
+      examples:
+        isUp && hasTooMany
+          ? [
+              [whileStarting, isUp],
+              [scalingDown, isUp],
+              [scalingDown, hasTooMany],
+            ]
+          : [],
     });
   },
 );
