@@ -55,6 +55,8 @@ const reconnectTime = 2 * minute;
 export function returnOfReplaced(swarm: Swarm, service: string | undefined): PendingRestart {
   const { world } = swarm;
   const deadline = world.now + reconnectTime;
+  let nodes: readonly Node[] = [];
+  let absent: readonly Node[] = [];
   const surplus = cachedUntilChange(swarm, () => {
     const [state, leader] = [swarm.state(), swarm.leader()];
     if (state === undefined || leader === undefined) return undefined;
@@ -62,9 +64,14 @@ export function returnOfReplaced(swarm: Swarm, service: string | undefined): Pen
       (service ?? task.serviceAnnotations.name) === task.serviceAnnotations.name &&
       !shouldRun(task) &&
       runsOn(world, machine, task.id);
-    for (const { id, status, description } of state.list('node')) {
+    // Most changes concern tasks, and must not cost a look at thousands of nodes.
+    if (nodes !== state.list('node')) {
+      nodes = state.list('node');
+      absent = nodes.filter(({ status }) => status.state !== 'ready');
+    }
+    for (const { id, description } of absent) {
       const machine = description?.hostname;
-      if (machine === undefined || status.state === 'ready') continue;
+      if (machine === undefined) continue;
       if (!state.tasksOfNode(id).some((task) => isReplaced(task, machine))) continue;
       if (!world.isPaused(machine) && !world.isCut(leader, machine) && reachesManager(swarm, machine, leader))
         return `${machine} has yet to reconnect, and still runs a container that was replaced`;

@@ -134,8 +134,10 @@ function pairs<Item extends Identified>(
   for (let i = 0, j = 0; i < before.length || j < after.length; ) {
     const old = before[i];
     const item = after[j];
-    if (old === item || old?.id === item?.id) {
-      if (old !== item || includesUnchanged) found.push([old, item]);
+    // For `===`, V8 reads both objects to learn their types. In a large swarm, few of them are in the processor's cache.
+    const isUnchanged = Object.is(old, item);
+    if (isUnchanged || old?.id === item?.id) {
+      if (!isUnchanged || includesUnchanged) found.push([old, item]);
       i += 1;
       j += 1;
     } else if (item === undefined || (old !== undefined && old.id < item.id))
