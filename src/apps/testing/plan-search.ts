@@ -239,7 +239,7 @@ async function searchAndShrink(
       isShrinking: true,
     });
   }
-  const lines = ['Property failed after the loss of a machine that it depends on'];
+  const lines = ['Property failed after faults that swarmlab chose'];
   if (system.plan.chainedValues !== undefined)
     lines.push(`Counterexample: ${fc.stringify([systemPlanOf(system.plan)])}`);
   throw framelessError(await describe(), lines.join('\n'));

@@ -11,6 +11,7 @@ import { rolloutOf } from '../../lab/observe/quiescence.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { Suggestion } from './candidate.ts';
@@ -174,6 +175,10 @@ function placementChanges(
     ...faults.schedule.faults.flatMap(({ targets }) => targets),
     swarm.state()?.get('node', loss?.task.nodeId ?? '')?.description?.hostname ?? '',
   ];
+  // An added machine has no label that all the others lack.
+  const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
+    field.endsWith('label'),
+  );
   const lowered = lacks === 'resources' && lowerReservation(service, session);
   return [
     edit.correction(typo),
@@ -187,7 +192,7 @@ function placementChanges(
     ...machines.zoneLabels.map(edit.leaveZone),
     // The reservation is the likelier mistake if the tasks do not even fit while all machines are there.
     outages.length === 0 && lowered,
-    lacks !== 'platform' && machines.oneMoreWorker(session),
+    lacks !== 'platform' && !lacksLabel && machines.oneMoreWorker(session),
     lowered,
   ];
 }

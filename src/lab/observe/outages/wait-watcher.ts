@@ -11,6 +11,11 @@ import { waitsOf } from './waits.ts';
 
 /** A reading examines every task. With more than this many tasks, the readings are a millisecond per task apart. */
 const fewTasks = 100;
+/**
+ * A stuck swarm can wait for a day. After this long without a commit or an input, the readings are a second apart
+ * for each such period that has passed.
+ */
+const longSilence = 600 * second;
 
 export class WaitWatcher {
   readonly #swarm: SwarmState;
@@ -19,6 +24,7 @@ export class WaitWatcher {
   #interval = 0;
   #isStale = false;
   #managers = '';
+  #changedAt: number | undefined;
 
   constructor(swarm: SwarmState, waits: () => readonly Wait[]) {
     this.#swarm = swarm;
@@ -26,16 +32,27 @@ export class WaitWatcher {
   }
 
   /** Call it after each event of an outage. */
-  handled(log: WaitLog, { body }: SimEvent<SwarmTypes>): void {
+  handled(log: WaitLog, { kind, body }: SimEvent<SwarmTypes>): void {
     const swarm = this.#swarm;
-    const elapsed = swarm.world.now - this.#readAt;
+    const { now } = swarm.world;
+    const elapsed = now - this.#readAt;
+    const isBackground = isBackgroundTraffic(body);
+    const hasCommitted = managersOf(swarm) !== this.#managers;
+    if (hasCommitted || kind === 'fault' || (kind === 'command' && !isBackground)) this.#changedAt = now;
     // The start of a program is no event, so time alone can end a wait.
-    this.#isStale ||= elapsed >= second || !isBackgroundTraffic(body) || managersOf(swarm) !== this.#managers;
-    if (this.#isStale && elapsed >= this.#interval) this.read(log);
+    this.#isStale ||= elapsed >= second || !isBackground || hasCommitted;
+    this.#changedAt ??= now;
+    const pause = Math.floor((now - this.#changedAt) / longSilence) * second;
+    if (this.#isStale && elapsed >= Math.max(this.#interval, pause)) this.#read(log);
   }
 
   /** Call it when the outage begins, and when it ends. */
   read(log: WaitLog): void {
+    this.#changedAt = this.#swarm.world.now;
+    this.#read(log);
+  }
+
+  #read(log: WaitLog): void {
     const swarm = this.#swarm;
     logWaits(log, this.#waits(), swarm);
     [this.#readAt, this.#isStale, this.#managers] = [swarm.world.now, false, managersOf(swarm)];

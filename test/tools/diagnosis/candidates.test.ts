@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { causeOf } from '../../../src/lab/observe/cause/cause-of.ts';
+import { changesFor } from '../../../src/tools/diagnosis/candidates.ts';
+import { MachineCandidates } from '../../../src/tools/diagnosis/machine-candidates.ts';
+import { sessionAfter } from '../../lab/shell/run.ts';
+
+// Each attempt that cannot help may wait for a whole day of virtual time.
+test.each([
+  ['node.labels.disk==nvme', false],
+  ['node.role==worker', true],
+])('a further worker is a candidate for the unmet constraint %s: %s', async (constraint, expected) => {
+  const { session } = await sessionAfter(`lab cluster --managers 1 --workers 0
+    docker service create -d --name web --constraint ${constraint} web:1; sleep 5`);
+  const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
+  const machines = new MachineCandidates(session, {});
+  const { text } = machines.oneMoreWorker(session);
+  const candidates = changesFor(cause, session, machines).flat();
+  expect(candidates.some((each) => each && each.text === text)).toBe(expected);
+});
