@@ -32,7 +32,9 @@ test('sim-scenarios/README.md lists every file of its folder once, and mentions 
   const files = readdirSync(new URL('../../sim-scenarios', import.meta.url), {
     recursive: true,
     encoding: 'utf8',
-  }).filter((name) => name.includes('.') && name !== 'README.md');
+  })
+    .map((name) => name.replaceAll('\\', '/'))
+    .filter((name) => name.includes('.') && name !== 'README.md');
   const listed = [...list.matchAll(/^\| \[(.+?)\]\(\1\) \| \S/gm)].map(([, name = '']) => name);
   expect(listed.toSorted()).toEqual(files.toSorted());
 

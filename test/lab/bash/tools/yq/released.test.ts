@@ -22,5 +22,7 @@ test.each(lines.map((line, i) => [line, outputs[i]] as const))('%s', async (line
   const { stdout, exitCode } = await new Bash({ files: inLab, cwd: '/lab', defenseInDepth: false }).exec(
     line,
   );
-  expect(output).toBe(`${stdout}exit ${exitCode}\n`);
+  // On Windows, just-bash ends the lines of an INI file with CR LF. A simulation is the same everywhere.
+  const expected = line.includes('-o ini') ? stdout.replaceAll('\r\n', '\n') : stdout;
+  expect(output).toBe(`${expected}exit ${exitCode}\n`);
 });
