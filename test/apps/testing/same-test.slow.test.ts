@@ -54,7 +54,7 @@ describe('a plan', () => {
     ]),
   )('meets the obligations of %s', inBothTiers, async (_, setup, change) => {
     const swarms = plans({ managers: [1], workers: [5], setup, faults: { concurrent: 1 } }).map(change);
-    await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow('after the loss');
+    await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow('swarmlab chose');
   });
 
   test('is the one that fast-check generates from the seed', async () => {
