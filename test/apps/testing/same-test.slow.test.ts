@@ -136,7 +136,7 @@ describe('a value of the user', () => {
       return plans({ managers: [1], workers: [5], setup, faults: { concurrent: 1 } });
     });
     await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow(
-      /after the loss.*\[1, /s,
+      /swarmlab chose.*\[1, /s,
     );
   });
 });
