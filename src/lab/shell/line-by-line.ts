@@ -7,7 +7,7 @@ import { turn, until } from '../bash/processes.ts';
 import { runText } from '../bash/programs.ts';
 import type { Shell } from '../bash/shell.ts';
 import { parseScript } from '../bash/syntax.ts';
-import { lineByLine, withRecordedSeed } from '../session/export/script-text.ts';
+import { lineByLine, withRecordedSeed } from '../session/export/header.ts';
 import type { Session } from '../session/session.ts';
 
 export function isLineByLine(text: string): boolean {

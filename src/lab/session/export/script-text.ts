@@ -2,7 +2,6 @@
 // commands where they behave as they did at the terminals. Otherwise it embeds the plan.
 
 import { formatDuration, parseDuration, second } from '../../../simulation/model/duration.ts';
-import { legacySeed } from '../../../simulation/sim/seed.ts';
 import { statesProperty } from '../../properties/lines.ts';
 import { namesOf } from '../../setup/cluster.ts';
 import { endLine, interruptLine } from '../plan/command-history.ts';
@@ -10,16 +9,10 @@ import { isPrintable, withHeredoc, withInput } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 import { type TimedLine, timedLines } from '../plan/read.ts';
 import { harmlessExcept, raceLine, setupOfPlan } from '../races.ts';
-import { seedFormat } from '../seed-format.ts';
 import { clusterLine } from './cluster-line.ts';
 import { embedPlan } from './embedded.ts';
+import { header, settingLines } from './header.ts';
 import { type Effects, effectsOf, takesTime, type Words } from './portable.ts';
-
-/** The comment that makes a script run with the timing of a terminal. */
-export const lineByLine = '# swarmlab: line-by-line';
-
-const header = '#!/usr/bin/env bash\n# swarmlab run FILE runs this.';
-const seedFormatLine = `# swarmlab: seed format ${seedFormat}`;
 
 /** A complete command at a machine. Times are in microseconds. */
 interface Command extends Effects {
@@ -46,16 +39,6 @@ export function scriptText(plan: Plan): string {
       ? scriptParts(plan, machines, end)
       : [embedPlan(plan)];
   return `${[header, ...parts].filter((part) => part !== '').join('\n\n')}\n`;
-}
-
-/** Makes a script that was exported without a seed format repeat its run. Any other script stays as it is. */
-export function withRecordedSeed(script: string): string {
-  const lines = script.split('\n');
-  const start = [...header.split('\n'), '', lineByLine];
-  if (!start.every((line, i) => lines[i]?.trim() === line)) return script;
-  // In a later export, the seed format stands at this place.
-  const seed = /(?<=^lab cluster .*--seed )(?:'[^']*'|\S)+/;
-  return lines.map((line, i) => (i === start.length ? line.replace(seed, legacySeed) : line)).join('\n');
 }
 
 /** @returns undefined if a line is not portable */
@@ -184,12 +167,9 @@ function scriptParts(plan: Plan, machines: Machines, end: number | undefined): r
   // A swarm takes time to form, so its commands never wait for 0s.
   const start = plan.fresh === true ? -1 : 0;
   return [
-    [
-      lineByLine,
-      ...(plan.seedFormat ? [seedFormatLine] : []),
-      clusterLine(plan),
-      ...harmlessExcept(setupOfPlan(plan).races).map(raceLine),
-    ].join('\n'),
+    [...settingLines(plan), clusterLine(plan), ...harmlessExcept(setupOfPlan(plan).races).map(raceLine)].join(
+      '\n',
+    ),
     ...others.map(([name, commands]) =>
       withHeredoc(`ssh ${name}`, `cd /lab\n${paragraphs(stepsOf(commands, end), start)}\n`, 'LINES', ' &'),
     ),

@@ -1,0 +1,50 @@
+// The comments at the top of an exported script, which say how to repeat its run.
+
+import { isSavedRace, type SavedRace, savedRaces } from '../../../simulation/model/races.ts';
+import { defaultSeed, legacySeed } from '../../../simulation/sim/seed.ts';
+import type { Plan } from '../plan/plan.ts';
+import { setupOfPlan } from '../races.ts';
+import { seedFormat } from '../seed-format.ts';
+
+export const header = '#!/usr/bin/env bash\n# swarmlab run FILE runs this.';
+
+/** The comment that makes a script run with the timing of a terminal. */
+export const lineByLine = '# swarmlab: line-by-line';
+
+const seedFormatLine = `# swarmlab: seed format ${seedFormat}`;
+const racesPrefix = '# swarmlab: races';
+const firstLines = [...header.split('\n'), '', lineByLine];
+const seedArgument = /(?<=^lab cluster .*--seed )(?:'[^']*'|\S)+/;
+
+const racesUpTo12 = ['extra-slot', 'short-rollback', 'leftover-tasks', 'early-updater'] as const;
+const racesOf13 = [...racesUpTo12, 'leaked-dispatcher', 'deploy-order', 'removed-slot'] as const;
+
+export function settingLines(plan: Plan): readonly string[] {
+  const { races = savedRaces } = setupOfPlan(plan);
+  return plan.seedFormat ? [lineByLine, seedFormatLine, [racesPrefix, ...races].join(' ')] : [lineByLine];
+}
+
+/** Makes a script that was exported without a seed format repeat its run. Any other script stays as it is. */
+export function withRecordedSeed(script: string): string {
+  const [first] = linesAfterHeader(script);
+  return first === undefined
+    ? script
+    : script.replace(first, (line) => line.replace(seedArgument, legacySeed));
+}
+
+/**
+ * The saved races that the seed of an exported script decides. Releases 1.2 and 1.3 did not list them, and wrote the
+ * same text, so their scripts have two possible lists. Any other script has none.
+ */
+export function possibleRaces(script: string): readonly (readonly SavedRace[])[] {
+  const [first = '', second = ''] = linesAfterHeader(script);
+  if (second.startsWith(racesPrefix)) return [second.split(' ').filter(isSavedRace)];
+  if (first === seedFormatLine) return [racesOf13, racesUpTo12];
+  return (seedArgument.exec(first)?.[0] ?? defaultSeed) === defaultSeed ? [] : [racesUpTo12];
+}
+
+/** Empty unless the script is an export. */
+function linesAfterHeader(script: string): readonly string[] {
+  const lines = script.split('\n', firstLines.length + 2).map((line) => line.trim());
+  return firstLines.every((line, i) => lines[i] === line) ? lines.slice(firstLines.length) : [];
+}
