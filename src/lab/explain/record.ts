@@ -22,6 +22,15 @@ export function isExternal({ cause }: Event): boolean {
   return cause === 0;
 }
 
+/** A record keeps every event, and an explanation replays the run several times. This many take about two seconds. */
+const maxEventsInReport = 50_000;
+
+/** What a report says in place of an explanation that would cost too much. Undefined for a shorter run. */
+export function tooLongText({ handled }: ReplayableRun, subject: string): string | undefined {
+  if (handled <= maxEventsInReport) return undefined;
+  return `The run is too long to explain here. Run \`lab explain ${subject}\` at the failure.`;
+}
+
 export class RunRecord extends Recording {
   /** The original, for further replays. */
   readonly run: ReplayableRun;
@@ -64,9 +73,9 @@ export class RunRecord extends Recording {
     let record: RunRecord | undefined;
     replay(run, {
       ...(events !== undefined && { events }),
-      watcher: (world) => {
+      onStart: (world) => {
         record = new RunRecord(run, world);
-        return record;
+        world.watch(record);
       },
     });
     assert(record !== undefined, 'a run made again is watched');

@@ -7,7 +7,7 @@ import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
-import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
+import { type SavedWorld, World, WorldError } from '../../simulation/sim/world.ts';
 import { whyNoQuorum } from '../observe/blockers.ts';
 import type { Question } from '../observe/cause/cause-of.ts';
 import { createWaitLog, type OutagePhases, phasesOf, shortOutage } from '../observe/outages/phases.ts';
@@ -17,8 +17,8 @@ import { waitsOf } from '../observe/outages/waits.ts';
 import { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 
 interface ReplayOptions {
-  /** Creates a watcher, which can inspect the world during the replay. */
-  readonly watcher?: (world: SwarmWorld) => Watcher<SwarmTypes>;
+  /** Receives the world before its first event, to watch it. */
+  readonly onStart?: (world: SwarmWorld) => void;
   /** Stop after this many events. Default: the run's current position. */
   readonly events?: number;
 }
@@ -29,9 +29,9 @@ export type ReplayableRun = Pick<SwarmWorld, 'seed' | 'origin' | 'journal' | 'ha
   Partial<Pick<SwarmWorld, 'races'>>;
 
 /** Replays `run` up to its current position or an earlier event. */
-export function replay(run: ReplayableRun, { watcher, events }: ReplayOptions = {}): SwarmWorld {
+export function replay(run: ReplayableRun, { onStart, events }: ReplayOptions = {}): SwarmWorld {
   const world = startingPointOf(run)();
-  if (watcher !== undefined) world.watch(watcher(world));
+  onStart?.(world);
   const end = events ?? run.handled;
   feedInputs(world, run, end);
   if (events === undefined) {

@@ -23,11 +23,11 @@ export function storyOf({ swarm, story: recorded, hasStory }: Session): readonly
     }
   };
   replay(swarm.world, {
-    watcher: (world) => {
+    onStart: (world) => {
       if (world.handled === 0) story.follow(world);
       else story.resume(swarm.at(world));
       world.watch({ event: ({ at }) => addRecorded(at, world.handled) });
-      return story;
+      world.watch(story);
     },
   });
   return lines.concat(recorded.slice(next));

@@ -68,12 +68,13 @@ export class AttemptRunner {
   /** Whether a property fails in the user's test without any change. */
   readonly #failsUnchanged = new Map<string, boolean>();
   #events = 0;
-  hasBudget = true;
+  hasBudget: boolean;
 
   constructor(test: UserTest, first: CheckedRun, failure: PropertyFailure) {
     this.#test = test;
     this.#property = failure === first.workloadFailure ? workloadSucceeds : failure.property;
     this.#limitOfRun = eventLimitOf(first);
+    this.hasBudget = first.events < eventBudget;
   }
 
   /** Changes nothing in the system. Every property gets its verdict, and each run counts against the budget. */

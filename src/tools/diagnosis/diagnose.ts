@@ -29,6 +29,8 @@ export interface Advice {
   readonly advice?: string | undefined;
   /** Sentences that say why there is no fix. */
   readonly noFix?: string | undefined;
+  /** What the report has left out because of its cost, and the command that gives it. */
+  readonly note?: string | undefined;
 }
 
 /** How many other seeds fail in the same situation. Part of the JSON of searches, so the keys are fixed. */

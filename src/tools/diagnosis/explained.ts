@@ -6,7 +6,7 @@ import { localize } from '../../lab/explain/draft.ts';
 import { draftExplanation } from '../../lab/explain/explain.ts';
 import { pastedLine, type Suggestion } from '../../lab/explain/explanation.ts';
 import { requestsOf } from '../../lab/explain/network/recorded-requests.ts';
-import { RunRecord } from '../../lab/explain/record.ts';
+import { RunRecord, tooLongText } from '../../lab/explain/record.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
 import type { Advice, CheckedFailure } from './diagnose.ts';
 
@@ -16,11 +16,14 @@ import type { Advice, CheckedFailure } from './diagnose.ts';
  */
 export function explained({ checked, failure }: CheckedFailure, service?: string): Advice | undefined {
   const { world } = checked.run.session.swarm;
+  const subject = service ?? 'request';
+  const note = tooLongText(world, subject);
+  if (note !== undefined) return { note };
   const record = RunRecord.of(failure.at < world.now ? replayUntil(world, failure.at) : world);
   const isKnown =
     service === undefined ? requestsOf(record).length > 0 : record.state()?.findByName('service', service);
   if (!isKnown) return undefined;
-  const draft = draftExplanation(record, service ?? 'request');
+  const draft = draftExplanation(record, subject);
   const links = [...draft.chain, ...(draft.faults ?? [])];
   if (draft.isWell || links.some(({ root }) => root === 'fault')) return undefined;
   const { line, suggestions } = localize(draft, english);

@@ -90,7 +90,9 @@ export async function findFix(
   if (advice !== undefined) return { advice };
   const name = ownService?.spec.name ?? service;
   const other = name === undefined ? undefined : explained(found, name);
-  return other?.advice ? other : { ...other, noFix: noFixText(failed.size, !runner.hasBudget, name) };
+  return other?.advice || other?.note
+    ? other
+    : { ...other, noFix: noFixText(failed.size, !runner.hasBudget, name) };
 }
 
 /**

@@ -35,6 +35,9 @@ export interface FollowedOutage {
 /** A crash loop costs many events and seldom ends, so it is followed for a shorter time. */
 const loopHorizon = 3 * minute;
 
+/** For this many seconds of an outage, its cause is read in each second. */
+const exactReadings = 600;
+
 /** Each step is one virtual second in which the property is monitored. */
 type Steps<Result> = Generator<undefined, Result, StatedProperty>;
 
@@ -122,7 +125,10 @@ export class Follower {
         if (stated.property.operator !== 'eventually' && now - outage.to > quietPeriod) return true;
         continue;
       }
-      const cause = currentCause(stated, session);
+      // Before a limit of many hours, the cause is read ever less often, so that the readings fit in memory.
+      const isSkipped =
+        now < this.#deadline && readings.length % Math.ceil((readings.length + 1) / exactReadings) > 0;
+      const cause = isSkipped ? readings.at(-1) : currentCause(stated, session);
       if (followed.repair !== undefined) followed.causeAfterRepair = cause;
       else readings.push(cause);
       if (now <= this.#deadline) continue;

@@ -1,9 +1,10 @@
 // Suggests what an operator can do to a single machine: label it, activate it, or give it a path.
 
 import { listOf } from '../../lab/base/wording.ts';
-import { RunRecord } from '../../lab/explain/record.ts';
+import { replay } from '../../lab/explain/replay.ts';
 import { nodeCommand } from '../../lab/fixes/forms.ts';
 import type { Outage } from '../../lab/observe/cause/cause.ts';
+import { type Commit, watchCommits } from '../../lab/observe/events/change-feed.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
@@ -72,10 +73,7 @@ export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
     ({ input }) => input.kind === 'command' && input.body.kind === 'node.leave',
   );
   if (nodes.length === 0 || !hasLeft) return false;
-  const former = RunRecord.of(swarm.world)
-    .changesOf('node')
-    .map(({ event }) => (event.action === 'remove' ? event.before : event.after))
-    .filter((node) => meetsConstraints(spec.task.placement.constraints, node));
+  const former = pastNodes(swarm).filter((node) => meetsConstraints(spec.task.placement.constraints, node));
   const node = nodes.find(({ id, description }) =>
     former.some((old) => old.id !== id && old.description?.hostname === description?.hostname),
   );
@@ -90,6 +88,17 @@ export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
     text: `label ${machine} again after it has rejoined the swarm (${nodeCommand(machine, node.spec, change(node.spec))})`,
     commands: (each) => keepNode(each, machine, change),
   };
+}
+
+/** Each state that a node has had. */
+function pastNodes({ world }: Swarm): readonly Node[] {
+  const nodes: Node[] = [];
+  const onCommit = ({ events }: Commit): void => {
+    for (const event of events)
+      if (event.kind === 'node' && event.action !== 'remove') nodes.push(event.after);
+  };
+  replay(world, { onStart: (past) => watchCommits(past, onCommit) });
+  return nodes;
 }
 
 /** Activates each machine that was left paused or drained, apart from those that a task was lost on. */

@@ -3,6 +3,7 @@
 import { escapeControls, noColour } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { explain } from '../../lab/explain/explain.ts';
+import { tooLongText } from '../../lab/explain/record.ts';
 import { explanationText } from '../../lab/explain/text.ts';
 import { storyText } from '../../lab/observe/story/story-text.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -19,7 +20,9 @@ export function eventLog(session: Session, named: string | undefined, outage?: W
   const { cause } = outage ?? {};
   const subject = named === 'last' && cause && 'service' in cause ? cause.service.spec.name : named;
   const story = session.story.slice(-maxEvents).map((line) => storyText(line, noColour));
-  const why = subject && explained(outage?.world ?? session.swarm.world, subject);
+  const world = outage?.world ?? session.swarm.world;
+  const tooLong = subject && tooLongText(world, subject);
+  const why = subject && !tooLong && explained(world, subject);
   const when =
     outage === undefined
       ? ''
@@ -27,6 +30,7 @@ export function eventLog(session: Session, named: string | undefined, outage?: W
   return [
     section('The last events', story.join('\n')),
     ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),
+    ...(tooLong ? [tooLong] : []),
   ].join('\n\n');
 }
 

@@ -157,7 +157,7 @@ function unrepairedText({ outage }: RunFailure): string | undefined {
 }
 
 function causeRows(found: RunFailure, { why, isUnknown }: Diagnosis): readonly Row[] {
-  const { failure, checked, outage, culprit, fix, advice, noFix } = found;
+  const { failure, checked, outage, culprit, fix, advice, noFix, note } = found;
   if (culprit !== undefined)
     return [
       ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
@@ -181,6 +181,7 @@ function causeRows(found: RunFailure, { why, isUnknown }: Diagnosis): readonly R
     ...row('fix', fix),
     ...row('advice', advice),
     ...row('no fix', noFix),
+    ...row('note', note),
   ];
   if (suspect === undefined || failure.location !== undefined) return rows;
   return [...rows, ...commandRows('note', 'this command failed too, which may be related', suspect)];

@@ -31,6 +31,7 @@ const rows: Readonly<Record<keyof RunFailure, ((subject: Subject) => Promise<voi
   explanation: { unchecked: 'it is the line of lab explain, which has a front end of its own' },
   advice: { unchecked: 'it is about an image or a registry, which no run can change' },
   noFix: { unchecked: 'it counts machines and zones' },
+  note: { unchecked: 'it names a command, and says nothing about the run' },
   page: { unchecked: 'it is an address' },
   stepErrors: { unchecked: 'they are errors of swarmlab, and no claims about the run' },
 };

@@ -4,12 +4,14 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { count } from '../../base/wording.ts';
 import { english } from '../catalogue/english.ts';
 import { render } from '../catalogue/message.ts';
-import { RunRecord } from '../record.ts';
+import { RunRecord, tooLongText } from '../record.ts';
 import { explainElection } from './election.ts';
 import { raftNotes } from './raft-facts.ts';
 
 /** Explains the first election that was won between two virtual times. Undefined if there was none. */
 export function electionText(world: SwarmWorld, from: number, to: number): string | undefined {
+  const tooLong = tooLongText(world, 'election');
+  if (tooLong !== undefined) return tooLong;
   const record = RunRecord.of(world);
   const numbers = raftNotes(record, 'raft.elected').flatMap(({ at }, i) =>
     at >= from && at <= to ? i + 1 : [],
