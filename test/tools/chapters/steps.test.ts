@@ -211,3 +211,16 @@ test("a step's command has no password, even in a run that was not prepared for 
   expect(line).toContain('-e MODE=fast -e DB_PASSWORD=redacted');
   expect(line).not.toMatch(/one1|two2|three3|four4/);
 });
+
+test('failed commands and results have no password that a report would hide', async () => {
+  const create = 'docker service create -d --name db -e DB_PASSWORD=Vt4gH2jKl6Qz postgres';
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 0
+    lab say Twice; ${create}; ${create} || true
+    lab say Read; docker service inspect db --format '{{index .Spec.TaskTemplate.ContainerSpec.Env 0}}'
+    lab say Refused; docker service create --bogus -e API_TOKEN=Qz7Lm2Xc9Rt4 nginx || true
+    lab say Generated; docker service create -d --name job alpine login Hs8Kd3Wq7Zp1Vb5n; sleep 1`);
+  const shown = JSON.stringify(steps);
+  expect(steps.filter(({ event }) => event.what === 'result').length).toBeGreaterThanOrEqual(3);
+  expect(shown).toContain('"output":"DB_PASSWORD=redacted');
+  expect(shown).not.toMatch(/Vt4gH2jKl6Qz|Qz7Lm2Xc9Rt4|Hs8Kd3Wq7Zp1Vb5n/);
+});

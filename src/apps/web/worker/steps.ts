@@ -10,6 +10,8 @@ import { watchServices } from '../../../tools/chapters/steps/service-events.ts';
 import type { Step, StepEvent } from '../../../tools/chapters/steps/step.ts';
 import { entrySteps, stepsOf } from '../../../tools/chapters/steps/steps.ts';
 import { TaskVersions } from '../../../tools/chapters/versions.ts';
+import { maskedTexts, separateValues } from '../../../tools/io/hiding/masks.ts';
+import { hidePastValuesIn } from '../../../tools/io/hiding/watch.ts';
 import type { Answers } from '../protocol.ts';
 import type { Branches } from './branches.ts';
 import { replayTo } from './past.ts';
@@ -60,7 +62,15 @@ export function stepsOfBranch(
     writes = watchWrites(replayed, run.swarm.world.journal);
     onReplay?.(replayed);
   });
-  const steps = stepsOf(events, narration?.chapters ?? [], { from, to: run.now }, writes());
+  const chapters = narration?.chapters ?? [];
+  // A slide is projected, so it hides what a report hides, even where the page is not shared.
+  const steps = separateValues()(() => {
+    const told = chapters.flatMap(({ entries = [] }) =>
+      entries.flatMap((each) => ('line' in each ? each.line : [])),
+    );
+    hidePastValuesIn(run.session, [...told, ...events.flatMap((each) => ('line' in each ? each.line : []))]);
+    return stepsOf(maskedTexts(events, 'all'), maskedTexts(chapters, 'all'), { from, to: run.now }, writes());
+  });
   if (!events.some(({ what }) => what === 'pending')) return steps;
   const replayed = run.swarm.at(run.past.at(run.swarm.world, from - 1));
   return steps.map((step) => {

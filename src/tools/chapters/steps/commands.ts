@@ -6,7 +6,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { JournalEntry } from '../../../simulation/sim/event.ts';
-import { credentialForms, placeholder, secretName, urlPassword } from '../../io/hiding/rules.ts';
+import { masked } from '../../io/hiding/masks.ts';
 import { isEntryEvent, type Step, type StepEvent } from './step.ts';
 
 /** A request of a docker command that changes the swarm, from when it was sent until its answer. */
@@ -88,26 +88,8 @@ function commandOf(
   const open = writes.filter(
     (write) => write.from <= event.at && event.at <= write.to && concerns(write, event),
   );
-  const [line, ...others] = new Set(open.map(({ words }) => lineOf(words)));
+  const [line, ...others] = new Set(open.map(({ words }) => masked(words.map(quoted).join(' '))));
   return others.length === 0 ? line : undefined;
-}
-
-/** Hides the value in `DB_PASSWORD=VALUE`, also after `--env=`. */
-function withoutNamedSecret(word: string): string {
-  const parts = word.split('=');
-  const index = parts.slice(0, -1).findIndex((name) => secretName.test(name));
-  return index < 0 ? word : [...parts.slice(0, index + 1), placeholder].join('=');
-}
-
-/** A slide is projected, so it hides passwords even where the page is not shared. */
-function lineOf(words: readonly string[]): string {
-  const shown = words.map((word, i) =>
-    words[i - 1] === '--token' ? placeholder : withoutNamedSecret(word).replace(urlPassword, placeholder),
-  );
-  return credentialForms.reduce(
-    (line, form) => line.replace(form, (match, _, value: string) => match.replace(value, placeholder)),
-    shown.map(quoted).join(' '),
-  );
 }
 
 function concerns({ words, machine }: Write, event: StepEvent): boolean {

@@ -1,7 +1,6 @@
 // Hides values in every text that swarmlab prints or writes. The values belong to the process, as its streams do.
 // A project registers its values when it is read, and a run registers a value when it first uses it (watch.ts).
 
-import type { Narration } from '../../../lab/session/plan/narration.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { type Mask, MaskList } from './mask-list.ts';
 import { announcesSecret, Placeholders, placeholder } from './rules.ts';
@@ -149,8 +148,8 @@ export function maskedPlan(plan: Plan, scope: MaskScope): Plan {
 /** The members whose values are our own keywords, which a password may happen to equal. */
 const keywordMembers: readonly string[] = ['swarmlab', 'what', 'change', 'kind', 'state'];
 
-/** Masks every text of a plan or its narration, where `maskedPlan` masks only the commands. */
-export function maskedTexts<T extends Plan | Narration>(data: T, scope: MaskScope): T {
+/** Masks every text in data that JSON can hold, such as a plan, of which `maskedPlan` masks only the commands. */
+export function maskedTexts<T extends object>(data: T, scope: MaskScope): T {
   return JSON.parse(
     JSON.stringify(data, (key, value) =>
       typeof value === 'string' && !keywordMembers.includes(key) ? masked(value, scope) : value,

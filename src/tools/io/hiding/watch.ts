@@ -31,17 +31,27 @@ export function hideValuesIn(session: Session): void {
   const finder = new ValueFinder(session);
   session.valueWatcher = finder;
   const watchWorld = (): void => {
-    const { swarm } = session;
-    swarm.onCommand = (command) => finder.request(command);
-    addNames(swarm.world.hostNames());
+    session.swarm.onCommand = (command) => finder.request(command);
     // A world that was loaded or copied has had commands already.
-    const { journal } = swarm.world;
-    // A command that polls has many entries.
-    for (const words of new Set(journal.map(({ sender }) => sender?.words))) if (words) finder.command(words);
-    for (const { input } of journal) if (input.kind === 'command') finder.request(input.body);
+    hidePastValuesIn(session);
   };
   watchWorld();
   session.onWorldReplaced(watchWorld);
+}
+
+/** @param lines command lines of the session that may not have reached its world */
+export function hidePastValuesIn(session: Session, lines: readonly string[] = []): void {
+  const finder = new ValueFinder(session);
+  const { world } = session.swarm;
+  addNames(world.hostNames());
+  // A command that polls has many entries.
+  for (const words of new Set(world.journal.map(({ sender }) => sender?.words)))
+    if (words) finder.command(words);
+  for (const { input } of world.journal) if (input.kind === 'command') finder.request(input.body);
+  for (const line of lines) {
+    finder.command(line.split(/\s+/).map((text) => text.replace(/^['"]|['"]$/g, '')));
+    finder.input([], line);
+  }
 }
 
 class ValueFinder implements ValueWatcher {
