@@ -1,7 +1,7 @@
 // The entry point swarmlab/raft: the functions of simulation/raft/index.ts, with checks of their arguments. The
 // simulation calls them without the checks.
 
-import { boolean, type Check, callback, list, number, objectWith, text } from '../../lab/base/validate.ts';
+import { type Check, callback, list, number, objectWith } from '../../lab/base/validate.ts';
 import * as raft from '../../simulation/raft/index.ts';
 
 export * from '../../simulation/raft/index.ts';
@@ -16,6 +16,7 @@ const configuration = objectWith('voters', 'a configuration, such as votersOnly(
 const snapshot = objectWith('configuration', 'a snapshot, such as { index, term, configuration, data }');
 const durable = objectWith('config', 'an object such as { id, config, hardState, snapshot, entries }');
 const change = objectWith('operations', 'a change of the configuration');
+const ids: Check = (what, value) => list(number)(what, value instanceof Set ? [...value] : value);
 const changeOrNull: Check = (what, value) => {
   if (value !== null) change(what, value);
 };
@@ -65,8 +66,8 @@ export const proposeConfigurationChange = checked(
   env,
   change,
 );
-export const readIndex = checked('readIndex', raft.readIndex, node, text);
-export const reportSnapshot = checked('reportSnapshot', raft.reportSnapshot, node, number, boolean);
+export const readIndex = checked('readIndex', raft.readIndex, node);
+export const reportSnapshot = checked('reportSnapshot', raft.reportSnapshot, node, number);
 export const reportUnreachable = checked('reportUnreachable', raft.reportUnreachable, node, number);
 export const restart = checked('restart', raft.restart, durable, env);
 export const step = checked('step', raft.step, node, env, message);
@@ -75,4 +76,4 @@ export const termAt = checked('termAt', raft.termAt, log, number);
 export const tick = checked('tick', raft.tick, node, env);
 export const ticksToElection = checked('ticksToElection', raft.ticksToElection, node);
 export const transferLeadership = checked('transferLeadership', raft.transferLeadership, node, env, number);
-export const votersOnly = checked('votersOnly', raft.votersOnly, list(number));
+export const votersOnly = checked('votersOnly', raft.votersOnly, ids);

@@ -3,10 +3,11 @@
 import type { Arbitrary } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
-import { seed as checkSeed, list, objectWith, type Seed, text } from '../../lab/base/validate.ts';
+import { seed as checkSeed, list, type Seed, text } from '../../lab/base/validate.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { type ClusterRequest, clusterShape } from '../../lab/setup/cluster.ts';
 import { initialLayout } from '../../lab/setup/layout.ts';
+import { anObject } from '../../tools/project/system.ts';
 import { checkFaultOptions, type FaultOptions } from '../../tools/search/fault-options.ts';
 import { checkTargets } from '../../tools/search/fault-targets.ts';
 import { fc } from './fast-check.ts';
@@ -97,10 +98,7 @@ function requireKnownInAdvance(
 
 /** A plan whose lines run on the first manager, one after the other. */
 export function planOf(cluster: ClusterRequest, seed: Seed, lines: readonly string[]): Plan {
-  objectWith('managers', 'a cluster such as { managers: 3, workers: 2 }')(
-    'the first argument of planOf',
-    cluster,
-  );
+  anObject('the first argument of planOf', cluster);
   checkSeed('the seed of planOf', seed);
   list(text)('the lines of planOf', lines);
   return planOfReplay({ seed, cluster, lines: lines.map(withDocker) });

@@ -24,7 +24,7 @@ export class LabFaults extends Waiter {
 
   /** Powers machines on after a boot time: `lab.boot('40s', 'worker1')`. Returns without advancing time. */
   boot<T extends string>(time: Duration<T>, ...hosts: string[]): void {
-    duration('the boot time', time);
+    if (time !== undefined) duration('the boot time', time);
     this.driver.call(machine.restart, hosts, time);
   }
 

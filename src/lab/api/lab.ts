@@ -272,8 +272,6 @@ export class Lab extends LabAssertions {
    * stream.
    */
   random(purpose: string, bound: number): number {
-    // A loop may name its streams by their index.
-    if (typeof purpose !== 'number') text('the purpose of lab.random', purpose);
     number('the bound of lab.random', bound);
     if (!Number.isSafeInteger(bound) || bound < 1) {
       throw new ScenarioFailure(`the bound of lab.random must be a positive integer, not ${bound}`);

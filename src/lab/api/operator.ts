@@ -6,7 +6,19 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import { boolean, duration, list, mapOf, nameIn, number, oneOf, options, text } from '../base/validate.ts';
+import {
+  boolean,
+  booleanOrText,
+  duration,
+  list,
+  mapOf,
+  nameIn,
+  number,
+  numberOrDigits,
+  oneOf,
+  options,
+  text,
+} from '../base/validate.ts';
 import { availabilities, containersOn, type NodeView, type TaskView } from '../observe/views.ts';
 import { type VolumeOptions, type VolumeView, volumeFlags } from '../setup/cluster-volume.ts';
 import type { DockerClients, Input } from './docker-clients.ts';
@@ -127,7 +139,7 @@ export class Operator {
     },
     /** `docker service scale --detach NAME=REPLICAS`. */
     scale: (name: string, replicas: number): void => {
-      nameIn('service.scale', name);
+      if (typeof name !== 'number') nameIn('service.scale', name);
       number('the number of replicas', replicas);
       try {
         this.#run(['service', 'scale', '--detach', `${name}=${replicas}`]);
@@ -298,7 +310,7 @@ export class Operator {
     },
     /** `docker swarm update --autolock`. */
     setAutolock: (autoLock: boolean): void => {
-      boolean('the argument of swarm.setAutolock', autoLock);
+      booleanOrText('the argument of swarm.setAutolock', autoLock);
       this.#run(['swarm', 'update', `--autolock=${autoLock}`]);
     },
     /** `docker swarm unlock-key -q`; empty without autolock. */
@@ -331,7 +343,7 @@ export class Operator {
     },
     /** `docker swarm update --task-history-limit N`. */
     setTaskHistoryLimit: (limit: number): void => {
-      number('the task history limit', limit);
+      numberOrDigits('the task history limit', limit);
       this.#run(['swarm', 'update', '--task-history-limit', String(limit)]);
     },
   };

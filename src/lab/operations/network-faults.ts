@@ -67,7 +67,7 @@ export function heal(session: Session, between?: Group, and?: Group): void {
     return;
   }
   const one = machinesOf(session, between);
-  const other = machinesOf(session, and === undefined ? othersThan(session, one) : and);
+  const other = machinesOf(session, and ?? othersThan(session, one));
   inject(session, { kind: 'mend', from: one, to: other });
   inject(session, { kind: 'mend', from: other, to: one });
 }

@@ -17,6 +17,7 @@ const optional = (...values: readonly unknown[]) => either(...values, undefined)
 /** One value of each type. No function takes such a list or such an object. */
 export const strangers = [undefined, null, 42, 'not so', true, () => true, [null], { bogus: null }] as const;
 
+const ownSettings = strangers[7];
 const anything = either(...strangers);
 const [host, service, limit, settings] = ['worker1', 'web', optional('1m'), optional({})];
 const cluster = { managers: 1, workers: 1 };
@@ -35,7 +36,7 @@ export const commands: Signatures = {
   docker: [either('node ls', ['node', 'ls']), settings],
   'service.create': ['api', { image: 'nginx' }],
   'service.update': [service, { image: 'nginx:2' }],
-  'service.scale': [service, 2],
+  'service.scale': [either(service, 42), 2],
   'service.logs': [service, settings],
   ...each('service.rollback service.remove service.ps', [service]),
   'stack.deploy': ['shop', either('shop.yml', ['shop.yml']), settings],
@@ -79,10 +80,10 @@ export const lab: Signatures = {
   untilConverged: [optional(service), limit],
   untilNode: [host, 'ready', limit],
   untilUpdate: [service, 'completed', limit],
-  boot: ['10s', host],
+  boot: [optional('10s'), host],
   leaveVxlan: [host, 'ingress'],
   ...each('partition cut', [[host], ['manager1']]),
-  heal: [optional([host]), optional(['manager1'])],
+  heal: [optional([host]), optional(['manager1'], null)],
   link: [[host], ['manager1'], { latency: '1s' }],
   changeAddress: [host, '192.0.2.99'],
   slowDisk: [host, '1s'],
@@ -109,7 +110,7 @@ export const lab: Signatures = {
   request: ['worker1:80', settings],
   loadBalancer: ['lb', { backends: ['worker1:80'] }],
   addMachine: ['worker9', settings],
-  ...each('random draw', [either('purpose', 1), 5]),
+  ...each('random draw', [anything, 5]),
   whyNot: [host, optional(service)],
   explain: [optional(service)],
   // `lines.forEach(lab.say, lab)` passes an index.
@@ -151,10 +152,10 @@ export const exported: Readonly<Record<string, Signatures>> = {
     createLab: [optional(cluster)],
     assertScenario: [target, settings],
     tolerance: [either(...target.values, [scenario]), settings],
-    toleranceText: [{ files: [] }, settings],
+    toleranceText: [{ files: [] }, optional({}, 0, ownSettings)],
     ...each('clusters plans', [settings]),
     faults: [cluster, settings],
-    planOf: [cluster, either(1, '1'), ['docker node ls']],
+    planOf: [either(cluster, ownSettings), either(1, '1'), ['docker node ls']],
     services: [service],
     ...each('holds keeps', [either('has quorum', property)]),
     swarmCommands: [{ cluster }],

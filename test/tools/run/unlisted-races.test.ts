@@ -39,15 +39,27 @@ function run(text: string, ...flags: string[]) {
 test.each([
   ['1.2', 'worker2'],
   ['1.3', 'worker1'],
-])('a failure that %s has exported still fails, and the warning leads to the other run', async (release, lost) => {
-  const { code, err } = await run(exported(lost));
-  expect([code, err]).toEqual([1, expect.stringContaining(`kept.sh fails in swarmlab ${release} and passes`)]);
-  const [, line] = /add `(.+?)`/.exec(err) ?? [];
-  expect(await run(exported(lost, line))).toMatchObject({ code: 0, err: expect.not.stringContaining('warning') });
-});
+])(
+  'a failure that %s has exported still fails, and the warning leads to the other run',
+  async (release, lost) => {
+    const { code, err } = await run(exported(lost));
+    expect([code, err]).toEqual([
+      1,
+      expect.stringContaining(`kept.sh fails in swarmlab ${release} and passes`),
+    ]);
+    const [, line] = /add `(.+?)`/.exec(err) ?? [];
+    expect(await run(exported(lost, line))).toMatchObject({
+      code: 0,
+      err: expect.not.stringContaining('warning'),
+    });
+  },
+);
 
 test('a script with the same verdict in both releases gets no warning', async () => {
-  expect(await run(exported('worker3'))).toMatchObject({ code: 0, err: expect.not.stringContaining('warning') });
+  expect(await run(exported('worker3'))).toMatchObject({
+    code: 0,
+    err: expect.not.stringContaining('warning'),
+  });
 });
 
 test('a new export lists its races, and so keeps its pass', async () => {
