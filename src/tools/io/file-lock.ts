@@ -3,16 +3,14 @@
 // A process creates a claim, an empty file with a unique name, and then lists the folder. If it sees no other claim, it
 // holds the lock: a process that claims later will see this one. Otherwise it withdraws its claim, and tries again.
 
-import { randomInt, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { linkTarget } from './replace-file.ts';
+import { linkTarget, pause, retryWhileInUse } from './replace-file.ts';
 
 const prefix = '.swarmlab-lock-';
 /** The lock is held for one read and one write. A claim of this age, in milliseconds, is that of a killed process. */
 const maxClaimAge = 10_000;
-/** The longest pause between two attempts, in milliseconds. It is random, so that two processes do not stay in step. */
-const maxPause = 40;
 
 /** Blocks until no other process holds the lock of the file's folder. `action` must not take a lock itself. */
 export function withFileLock<R>(path: string, action: () => R): R {
@@ -25,7 +23,7 @@ export function withFileLock<R>(path: string, action: () => R): R {
     } finally {
       rmSync(claim, { force: true });
     }
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, randomInt(1, maxPause));
+    pause();
   }
 }
 
@@ -35,7 +33,8 @@ function hasRival(claim: string): boolean {
   const now = statSync(claim).mtimeMs;
   const others = readdirSync(folder).flatMap((name) => (name.startsWith(prefix) ? join(folder, name) : []));
   return others.some((other) => {
-    const stats = other === claim ? undefined : statSync(other, { throwIfNoEntry: false });
+    const stats =
+      other === claim ? undefined : retryWhileInUse(() => statSync(other, { throwIfNoEntry: false }));
     if (stats === undefined) return false;
     if (Math.abs(now - stats.mtimeMs) < maxClaimAge) return true;
     try {

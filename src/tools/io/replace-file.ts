@@ -1,5 +1,6 @@
 // Replaces a real file whole or not at all.
 
+import { randomInt } from 'node:crypto';
 import {
   chmodSync,
   chownSync,
@@ -14,6 +15,10 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
+
+const maxAttempts = 50;
+/** The longest pause between two attempts, in milliseconds. */
+const maxPause = 40;
 
 /**
  * Writes a temporary file beside the target, and renames it. An existing file keeps its mode and owner, and a
@@ -34,7 +39,7 @@ export function replaceFile(
   try {
     writeFileSync(temporary, content, { flag: 'wx', flush: true, mode });
     if (existing !== undefined) copyAccess({ ...existing, mode }, temporary);
-    renameSync(temporary, target);
+    retryWhileInUse(() => renameSync(temporary, target));
   } catch (error) {
     // A single file that is mounted into a container can only be written in place.
     if (errorCode(error) !== 'EBUSY') throw error;
@@ -57,6 +62,26 @@ function copyAccess({ mode, uid, gid }: Pick<Stats, 'mode' | 'uid' | 'gid'>, pat
   } catch {
     // Only root may give a file away, and some file systems have no modes.
   }
+}
+
+/**
+ * Windows refuses with EPERM to replace a file that another process has open, and to read the status of a file that is
+ * being deleted. Both end soon, so this function tries again for about a second.
+ */
+export function retryWhileInUse<R>(access: () => R): R {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return access();
+    } catch (error) {
+      if (errorCode(error) !== 'EPERM' || attempt === maxAttempts) throw error;
+    }
+    pause();
+  }
+}
+
+/** Blocks for a random time, so that two processes do not stay in step. */
+export function pause(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, randomInt(1, maxPause));
 }
 
 /** The name of a system error, such as `EACCES`. */
