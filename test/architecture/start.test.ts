@@ -27,6 +27,7 @@ test('the command line is read without the lab', () => {
     'package.json',
     'src/apps/cli/campaign/program-options.ts',
     'src/apps/cli/compile-cache.ts',
+    'src/apps/cli/ctrl-c.ts',
     'src/apps/cli/ending.ts',
     'src/apps/cli/flag-groups.ts',
     'src/apps/cli/flag-values.ts',
@@ -41,6 +42,7 @@ test('the command line is read without the lab', () => {
     'src/lab/base/release.ts',
     'src/simulation/model/engine-versions.ts',
     'src/simulation/model/failure.ts',
+    'src/tools/io/abandon.ts',
     'src/tools/io/event-loop.ts',
     'src/tools/io/output-kinds.ts',
   ]);

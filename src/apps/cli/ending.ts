@@ -3,12 +3,14 @@
 // Node.js calls the listener of a signal only between two synchronous steps, and a run is one step. So a signal ends the
 // process at once until the command has something to report. The command then calls `deferSignals`, and a signal only
 // asks it to stop after the run in progress, and to report what it has. A closed or failed output asks the same.
+// Only Ctrl-C also ends a long run (ctrl-c.ts).
 
 import { once } from 'node:events';
 import { constants } from 'node:os';
 import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
+import { receiveCtrlC } from './ctrl-c.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -20,7 +22,8 @@ interface Ending {
   exitCode?: number;
   /** `closed` means that the reader has left, as `head` does. */
   output: 'open' | 'closed' | 'failed';
-  isListening?: boolean;
+  /** Set while signals are deferred. */
+  stopListening?: (() => Promise<void>) | undefined;
   allowsClosedOutput?: true;
   hasSkippedDiagnosis?: true;
   /** Set if the command cannot stop by itself. It ends the process. */
@@ -41,7 +44,8 @@ export async function runToEnd(command: () => Promise<number>): Promise<void> {
     ending.exitCode = await command();
   } finally {
     process.off('exit', onEarlyExit);
-    stopListening();
+    // The copy of a Ctrl-C may still arrive, and must not replace the exit code.
+    if (ending.interruption !== 'SIGINT') await ending.stopListening?.();
   }
   if (ending.hasSkippedDiagnosis)
     process.stderr.write(
@@ -59,7 +63,7 @@ export function deferSignals(): AbortSignal {
 /** Lets a signal end the process at once again. @returns false if the command has been asked to stop */
 export async function stopDeferring(): Promise<boolean> {
   if (!(await mayContinue())) return false;
-  stopListening();
+  await ending.stopListening?.();
   return true;
 }
 
@@ -110,19 +114,17 @@ export function exitWhenStopped(save?: () => void): void {
 }
 
 function listenTo(wanted: readonly NodeJS.Signals[]): void {
-  if (ending.isListening || ending.exitCode !== undefined) return;
-  ending.isListening = true;
+  if (ending.stopListening !== undefined || ending.exitCode !== undefined) return;
   for (const signal of wanted) process.on(signal, onSignal);
-}
-
-function stopListening(): void {
-  ending.isListening = false;
-  for (const signal of signals) process.off(signal, onSignal);
+  const endThread = wanted.includes('SIGINT') ? receiveCtrlC() : undefined;
+  ending.stopListening = async () => {
+    ending.stopListening = undefined;
+    for (const signal of wanted) process.off(signal, onSignal);
+    await endThread?.();
+  };
 }
 
 function onSignal(signal: NodeJS.Signals): void {
-  // A second Ctrl-C ends the process at once. The others may come twice: `timeout` signals a process and its group.
-  if (signal === 'SIGINT') process.off(signal, onSignal);
   interrupt(signal, signal);
 }
 

@@ -3,6 +3,7 @@
 import process from 'node:process';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type CampaignOptions, type CampaignSpec, runJob } from '../../tools/campaign/spec.ts';
+import { abandonRunsWhen, RunAbandoned } from '../../tools/io/abandon.ts';
 import { runValues } from '../../tools/io/hiding/masks.ts';
 import type { Job } from '../../tools/jobs/job.ts';
 import type { JobMessage, JobReply } from '../../tools/jobs/job-process.ts';
@@ -22,7 +23,7 @@ async function replyTo(job: AnyJob): Promise<JobReply<unknown>> {
     const { runSelfTestJob } = await import('../../tools/self-test/strategy.ts');
     return { outcomes: await runSelfTestJob({ ...job, spec }) };
   } catch (error) {
-    if (error instanceof ScenarioFailure) return { error: error.message };
+    if (error instanceof ScenarioFailure || error instanceof RunAbandoned) return { error: error.message };
     throw error;
   }
 }
@@ -39,5 +40,8 @@ process.on('message', (job: AnyJob) => {
   });
 });
 // Ignore these signals, which may reach every process of a terminal or a service. The parent ends this
-// process after the run in progress.
+// process.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+// A parent that was killed, as by a second Ctrl-C, cannot end an endless run.
+const { ppid } = process;
+abandonRunsWhen(() => process.ppid !== ppid);

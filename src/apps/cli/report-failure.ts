@@ -2,6 +2,7 @@
 
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { RunAbandoned } from '../../tools/io/abandon.ts';
 import { inert, printError } from '../../tools/io/output.ts';
 
 /**
@@ -15,7 +16,7 @@ export async function reportingFailure(
   try {
     return await command();
   } catch (error) {
-    if (!(error instanceof ScenarioFailure)) throw error;
+    if (!isForUser(error)) throw error;
     printError(inert(error.message));
     await onFailure?.(error.message);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
@@ -25,7 +26,9 @@ export async function reportingFailure(
 /** Prints an error that no command has handled, such as the failure to write the report of another error. */
 export function reportUnhandled(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
-  printError(
-    error instanceof ScenarioFailure ? message : `internal error, which is a bug in swarmlab: ${message}`,
-  );
+  printError(isForUser(error) ? message : `internal error, which is a bug in swarmlab: ${message}`);
+}
+
+function isForUser(error: unknown): error is ScenarioFailure | RunAbandoned {
+  return error instanceof ScenarioFailure || error instanceof RunAbandoned;
 }

@@ -3,6 +3,7 @@
 
 import process from 'node:process';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { unlessAbandoned } from '../../tools/io/abandon.ts';
 import { Progress, painter, printError } from '../../tools/io/output.ts';
 import type { Job, QueueResults } from '../../tools/jobs/job.ts';
 import type { JobProcess } from '../../tools/jobs/job-process.ts';
@@ -118,9 +119,9 @@ export async function runSweep<O extends RunOutcome>(
   const processes: JobProcess<O>[] = [];
   try {
     while (sweep.hasMore && !signal.aborted) {
-      await sweep.plan();
+      await unlessAbandoned(sweep.plan());
       const work = jobs && { ...jobs, runs: sweep.handOut(), onOutcome: sweep.add, stop: signal };
-      if (work === undefined) await runHere(sweep, workers ?? 1, signal);
+      if (work === undefined) await unlessAbandoned(runHere(sweep, workers ?? 1, signal));
       else if (queue === undefined)
         await runLocally(work, { run: (name) => strategy.run(name), workers, timeLeft, processes });
       else

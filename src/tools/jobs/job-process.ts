@@ -6,6 +6,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { abandonment, throwIfAbandoned } from '../io/abandon.ts';
 import { addRunValue, type RunValue } from '../io/hiding/masks.ts';
 import { searchFlags } from './compiler-flags.ts';
 import type { Job } from './job.ts';
@@ -34,7 +35,10 @@ export class JobProcess<Outcome> {
   /** The jobs that the child has been sent and has not answered, oldest first. */
   readonly #waiting: { readonly runs: string; readonly settle: (reply: JobReply<Outcome>) => void }[] = [];
 
-  /** @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one */
+  /**
+   * @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one
+   * @throws RunAbandoned after Ctrl-C
+   */
   async run(job: Job): Promise<readonly Outcome[]> {
     const reply = await new Promise<JobReply<Outcome>>((settle) => {
       this.#child ??= this.#start();
@@ -42,8 +46,9 @@ export class JobProcess<Outcome> {
       // Ignore a failed send: the process has exited or never started, which `exit` or `error` reports.
       if (this.#child.connected) this.#child.send(job, () => {});
     });
-    if ('error' in reply) throw new ScenarioFailure(reply.error);
-    return reply.outcomes;
+    if ('outcomes' in reply) return reply.outcomes;
+    throwIfAbandoned();
+    throw new ScenarioFailure(reply.error);
   }
 
   #start(): ChildProcess {
@@ -54,6 +59,7 @@ export class JobProcess<Outcome> {
       detached: process.platform !== 'win32',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
+    void abandonment.then(() => child.kill('SIGKILL'));
     child.on('message', ({ reply, values }: JobMessage<Outcome>) => {
       for (const value of values) addRunValue(value);
       this.#waiting.shift()?.settle(reply);

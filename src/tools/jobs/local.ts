@@ -3,6 +3,7 @@
 
 import { availableParallelism } from 'node:os';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { unlessAbandoned } from '../io/abandon.ts';
 import type { Work } from './job.ts';
 import { JobProcess } from './job-process.ts';
 
@@ -33,7 +34,7 @@ export async function runLocally<Outcome>(
         const { value: name, done } = remainingRuns.next();
         if (done === true) return;
         try {
-          (await runOne(name)).forEach(work.onOutcome);
+          (await unlessAbandoned(runOne(name)))?.forEach(work.onOutcome);
         } catch (error) {
           if (!(error instanceof ScenarioFailure)) throw error;
           errors.push(error.message);

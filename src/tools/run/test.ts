@@ -11,6 +11,7 @@ import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session, type SessionOptions } from '../../lab/session/session.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { throwIfAbandoned, watchForAbandonment } from '../io/abandon.ts';
 import { hideValuesIn } from '../io/hiding/watch.ts';
 import { strictProblem } from './not-simulated.ts';
 import { unusedImages } from './unused-images.ts';
@@ -83,7 +84,10 @@ export interface TestRun {
   plan(): Plan | undefined;
 }
 
-/** @throws ScenarioFailure if a property is malformed, or the first world cannot be created */
+/**
+ * @throws ScenarioFailure if a property is malformed, or the first world cannot be created
+ * @throws RunAbandoned after Ctrl-C
+ */
 export async function runTest(test: Test, options: TestOptions = {}): Promise<TestRun> {
   const steps = stepsOf(test, options);
   let step = steps.next();
@@ -120,10 +124,16 @@ function* stepsOf(
 ): Generator<ReturnType<Execution['run']>, TestRun, WorkloadFailure | undefined> {
   const { workload, faults, properties = [] } = test;
   const { setup, replacesWorld = false } = workload;
+  const onStart: TestOptions['onStart'] = (world) => {
+    watchForAbandonment(world);
+    options.onStart?.(world);
+  };
   const session = new Session(
     { ...setup, fresh: setup.fresh || replacesWorld, seed: workload.seed ?? test.seed },
-    { ...options, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
+    { ...options, onStart, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
   );
+  // A copy of another world does not call `onStart`.
+  session.onWorldReplaced(() => watchForAbandonment(session.swarm.world));
   hideValuesIn(session);
   const { keepsGoing = false } = options;
   session.properties.keepsGoing = keepsGoing;
@@ -177,6 +187,8 @@ function* stepsOf(
   } catch (thrown) {
     error = thrown;
   }
+  // The workload may have caught the error, or taken it for its own failure.
+  throwIfAbandoned();
   return {
     session,
     failure,

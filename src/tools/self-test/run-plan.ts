@@ -3,6 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { RunAbandoned } from '../io/abandon.ts';
 import { type CheckOptions, checkTest, failureOfError } from '../run/check-test.ts';
 import { noFaults } from '../run/fault-counts.ts';
 import { planWorkload } from '../run/plan-workload.ts';
@@ -35,7 +36,7 @@ export async function runAndCheck(
       ...(coverage?.rarest !== undefined && { rarest: coverage.rarest }),
     };
   } catch (error) {
-    if (error instanceof ScenarioFailure) throw error;
+    if (error instanceof ScenarioFailure || error instanceof RunAbandoned) throw error;
     // The swarm has not even formed.
     return {
       plan,

@@ -8,6 +8,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { unlessAbandoned } from '../io/abandon.ts';
 import { assumptionInEnglish, assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { isOneMachine, smallestSwarm } from '../project/cluster/size.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
@@ -87,13 +88,13 @@ export async function checkStack(
     // Evaluate with the user's original settings, so that a value set by the repair does not count as stated.
     return await trialsOn(projectOf(fixedFiles, repairedSettings), settings);
   };
+  const all = rerunBlockedTrials(trials, repair).then((several) =>
+    alsoOnOneMachine(several, files, { ...defaults, ...overrides }),
+  );
   return {
     stack: files.length === 0 ? 'the swarm' : listOf(files.map(({ stack }) => stack)),
     ...(files.some(({ isNameGuessed }) => isNameGuessed) && { isNameGuessed: true }),
-    ...resultOf(
-      await alsoOnOneMachine(await rerunBlockedTrials(trials, repair), files, { ...defaults, ...overrides }),
-      project,
-    ),
+    ...resultOf((await unlessAbandoned(all)) ?? trials, project),
   };
 }
 

@@ -1,6 +1,7 @@
 // A sweep is a series of runs with one overall verdict. This file hands out the runs that a strategy names,
 // and collects their outcomes in order from the processes that execute them.
 
+import { unlessAbandoned } from '../io/abandon.ts';
 import { hasFailed, type RunOutcome } from './outcome.ts';
 
 /** Says which runs to make, and makes one. It decides no verdict. */
@@ -33,7 +34,7 @@ export class Sweep<O extends RunOutcome> {
   readonly strategy: Strategy<O>;
   /** The runs that have been handed out and not passed on, each with its outcome once that is known. */
   readonly #open = new Map<string, O | undefined>();
-  readonly #reruns: Promise<void>[] = [];
+  readonly #reruns: Promise<unknown>[] = [];
   /** The lists of runs that have not been handed out to their end. */
   readonly #phases: Phase<O>[];
   #planRest: Strategy<O>['planRest'];
@@ -87,7 +88,8 @@ export class Sweep<O extends RunOutcome> {
   /** Takes the outcome of a run that was handed out. A run that lacked a file is repeated in this process. */
   readonly add = (outcome: O): void => {
     if (!this.#open.has(outcome.run)) return;
-    if (outcome.lackedFiles) this.#reruns.push(this.strategy.run(outcome.run).then(this.add));
+    if (outcome.lackedFiles)
+      this.#reruns.push(unlessAbandoned(this.strategy.run(outcome.run).then(this.add)));
     else this.#open.set(outcome.run, outcome);
     for (const [name, next] of this.#open) {
       if (next === undefined) return;

@@ -1,6 +1,6 @@
 // However a command is ended, a failing input never gives exit code 0, and no announced violation is lost.
 
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,12 +10,13 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
-import { inBothTiers, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { inProcess } from './in-process.ts';
 
 const scenario = (last: string): string => `export default {
   title: 'The only worker is lost',
   cluster: { managers: 1, workers: 1 },
+  limits: { time: '100000h', events: 1e12 },
   script(lab) {
     lab.service.create('web', { image: 'nginx', constraints: ['node.role==worker'] });
     lab.untilConverged();
@@ -24,8 +25,39 @@ const scenario = (last: string): string => `export default {
   },
 };`;
 
+/** A scenario that loops without end in the runs for which the condition is true. */
+const looping = (condition: string, last = ''): string =>
+  scenario(`if (${condition}) { console.error('in a long run'); for (;;) lab.wait('1s'); } ${last}`);
+const isDeferring = "process.listenerCount('SIGINT') > 0";
+const violation = "lab.crash('worker1'); lab.wait('30s')";
+
 const inputs = {
-  'bad.mjs': scenario("lab.crash('worker1'); lab.wait('30s')"),
+  'bad.mjs': scenario(violation),
+  'loops.mjs': looping(isDeferring),
+  'loops-in-child.mjs': looping('process.send'),
+  'loops-later.mjs': looping('(globalThis.runs = (globalThis.runs ?? 0) + 1) > 1', violation),
+  // Once a run has failed, the draft of its counterexample exists.
+  'loops-in-report.mjs': looping("process.getBuiltinModule('node:fs').existsSync('saved.json')"),
+  // For runs without code of the user, which print nothing. Each event calls `Math.imul`.
+  'busy.cjs': `const { imul } = Math;
+let calls = 0;
+Math.imul = (a, b) => {
+  if (++calls % 1e6 === 0 && ${isDeferring}) console.error('in a long run');
+  return imul(a, b);
+};`,
+  // The copy arrives at the worst moment: when the command has just received the first signal.
+  'forwards.cjs': `if (require('node:worker_threads').isMainThread) {
+  const { emit } = process;
+  let signals = 0;
+  process.emit = (name, ...args) => {
+    const result = emit.call(process, name, ...args);
+    if (name === 'SIGINT' && ++signals === 1) process.kill(process.pid, name);
+    return result;
+  };
+}`,
+  'deaf.mjs': scenario(
+    "console.error('in a long run'); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)",
+  ),
   'good.mjs': scenario("lab.wait('1s')"),
   'exits.mjs': scenario('process.exit(0)'),
   'pair.sh': `lab cluster --managers 1 --workers 2
@@ -46,24 +78,31 @@ function folderOfInputs(): string {
 
 type Ending = NodeJS.Signals | 'closed output';
 
+interface Start {
+  readonly stdout?: number | 'pipe';
+  readonly nodeFlags?: readonly string[];
+}
+
 /** Ends the command once it has printed a line. Without one, it does so at the start. */
 async function ended(
   line: string,
-  ending: Ending | undefined,
+  ending: Ending | ((child: ChildProcess) => void) | undefined,
   after?: RegExp,
-  stdout: number | 'pipe' = 'pipe',
+  { stdout = 'pipe', nodeFlags = [] }: Start = {},
 ) {
   needs('posix');
   const folder = folderOfInputs();
-  const child = spawn(process.execPath, [cli, ...splitCommandLine(line)], {
+  const child = spawn(process.execPath, [...nodeFlags, cli, ...splitCommandLine(line)], {
     cwd: folder,
-    stdio: ['ignore', stdout, 'pipe'],
+    stdio: ['pipe', stdout, 'pipe'],
   });
+  onTestFinished(() => void child.kill('SIGKILL'));
   const printed = { out: '', err: '', wasEnded: false };
   const endIfDue = (): void => {
     if (printed.wasEnded || after?.test(printed.out + printed.err) === false) return;
     printed.wasEnded = true;
     if (ending === 'closed output') child.stdout?.destroy();
+    else if (typeof ending === 'function') ending(child);
     else if (ending !== undefined) child.kill(ending);
   };
   for (const [key, stream] of [
@@ -76,10 +115,10 @@ async function ended(
     });
   endIfDue();
   // Child processes share stderr, so this also waits until none is left.
-  const [code] = await once(child, 'close');
+  const [code, signal] = await once(child, 'close');
   const files = readdirSync(folder).filter((name) => !(name in inputs));
   const written = Object.fromEntries(files.map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
-  return { code, ...printed, written, folder };
+  return { code, signal, ...printed, written, folder };
 }
 
 const announced = /^swarmlab: "web.running >= 1 within 5s" is violated/m;
@@ -158,6 +197,74 @@ test.each(tierItems(cells, { inGate: ({ inGate }) => inGate }))(
   },
 );
 
+const inLongRun = /^in a long run$/m;
+const search = '--seeds 1..2 --fault-kinds crash --targets workers --junit junit.xml --html report.html';
+const neverHolds = '--property "managers 99 within 10000h"';
+const longAfterCrash = '--property "node worker1 ready within 10000h"';
+const noSeeds = /^\{"seeds":0,"passed":0,"failed":\[\],.*"verdict":"not tested"/m;
+const interrupted = /interrupted by SIGINT after \d+ .*: the rest is not tested/;
+
+/** `report` is a part of the report so far. */
+const longRuns = [
+  { line: 'run loops.mjs --seeds 1..3 --json', report: /"seeds":0,.*"failed":\[\],.*"verdict":"not tested"/ },
+  { line: 'run loops-later.mjs --seeds 1..3', report: /1 seed: 0 passed, 1 failed/ },
+  { line: 'run loops-later.mjs --html report.html', report: /loops-later.mjs, seed 1: 1 cause/ },
+  { line: `campaign loops.mjs ${search} --processes 1 --json`, report: noSeeds },
+  { line: `campaign loops-in-child.mjs ${search} --processes 2 --json`, report: noSeeds },
+  {
+    line: `campaign loops-in-report.mjs ${search} --processes 1 --regressions saved.json`,
+    report: /^FAILED /m,
+  },
+  { line: `tolerance good.mjs ${longAfterCrash} --processes 1`, report: interrupted },
+  { line: 'tolerance loops-in-child.mjs --processes 2 --html report.html', report: interrupted },
+  { line: `check stack.yml ${neverHolds} --junit junit.xml --html report.html`, report: interrupted },
+  { line: `self-test ${neverHolds} --processes 1 --junit junit.xml --json`, report: noSeeds },
+];
+
+test.each(tierItems(longRuns, { inGate: (_, i) => i === 0 || i === 4 }))(
+  '$line: Ctrl-C in the middle of one long run',
+  inBothTiers,
+  async ({ line, report }) => {
+    const nodeFlags = line.includes('10000h') ? ['--require', './busy.cjs'] : [];
+    const { code, out, err, written } = await ended(line, 'SIGINT', inLongRun, { nodeFlags });
+    expect(code, out + err).toBe(1);
+    expect(out + err).toMatch(report);
+    expect(out + err).not.toMatch(/internal error|^\s+at .*:\d+/m);
+    expect(Object.keys(written)).toEqual(line.match(/\b(?:junit.xml|report.html|saved.json)/g)?.sort() ?? []);
+    expect(Object.values(written).join()).not.toContain('has not finished');
+  },
+);
+
+test('a second Ctrl-C ends a command that cannot stop', async () => {
+  // A SIGINT right after the first counts as its copy, so the user keeps pressing.
+  const keepPressing = (child: ChildProcess): void => {
+    const timer = setInterval(() => child.kill('SIGINT'), 200);
+    onTestFinished(() => clearInterval(timer));
+  };
+  expect(await ended('run deaf.mjs --seeds 1..3', keepPressing, inLongRun)).toMatchObject({
+    signal: 'SIGINT',
+  });
+});
+
+test('the copy of a Ctrl-C that npm forwards is no second Ctrl-C', async () => {
+  const { code, written } = await ended(
+    'serve --port 0 --managers 1 --workers 0 --save swarm.json',
+    'SIGINT',
+    /Press Ctrl-C/,
+    { nodeFlags: ['--require', './forwards.cjs'] },
+  );
+  expect([code, Object.keys(written)]).toEqual([0, ['swarm.json']]);
+});
+
+test('the processes of a campaign that is killed end their long runs', inFullRun, async () => {
+  const { signal, err } = await ended(
+    `campaign loops-in-child.mjs ${search} --processes 2`,
+    'SIGKILL',
+    inLongRun,
+  );
+  expect([signal, err]).toEqual(['SIGKILL', expect.not.stringContaining('Error')]);
+});
+
 describe('a campaign', () => {
   const line = 'campaign pair.sh --seeds 1..3 --fault-kinds crash --targets workers --regressions saved.json';
 
@@ -203,7 +310,7 @@ test.each(['run good.mjs --json', '--help'])('%s says that its output cannot be 
   needs('linux');
   const full = openSync('/dev/full', 'w');
   onTestFinished(() => closeSync(full));
-  const { code, err } = await ended(line, undefined, undefined, full);
+  const { code, err } = await ended(line, undefined, undefined, { stdout: full });
   expect([code, err.match(/standard output cannot be written \(ENOSPC/g)?.length]).toEqual([1, 1]);
 });
 

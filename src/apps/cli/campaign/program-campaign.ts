@@ -8,6 +8,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
+import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
@@ -65,7 +66,7 @@ export function programCampaign(
       const replays: string[] = [];
       for (const finding of flags.json === true ? [] : result.findings) {
         const isOnlyRun = result.outcomes.length === 1 || stop.aborted;
-        const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
+        const isUnsure = !isOnlyRun && (await unlessAbandoned(search.isFlaky(finding)));
         const remark = isUnsure && !stop.aborted ? unreliable : '';
         replays.push(remark + replayOf(finding.outcome));
       }

@@ -11,6 +11,7 @@ import type { PreparedCampaign } from '../../../tools/campaign/setup.ts';
 import { type CampaignOptions, seedResults } from '../../../tools/campaign/spec.ts';
 import { campaignStrategy, type SeedRunner } from '../../../tools/campaign/strategy.ts';
 import { summaryOf } from '../../../tools/campaign/summary.ts';
+import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
 import { EarlyLines } from '../../../tools/report/early-lines.ts';
@@ -56,10 +57,10 @@ export async function runSeeds(
   // Planning runs up to 100 seeds, which a campaign that bails at one of its first cases does not need.
   const plan = bail ? planFirstCases : planCases;
   deferSignals();
+  const planning = { randomSeeds: seeds, windows, goesOn: mayContinue };
+  const hasCases = subject !== undefined && shard.number <= caseShards;
   const casePlan =
-    subject && shard.number <= caseShards
-      ? await plan(subject, requested, spec.faults, { randomSeeds: seeds, windows, goesOn: mayContinue })
-      : emptyPlan;
+    (hasCases && (await unlessAbandoned(plan(subject, requested, spec.faults, planning)))) || emptyPlan;
   const search = new CaseSearch(casePlan, { ...shard, of: caseShards }, nearMissSeedsBeside(requested));
   const timeUp = new AbortController();
   const randomSeeds = (): Iterable<string> => {

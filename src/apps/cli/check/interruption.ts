@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { count } from '../../../lab/base/wording.ts';
+import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import type { StackFile } from '../../../tools/project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../../../tools/stack-check/check.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
@@ -16,10 +17,10 @@ export async function checkUnlessStopped(
   settings: CheckSettings,
 ): Promise<StackResult> {
   deferSignals();
-  const result = await checkStack(stacks, { ...settings, mayContinue });
-  const interruption = interruptionText(count(result.tried, 'failure'));
-  if (interruption === undefined) return result;
-  const found = result.findings.map(({ breaks, name }) => `found so far: ${breaks} (${name})`);
+  const result = await unlessAbandoned(checkStack(stacks, { ...settings, mayContinue }));
+  const interruption = interruptionText(count(result?.tried ?? 0, 'failure'));
+  if (result !== undefined && interruption === undefined) return result;
+  const found = (result?.findings ?? []).map(({ breaks, name }) => `found so far: ${breaks} (${name})`);
   throw new ScenarioFailure([interruption, ...found].join('\n'));
 }
 

@@ -7,6 +7,7 @@ import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
+import { throwIfAbandoned } from '../../../tools/io/abandon.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
@@ -214,7 +215,11 @@ async function runCheck(
           result,
           { ...settings, onTrial, mayContinue: continueFixSearch },
           limits,
-        ).finally(() => progress.end());
+        ).finally(() => {
+          progress.end();
+          // A fix that has passed only a part of the trials is not tested.
+          throwIfAbandoned();
+        });
       } catch (error) {
         if (!(error instanceof FixSearchStopped))
           printError(`note: ${stepErrorText('look for a fix', error)}`);

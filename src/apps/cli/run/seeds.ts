@@ -8,6 +8,7 @@ import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
+import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { EarlyLines } from '../../../tools/report/early-lines.ts';
@@ -253,9 +254,9 @@ async function entryOf(
     ),
   ];
   const replay = replayOf(request, flags);
-  const { checked } = (await mayDiagnose())
-    ? await runProgram(request, flags, { sharesSometimes: true })
-    : {};
+  const checked = (await mayDiagnose())
+    ? (await unlessAbandoned(runProgram(request, flags, { sharesSometimes: true })))?.checked
+    : undefined;
   if (checked?.broken === undefined)
     return { title: `${program.name} fails.`, rows: [...observed, ...repeatRow(replay)] };
   return failureEntry(

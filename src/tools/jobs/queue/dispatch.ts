@@ -6,6 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { release } from '../../../lab/base/release.ts';
+import { abandonment } from '../../io/abandon.ts';
 import type { Job, QueueResults, Work } from '../job.ts';
 import { withoutHiddenValues } from './hide-values.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
@@ -115,7 +116,7 @@ class Dispatcher<Outcome> {
     stop.addEventListener('abort', this.#wake);
     const graceOver = aborted(stop).then(() => setTimeout(grace, undefined, { ref: false }));
     try {
-      const message = await Promise.race([this.#start(), graceOver, gone]);
+      const message = await Promise.race([this.#start(), graceOver, abandonment, gone]);
       if (message !== undefined) this.#errors.push(`${message}, and run the seeds that are missing`);
     } catch (error) {
       if (error instanceof ScenarioFailure) throw error;

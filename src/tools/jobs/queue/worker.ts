@@ -36,7 +36,7 @@ export async function workerCommand({ queue, workers }: WorkerFlags, stop: Abort
 export interface WorkerOptions extends LinkOptions {
   /** How many processes run seeds. */
   readonly workers: number;
-  /** Ends the worker after the shards in progress. */
+  /** Ends the worker after the shards in progress. An abandoned shard returns to the queue. */
   readonly stop: AbortSignal;
   readonly onReady: (text: string) => void;
   /** Gets messages about outages of Redis. */
@@ -88,7 +88,7 @@ async function takeShards(
   worker.on('error', () => {});
   const work = async (): Promise<undefined> => {
     await worker.waitUntilReady();
-    onReady(`swarmlab ${release} takes shards at ${place}. Ctrl-C ends it after those in progress.`);
+    onReady(`swarmlab ${release} takes shards at ${place}. Press Ctrl-C to stop.`);
     await aborted(stop);
     // Waits for the shards in progress. Unlike `close()`, this leaves a forced close possible.
     await worker.pause();

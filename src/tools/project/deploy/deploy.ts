@@ -12,6 +12,7 @@ import { Terminals } from '../../../lab/shell/terminals.ts';
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { watchForAbandonment } from '../../io/abandon.ts';
 import { neededFrom } from '../cluster/externals.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
 import { readSettings } from '../load/settings.ts';
@@ -190,7 +191,7 @@ function typeDeployment(
   const { stacks, settings, setup } = project;
   const session = new Session(
     { ...start, cluster: clusterFor(project, services, pathsOn), fresh: false },
-    { amendService },
+    { amendService, onStart: watchForAbandonment },
   );
   const { world, machines } = session.swarm;
   const failures: CommandFailure[] = [];

@@ -4,6 +4,7 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { verdictText } from '../../../lab/properties/failure.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { layoutOf } from '../../../lab/setup/layout.ts';
+import { unlessAbandoned } from '../../io/abandon.ts';
 import type { ClusterSetup } from '../../project/cluster/cluster.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
@@ -120,7 +121,10 @@ export async function runTrials(
     checkBaseline(result);
     if (!result.trial.isPreparation) settings.onResult?.(result, setting);
   };
-  for await (const _ of sweep.steps()) if ((await settings.mayContinue?.()) === false) break;
+  const runAll = async (): Promise<void> => {
+    for await (const _ of sweep.steps()) if ((await settings.mayContinue?.()) === false) break;
+  };
+  await unlessAbandoned(runAll());
   const results = sweep.outcomes.filter(({ trial }) => !trial.isPreparation);
   // Evaluate `sometimes` properties only if all trials ran. The search for a fix runs only some groups.
   const { cells, findings } = evaluate(
@@ -138,7 +142,7 @@ export async function runTrials(
     managers,
     workers,
     // The deployment does not count as a trial.
-    tried: results.length - 1,
+    tried: Math.max(0, results.length - 1),
     comesUp:
       startupFinding === undefined
         ? { after: took }

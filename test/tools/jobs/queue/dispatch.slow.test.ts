@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { QueueEvents, Worker } from 'bullmq';
+import { Queue, QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { release } from '../../../../src/lab/base/release.ts';
@@ -283,6 +283,21 @@ describe.skipIf(!hasRedis)('a queue', () => {
     const client = new Redis(redis.address);
     expect(await client.llen(`swarmlab:${release}:wait`)).toBe(0);
     client.disconnect();
+  });
+
+  test('Ctrl-C ends a worker in the middle of a long run, and its shard returns to the queue', async () => {
+    needs('posix');
+    const worker = await startWorker(redis.address);
+    const settings = { connection: { url: redis.address }, prefix: 'swarmlab' };
+    const queue = new Queue(release, settings);
+    const events = new QueueEvents(release, { ...settings, lastEventId: '0' });
+    events.once('active', () => worker.kill('SIGINT'));
+    await queue.add('shard', jobOf({ ...idle, properties: ['managers 99 within 10000h'] })(['1']), {
+      attempts: 2,
+    });
+    expect(await once(worker, 'exit')).toEqual([0, null]);
+    expect(await queue.getWaitingCount()).toBe(1);
+    await Promise.all([queue.close(), events.close()]);
   });
 
   test('workers of another version are rejected with a clear error', async () => {
