@@ -6,13 +6,17 @@
 // Only Ctrl-C also ends a long run (ctrl-c.ts).
 
 import { once } from 'node:events';
+import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import process from 'node:process';
+import { isatty } from 'node:tty';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
 import { receiveCtrlC } from './ctrl-c.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** The standard descriptors that were terminals at the start. */
+const terminals = [0, 1, 2].filter(isatty);
 
 interface Ending {
   readonly stop: AbortController;
@@ -27,7 +31,7 @@ interface Ending {
   allowsClosedOutput?: true;
   hasSkippedDiagnosis?: true;
   /** Set if the command cannot stop by itself. It ends the process. */
-  exit?: (signal: NodeJS.Signals | undefined) => void;
+  exit?: ((signal: NodeJS.Signals | undefined) => Promise<void>) | undefined;
 }
 
 /** Outside `runToEnd`, the command counts as having returned. */
@@ -40,6 +44,7 @@ export async function runToEnd(command: () => Promise<number>): Promise<void> {
   process.stdout.off('error', onStdoutError).on('error', onStdoutError);
   process.stderr.off('error', onWriteError).on('error', onWriteError);
   process.once('exit', onEarlyExit);
+  process.off('exit', closeLostTerminals).on('exit', closeLostTerminals);
   try {
     ending.exitCode = await command();
   } finally {
@@ -103,9 +108,10 @@ export function allowClosedOutput(): void {
  * For a dialogue, which waits for input: a request to stop ends the process.
  * @param save called before that. On a terminal, Ctrl-C belongs to the dialogue
  */
-export function exitWhenStopped(save?: () => void): void {
-  ending.exit = (signal) => {
-    save?.();
+export function exitWhenStopped(save?: () => Promise<unknown>): void {
+  ending.exit = async (signal) => {
+    ending.exit = undefined;
+    await save?.();
     ending.exitCode = signal === undefined ? exitCodes.passed : 128 + constants.signals[signal];
     setExitCode();
     process.exit();
@@ -150,13 +156,24 @@ function isClosed({ code }: NodeJS.ErrnoException): boolean {
 function interrupt(reason: string, signal?: NodeJS.Signals): void {
   ending.interruption ??= reason;
   ending.stop.abort();
-  ending.exit?.(signal);
+  void ending.exit?.(signal);
 }
 
 function setExitCode(): void {
   const { exitCode, output, allowsClosedOutput } = ending;
   const isDelivered = output === 'open' || (output === 'closed' && allowsClosedOutput);
   process.exitCode = exitCode || (isDelivered ? exitCodes.passed : exitCodes.failed);
+}
+
+/** At its exit, Node.js restores the settings of each open terminal, and aborts if the user has closed that terminal. */
+function closeLostTerminals(): void {
+  for (const descriptor of terminals.filter((each) => !isatty(each))) {
+    try {
+      closeSync(descriptor);
+    } catch {
+      // The watchdog has closed stderr already.
+    }
+  }
 }
 
 /** A user's scenario may call `process.exit`. */

@@ -76,12 +76,15 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
         console.screen.columns(),
       ),
     );
-  exitWhenStopped(save && (() => saveSession(session, save, 'shell')));
+  const writeFiles = async (): Promise<boolean> => {
+    const isSaved = save === undefined || saveSession(session, save, 'shell');
+    return (plan === undefined || (await tryWritePlan(plan, session))) && isSaved;
+  };
+  exitWhenStopped((save ?? plan) === undefined ? undefined : writeFiles);
   const exitCode = await shell.run();
-  const isSaved = save === undefined || saveSession(session, save, 'shell');
-  const isWritten = plan === undefined || (await tryWritePlan(plan, session));
+  const isWritten = await writeFiles();
   const isPassed = reportProperties(session, exitCode);
-  return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
+  return isWritten && isPassed ? exitCode : exitCode || 1;
 }
 
 /** Prints the properties that did not hold, and returns whether all held. */

@@ -265,6 +265,15 @@ test('the processes of a campaign that is killed end their long runs', inFullRun
   expect([signal, err]).toEqual(['SIGKILL', expect.not.stringContaining('Error')]);
 });
 
+test('a shell writes its plan after SIGTERM', async () => {
+  const typeThenEnd = (child: ChildProcess): void => {
+    child.stdin?.write('docker node ls\n');
+    child.stdout?.once('data', () => child.kill('SIGTERM'));
+  };
+  const { code, written } = await ended('shell --managers 1 --workers 0 --plan plan.json', typeThenEnd);
+  expect([code, written]).toEqual([143, { 'plan.json': expect.stringContaining('docker node ls') }]);
+});
+
 describe('a campaign', () => {
   const line = 'campaign pair.sh --seeds 1..3 --fault-kinds crash --targets workers --regressions saved.json';
 

@@ -1,10 +1,13 @@
 // The shell on a real pseudo-terminal, driven by keystrokes.
 
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { hasTerminals, RealTerminal } from '../../lab/shell/real-terminal.ts';
+import { needs } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
@@ -159,6 +162,18 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     terminal.hangUp('SIGTERM');
     await terminal.ended;
     expect(existsSync(join(folder, 'closed.json'))).toBe(true);
+  });
+
+  test('closing the terminal ends a server with the exit code of its verdict', async () => {
+    needs('posix');
+    const pipe = join(folder, 'exit-code');
+    execFileSync('mkfifo', [pipe]);
+    // The subshell outlives the terminal, and reports the exit code.
+    const around = (line: string): string => `(trap : HUP; ${line}; echo $? > ${pipe}); :`;
+    const terminal = new RealTerminal('serve --port 0 --managers 1 --workers 0', { around });
+    await terminal.until(({ drawn }) => drawn.includes('Press Ctrl-C'));
+    terminal.hangUp('SIGKILL');
+    expect(await readFile(pipe, 'utf8')).toBe('0\n');
   });
 
   test('watch uses the alternate screen until Ctrl-C', async () => {

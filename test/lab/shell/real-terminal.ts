@@ -15,6 +15,8 @@ interface Options {
   readonly rows?: number;
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
+  /** Returns the shell command that runs this command line. Default: `exec` of it. */
+  readonly around?: (line: string) => string;
 }
 
 export class RealTerminal {
@@ -26,9 +28,18 @@ export class RealTerminal {
   readonly ended: Promise<number | null>;
 
   /** @param args the arguments of swarmlab */
-  constructor(args: string, { columns = 80, rows = 30, cwd = process.cwd(), env = {} }: Options = {}) {
+  constructor(
+    args: string,
+    {
+      columns = 80,
+      rows = 30,
+      cwd = process.cwd(),
+      env = {},
+      around = (line) => `exec ${line}`,
+    }: Options = {},
+  ) {
     this.#terminal = new xterm.Terminal({ cols: columns, rows, allowProposedApi: true });
-    const command = `stty rows ${rows} cols ${columns}; exec ${process.execPath} ${cli} ${args}`;
+    const command = `stty rows ${rows} cols ${columns}; ${around(`${process.execPath} ${cli} ${args}`)}`;
     const { NO_COLOR: _, ...inherited } = process.env;
     this.#process = spawn('script', ['-qefc', command, '/dev/null'], {
       cwd,
