@@ -42,9 +42,7 @@ const maxServices = 3;
  */
 export function labReport(swarm: Swarm, setupLength: number, causes: readonly Row[]): string {
   const faults = faultTexts(swarm);
-  const harms = racesMetIn(swarm).filter(
-    ({ name, isHarmful }) => isHarmful && races[name].harmLasts !== 'briefly',
-  );
+  const harms = racesMetIn(swarm).filter(({ name, isHarmful }) => isHarmful && !races[name].isHarmBrief);
   const rows = [
     ...causes,
     ...listRows('race', harms.slice(-maxServices).map(harmText)),

@@ -372,7 +372,7 @@ export function crowdingText({ places, descriptor = '', why }: Crowding): Messag
 }
 
 function noNodeParts(
-  { error, lacks, allowed, outages, typo, isBesideOldTask }: NoNode,
+  { error, lacks, rooms = [], allowed, outages, typo, isBesideOldTask }: NoNode,
   waits: Message,
   spec: ServiceSpec,
 ): Parts {
@@ -384,6 +384,7 @@ function noNodeParts(
     ...placementDetails(spec, allowed),
     ...(lacks === 'platform' ? [msg('runsOnlyOn', list(platforms))] : []),
     ...(hasAvailableMachine ? demandsOf(spec) : []),
+    ...shortRooms(rooms, spec),
     ...(hasAvailableMachine && (isBesideOldTask || outages.length > 0)
       ? [msg('schedulerSays', quote(error))]
       : []),
@@ -397,6 +398,21 @@ function placementDetails({ task }: ServiceSpec, allowed: readonly string[]): re
   const { constraints } = task.placement;
   if (constraints.length === 0) return [];
   return [msg('placementAllows', constraints.join(', '), allowed.length > 0 ? list(allowed) : '')];
+}
+
+/** Names the machines that have less unreserved memory or CPU than a task reserves. */
+function shortRooms(
+  rooms: NonNullable<NoNode['rooms']>,
+  { task: { reservations } }: ServiceSpec,
+): readonly Message[] {
+  const short = rooms.flatMap(({ machine, memoryBytes, nanoCpus }) => {
+    if (memoryBytes < reservations.memoryBytes)
+      return msg('amountOn', formatBytes(Math.max(0, memoryBytes)), machine);
+    return nanoCpus < reservations.nanoCpus
+      ? msg('amountOn', `${Math.max(0, nanoCpus) / 1e9} CPU`, machine)
+      : [];
+  });
+  return short.length === 0 ? [] : [msg('onlyUnreserved', list(short, 3))];
 }
 
 /** Describes the settings that limit how many tasks fit on a machine. */

@@ -89,6 +89,7 @@ export function* expectCondition(
   { isNegated, description: given }: Expectation,
   caller: Caller,
 ): Fiber<string> {
+  for (const action of session.beforeCheck) yield* action(words, isNegated) ?? [];
   session.unmetExpectation = { words, isNegated };
   const probe = commandProbe(words, session);
   const { measurement } = probe;

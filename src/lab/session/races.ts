@@ -51,9 +51,14 @@ export function racesMetIn({ world }: Swarm): readonly MetRace[] {
 
 /** How a report names a harmful side that the run has taken. */
 export function harmText(met: MetRace): string {
-  const { harm, history } = raceTable[met.name];
-  const when = history === undefined ? `about ${percentOf(met)}% of the time` : `in ${history}`;
-  return `${met.name} at ${formatTime(met.at)}: ${harm(met.subject)}. Real engines take this side of the race ${when}.`;
+  const { harm, history, precondition, isBug, avoidance } = raceTable[met.name];
+  const odds = `about ${percentOf(met)}% of the time${precondition ? `, in the rare case that ${precondition}` : ''}`;
+  return [
+    `${met.name} at ${formatTime(met.at)}: ${harm(met.subject)}.`,
+    `This is ${isBug ? 'a bug in Docker' : 'how Docker works'}, and real engines take this side of the race ${history ? `in ${history}` : odds}.`,
+    `To avoid it, ${avoidance}.`,
+    `To test without it, add \`${raceLine({ name: met.name, mode: 'never' })}\`, or \`lab.race('${met.name}', 'never')\`.`,
+  ].join(' ');
 }
 
 /** The settings with which the seed decides only these saved races, and the others are harmless. */

@@ -6,6 +6,7 @@ import { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../../simulation/docker/process.ts';
 import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { standardView, type View } from '../../simulation/engine/view.ts';
@@ -419,6 +420,8 @@ export class Session implements PropertyHost {
   unmetExpectation:
     | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
     | undefined;
+  /** They run before each `lab expect` with a built-in condition, to try out a fix. */
+  readonly beforeCheck: ((words: readonly string[], isNegated: boolean) => Fiber<void> | undefined)[] = [];
   /** When the workload last made an assertion, in microseconds of virtual time. */
   assertedAt: number | undefined;
   /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */

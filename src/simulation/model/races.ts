@@ -38,8 +38,8 @@ interface RaceFacts extends Race {
   readonly subjectKind: 'service' | 'machine' | 'stack';
   /** What happens on the harmful side, as a clause. */
   readonly harm: (subject?: string) => string;
-  /** Reports blame a harm for later failures while it can last, and a brief harm only if a schedule forced it. */
-  readonly harmLasts: 'briefly' | 'until a rollback' | 'indefinitely';
+  /** Reports suspect a brief harm only if a schedule forced it. */
+  readonly isHarmBrief: boolean;
   /** The rule in docs/rules, which names the place in Docker's source. */
   readonly rule: string;
   /** The ID of the caveat of a pass that has not tried the harmful side. */
@@ -54,6 +54,12 @@ interface RaceFacts extends Race {
    * that hides no other outcome. The stack check then forces it in its slowest loss, and repeats no trial for it.
    */
   readonly isForcedInLosses?: (system: SystemFacts) => boolean;
+  /** Whether the harmful side contradicts what Docker's manual promises. */
+  readonly isBug: boolean;
+  /** How an operator avoids the harm, as a command. */
+  readonly avoidance: string;
+  /** What must have happened before the odds apply, if that is rare by itself. */
+  readonly precondition?: string;
   /** The most promising remedy comes first. */
   readonly avoidedBy: readonly RaceRemedy[];
   /**
@@ -82,11 +88,13 @@ const table = {
     name: 'extra-slot',
     subjectKind: 'service',
     harm: (service = 'a service') => `a failing update of ${service} replaces one more task before it stops`,
-    harmLasts: 'until a rollback',
+    isHarmBrief: false,
     odds: { num: 1, den: 6 },
     rule: 'R-O129',
     caveat: 'extra-slot',
     forcedFrom: 'start',
+    isBug: false,
+    avoidance: 'give the update a delay',
     // The updater sees the failure while the worker waits.
     avoidedBy: ['update delay'],
     isSaved: true,
@@ -97,11 +105,13 @@ const table = {
     name: 'short-rollback',
     subjectKind: 'service',
     harm: (service = 'a service') => `a rollback leaves ${service} a task short until the restart delay ends`,
-    harmLasts: 'until a rollback',
+    isHarmBrief: false,
     odds: { num: 1, den: 3 },
     rule: 'R-O129',
     caveat: 'rollback-race',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'update start-first with a health check, or restart without a delay',
     avoidedBy: ['start-first', 'no restart delay'],
     isSaved: true,
     harmlessSeed,
@@ -112,11 +122,13 @@ const table = {
     subjectKind: 'service',
     harm: (service = 'a service') =>
       `a completed update of ${service} leaves extra or outdated tasks running`,
-    harmLasts: 'indefinitely',
+    isHarmBrief: false,
     odds: { num: 1, den: 8 },
     rule: 'R-O96',
     caveat: 'leftover-tasks',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'update stop-first',
     avoidedBy: ['stop-first'],
     isSaved: true,
     harmlessSeed,
@@ -127,12 +139,14 @@ const table = {
     name: 'slow-joins',
     subjectKind: 'machine',
     harm: (machine = 'a node') => `${machine} waits 30s to join an overlay network`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: syncCollisionOdds,
     rule: 'R-N27',
     caveat: 'slow-joins',
     forcedFrom: 'last fault',
     isForcedInLosses: ({ hasOverlay }) => hasOverlay,
+    isBug: true,
+    avoidance: 'allow 30s more for a recovery',
     avoidedBy: [],
     hasShortForm: true,
     isSaved: false,
@@ -143,11 +157,13 @@ const table = {
     subjectKind: 'machine',
     harm: (machine = 'a node') =>
       `${machine} is listed as ready for a while after its join as a manager has failed`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: { num: 1, den: 2 },
     rule: 'R-R120',
     caveat: 'early-agent',
     forcedFrom: 'start',
+    isBug: false,
+    avoidance: 'advertise an address that the managers can reach',
     avoidedBy: [],
     isSaved: false,
   },
@@ -157,11 +173,13 @@ const table = {
     subjectKind: 'machine',
     harm: (machine = 'a manager') =>
       `${machine}, as a new leader, assigns pending tasks to nodes that may be lost`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: { num: 1, den: 5 },
     rule: 'R-S47',
     caveat: 'early-scheduler',
     forcedFrom: 'last fault',
+    isBug: false,
+    avoidance: 'allow 40s more for a recovery',
     avoidedBy: [],
     isSaved: false,
   },
@@ -171,12 +189,14 @@ const table = {
     name: 'silent-manager',
     subjectKind: 'machine',
     harm: (machine = 'a manager') => `${machine} stops reporting its tasks after the loss of the leader`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: { num: 0, den: 1 },
     history: 'a swarm that has had an election',
     rule: 'R-R243',
     caveat: 'silent-manager',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'run no tasks on managers',
     avoidedBy: [],
     isSaved: false,
   },
@@ -187,11 +207,13 @@ const table = {
     subjectKind: 'service',
     harm: (service = 'a global service') =>
       `after an election, the update of ${service} waits for a node that may be lost`,
-    harmLasts: 'indefinitely',
+    isHarmBrief: false,
     odds: { num: 1, den: 3 },
     rule: 'R-O136',
     caveat: 'early-updater',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'update while all nodes are there',
     avoidedBy: [],
     isSaved: true,
     harmlessSeed,
@@ -202,11 +224,14 @@ const table = {
     subjectKind: 'machine',
     harm: (machine = 'a manager') =>
       `${machine} leads with a leaked dispatcher, which marks healthy nodes down or overlooks lost ones`,
-    harmLasts: 'indefinitely',
+    isHarmBrief: false,
     odds: { num: 4, den: 7 },
     rule: 'R-R246',
     caveat: 'leaked-dispatcher',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'start one lost manager, wait for a leader, and then start the others',
+    precondition: 'a new leader is deposed within milliseconds',
     avoidedBy: [],
     isSaved: true,
     harmlessSeed,
@@ -217,11 +242,13 @@ const table = {
     name: 'deploy-order',
     subjectKind: 'stack',
     harm: (stack = 'a stack') => `a deploy of ${stack} takes its services in another order than by name`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: { num: 1, den: 3 },
     rule: 'R-D11',
     caveat: 'deploy-order',
     forcedFrom: 'start',
+    isBug: false,
+    avoidance: 'remove a port in one deploy, and add it in the next',
     avoidedBy: [],
     isSaved: true,
     harmlessSeed,
@@ -232,11 +259,13 @@ const table = {
     name: 'removed-slot',
     subjectKind: 'service',
     harm: (service = 'a service') => `a scale-down of ${service} also removes a slot that is being updated`,
-    harmLasts: 'briefly',
+    isHarmBrief: true,
     odds: { num: 1, den: 2 },
     rule: 'R-O139',
     caveat: 'removed-slot',
     forcedFrom: 'start',
+    isBug: true,
+    avoidance: 'scale and update in two commands',
     avoidedBy: ['stop-first'],
     isSaved: true,
     harmlessSeed,

@@ -1,19 +1,23 @@
 // What a report says in place of a tested fix.
 
-import { count } from '../../lab/base/wording.ts';
+import type { Harm } from '../../lab/explain/future/harm.ts';
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Hop } from '../../simulation/model/networking/traffic.ts';
-import { hasLocalData } from './service-candidates.ts';
 
-/** Why no setting of a service can help, if its data is the reason. */
-export function dataObstacle(cause: Cause): string | undefined {
-  if (cause.kind !== 'shortfall' || !hasLocalData(cause.service.spec.task.container)) return undefined;
-  const { loss, obstacle, service } = cause;
-  const hasMoved = loss?.kind === 'machine' || (loss?.kind === 'lack' && loss.lack.kind === 'path');
-  if (!hasMoved && !(obstacle.kind === 'no node' && obstacle.outages.length > 0)) return undefined;
-  return `${service.spec.name} keeps its data on its machine, so a task on another machine would start without it. Use shared storage, or a program that replicates its data.`;
+/** Why a service has no fix, if the judge has rejected the candidates because of its data. */
+export function dataObstacle(harms: readonly Harm[]): string | undefined {
+  const [harm] = harms.flatMap((each) => ('use' in each ? each : []));
+  if (harm === undefined) return undefined;
+  const { service, source, path } = harm.use;
+  if (source === '')
+    return `${service} keeps ${path} in its container, so another task would start without that data. Give it a volume.`;
+  const obstacle =
+    harm.kind === 'second writer'
+      ? `${service} keeps its data in ${source}, and a further task there would be a second writer`
+      : `${service} keeps its data in ${source} on ${'from' in harm ? harm.from : 'its machine'}, so a task on another machine would start without it`;
+  return `${obstacle}. Use ${harm.kind === 'second writer' ? '' : 'shared storage, or '}a program that replicates its data.`;
 }
 
 /** A change that no run can test, because it is outside the swarm, or in the user's own commands. */
@@ -37,7 +41,8 @@ function proxyAdvice({ from, service, problem }: Hop): string {
   return `Let ${from} use the virtual IP of ${service} (in Traefik 3, the label traefik.swarm.lbswarm=true), or let it poll more often.`;
 }
 
-function quorumAdvice({ kind, absent, votes }: QuorumCause, swarm: Swarm): string | undefined {
+function quorumAdvice({ kind, absent, votes, locked }: QuorumCause, swarm: Swarm): string | undefined {
+  if (locked.length > 0) return 'Unlock each manager after it has restarted (docker swarm unlock).';
   const left = absent.flatMap(({ host, why }) => (why === 'left' ? host : [])).join(' ');
   if (left !== '')
     return `Demote a manager before it leaves, or else afterwards, while the swarm has its quorum (docker node demote ${left}).`;
@@ -48,19 +53,4 @@ function quorumAdvice({ kind, absent, votes }: QuorumCause, swarm: Swarm): strin
   return kind === 'no quorum' && managers < 3
     ? 'The swarm has fewer than 3 managers. Promote machines until it has 3 (docker node promote NODE).'
     : undefined;
-}
-
-/**
- * @param tried how many fixes have failed the test
- * @param isCutShort whether further ones were left untried
- * @param service the one to look at
- */
-export function noFixText(tried: number, isCutShort: boolean, service: string | undefined): string {
-  const result = isCutShort
-    ? `The search for a fix was stopped after ${count(tried, 'attempt')}.`
-    : tried === 0
-      ? 'swarmlab knows no setting for this failure.'
-      : `swarmlab tried ${count(tried, 'change')}, and the test still fails.`;
-  const command = service === undefined ? 'lab explain' : `lab explain ${service}`;
-  return `${result} To see what led to the failure, run \`${command}\` there.`;
 }

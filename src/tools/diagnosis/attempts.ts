@@ -1,18 +1,21 @@
 // Tries a fix: runs the user's test (user-test.ts) with candidate changes, within a budget of simulated events.
-// The runs that have failed before are replayed first, because they reject most candidates at little cost.
+// The runs that have failed before are replayed first, because they reject most candidates at little cost. The judge
+// sees all that those runs leave behind, and what every other run does with data.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { fileChanges } from '../../lab/fixes/forms.ts';
-import { causeOf } from '../../lab/observe/cause/cause-of.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { ServiceAmendment } from '../../lab/session/session.ts';
-import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
+import { type Aftermath, type Harm, harmOf } from '../../lab/explain/future/harm.ts';
+import type { MetRace } from '../../lab/session/races.ts';
+import { races } from '../../simulation/model/races.ts';
+import { type CheckedRun, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
-import { type Workload, withCluster } from '../run/workload.ts';
 import { isFailure, outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
+import { aftermathOf, dataOf, observe } from './aftermath.ts';
+import { amendmentOf } from './amendment.ts';
 import type { Candidate } from './candidate.ts';
-import { replicasSetting } from './service-candidates.ts';
-import type { Change, Replay, UserTest } from './user-test.ts';
+import { type CheckedFailure, causeOfFailure } from './diagnose.ts';
+import { checkOf } from './early-check.ts';
+import { lastingRaces, racesBehind } from './races.ts';
+import { type Change, type Replay, replayOf, type UserTest } from './user-test.ts';
 
 /** The most simulated events that all runs may use together while looking for one fix. */
 const eventBudget = 1_500_000;
@@ -24,10 +27,8 @@ export interface Attempt {
 }
 
 /** The property still fails. */
-interface FailedAttempt {
+interface FailedAttempt extends CheckedFailure {
   readonly kind: 'failed';
-  readonly checked: CheckedRun;
-  readonly failure: PropertyFailure;
   readonly replay: Replay;
 }
 
@@ -40,12 +41,14 @@ export interface Remedy {
   readonly runs: number;
   /** The other properties that fail with the changes, and also without them. */
   readonly remaining: readonly string[];
+  /** The races that still fail some runs, and that no setting avoids. */
+  readonly races: readonly string[];
   /** The changes that a later command of the workload would undo, unless it has them too. */
   readonly overridden: ReadonlySet<Candidate>;
 }
 
 /** `rejected`: the changes do harm, or the budget has ended before the counterexample passed. */
-export type AttemptResult = FailedAttempt | Remedy | { readonly kind: 'rejected' };
+export type AttemptResult = FailedAttempt | Remedy | { readonly kind: 'rejected'; readonly harm?: Harm };
 
 /** Ends the runs of a test early. */
 class AttemptEnd extends Error {
@@ -67,14 +70,28 @@ export class AttemptRunner {
   readonly #limitOfRun: EventLimit;
   /** Whether a property fails in the user's test without any change. */
   readonly #failsUnchanged = new Map<string, boolean>();
+  /** The place of the check that has failed, and the service that the failure is about. */
+  readonly #check: string | undefined;
+  readonly #service: string | undefined;
+  /** The runs that have failed before, without any change. */
+  readonly #baselines = new Map<
+    Replay,
+    { readonly violated: readonly string[]; readonly aftermath: Aftermath }
+  >();
+  /** The changed test of each run of an attempt. */
+  readonly #subjects = new WeakMap<CheckedRun, TestDefinition>();
   #events = 0;
   hasBudget: boolean;
 
-  constructor(test: UserTest, first: CheckedRun, failure: PropertyFailure) {
+  constructor(test: UserTest, found: CheckedFailure) {
+    const { checked, failure } = found;
+    const cause = causeOfFailure(found);
     this.#test = test;
-    this.#property = failure === first.workloadFailure ? workloadSucceeds : failure.property;
-    this.#limitOfRun = eventLimitOf(first);
-    this.hasBudget = first.events < eventBudget;
+    this.#property = failure === checked.workloadFailure ? workloadSucceeds : failure.property;
+    this.#check = checkOf(found);
+    this.#service = cause && 'service' in cause ? cause.service.spec.name : undefined;
+    this.#limitOfRun = eventLimitOf(checked);
+    this.hasBudget = checked.events < eventBudget;
   }
 
   /** Changes nothing in the system. Every property gets its verdict, and each run counts against the budget. */
@@ -82,6 +99,7 @@ export class AttemptRunner {
     ...subject,
     ...this.#limitOfRun,
     keepsGoing: true,
+    beforeRun: (session) => observe(session, this.#check),
     afterRun: async ({ events }) => {
       this.#events += events;
       const share = this.#events / eventBudget;
@@ -93,25 +111,41 @@ export class AttemptRunner {
   async run({ changes, replays }: Attempt): Promise<AttemptResult> {
     const overridden = new Set<Candidate>();
     const amend = amendmentOf(changes, overridden);
-    const change: Change = (subject) => this.#unchanged({ ...subject, workload: amend(subject.workload) });
-    const remaining = new Set<string>();
+    const change: Change = (original) => {
+      const changed = this.#unchanged({ ...original, workload: amend(original.workload) });
+      const afterRun = async (checked: CheckedRun): Promise<void> => {
+        this.#subjects.set(checked, changed);
+        await changed.afterRun?.(checked);
+        await this.#requireSafeData(original, checked);
+      };
+      return { ...changed, afterRun };
+    };
+    const [remaining, remainingRaces] = [new Set<string>(), new Set<string>()];
     let runs = 0;
     const remedy = (test: Remedy['test']): Remedy => ({
       kind: 'remedy',
       test,
       runs,
       remaining: [...remaining],
+      races: [...remainingRaces],
       overridden,
     });
     // The faults of an earlier run name machines, which are no longer one zone after a move.
     const earlier = changes.some(({ labels }) => labels === 'moved') ? [] : replays;
     let hasEvidence = false;
     try {
-      for (const replay of earlier) await this.#requirePass(replay, change, changes);
+      for (const replay of earlier) await this.#requirePass(replay, change, replay === replays[0]);
       hasEvidence = earlier.length > 0;
       const hasPassed = await this.#test.repeat(change, async (outcome, replay) => {
         const failed = failedIn(outcome).filter((property) => !remaining.has(property));
-        if (failed.includes(this.#property)) throw this.#endAt(await replay(change), replay);
+        if (failed.includes(this.#property)) {
+          const result = await this.#failureIn(await replay(change), replay);
+          const unavoidable =
+            result.kind === 'failed' ? lastingRaces(result.races).filter(isUnavoidable) : [];
+          if (unavoidable.length === 0 || !hasEvidence) throw new AttemptEnd(result);
+          for (const { name } of unavoidable) remainingRaces.add(name);
+          return;
+        }
         for (const property of failed) {
           // Until the property is known to fail anyway, the change may be what breaks it.
           hasEvidence = false;
@@ -120,7 +154,7 @@ export class AttemptRunner {
         }
         [runs, hasEvidence] = [runs + 1, earlier.length > 0];
       });
-      return remedy(hasPassed && remaining.size === 0 ? 'passed' : 'failed');
+      return remedy(hasPassed && remaining.size + remainingRaces.size === 0 ? 'passed' : 'failed');
     } catch (error) {
       if (error instanceof AttemptEnd) return error.result;
       if (error instanceof BudgetEnd && hasEvidence) return remedy('unfinished');
@@ -130,24 +164,55 @@ export class AttemptRunner {
     }
   }
 
-  /** @throws AttemptEnd if the property fails in the replay, or the changes do harm there */
-  async #requirePass(replay: Replay, change: Change, changes: readonly Candidate[]): Promise<void> {
+  /**
+   * @param isReported whether it is the run that the report describes
+   * @throws AttemptEnd if the property fails in the replay, or the changes do harm there
+   */
+  async #requirePass(replay: Replay, change: Change, isReported: boolean): Promise<void> {
     const checked = await replay(change);
     const violated = violatedIn(checked);
-    if (violated.includes(this.#property)) throw this.#endAt(checked, replay);
-    if (changes.some((each) => blocksItsService(checked, each))) throw new AttemptEnd();
-    if (violated.length === 0) return;
+    if (violated.includes(this.#property)) throw new AttemptEnd(await this.#failureIn(checked, replay));
     // The original run ended at its first violation, so it has no verdict for the other properties.
-    const before = violatedIn(await replay(this.#unchanged));
-    if (violated.some((property) => !before.includes(property))) throw new AttemptEnd();
+    const before = this.#baselines.get(replay) ?? (await this.#baselineOf(replay));
+    requireNoHarm(harmOf(before.aftermath, aftermathOf(checked), isReported ? this.#service : undefined));
+    if (violated.some((property) => !before.violated.includes(property))) throw new AttemptEnd();
   }
 
-  #endAt(checked: CheckedRun, replay: Replay): AttemptEnd {
+  async #baselineOf(replay: Replay) {
+    const checked = await replay(this.#unchanged);
+    const baseline = { violated: violatedIn(checked), aftermath: aftermathOf(checked) };
+    this.#baselines.set(replay, baseline);
+    return baseline;
+  }
+
+  /** Repeats a run without the changes, if it has moved data, or has more copies or writers than a known run. */
+  async #requireSafeData(original: TestDefinition, checked: CheckedRun): Promise<void> {
+    const changed = dataOf(checked);
+    const [known] = this.#baselines.values();
+    const isSuspect = changed.data.some(
+      ({ moves, copies, writers }) =>
+        moves.size > 0 || (known ? harmOf(known.aftermath, changed).length > 0 : copies > 1 || writers > 1),
+    );
+    if (!isSuspect) return;
+    const { beginning, faults } = checked.run.session;
+    const without = await replayOf(original, beginning.seed, faults.schedule)(this.#unchanged);
+    requireNoHarm(harmOf(dataOf(without), changed));
+  }
+
+  async #failureIn(checked: CheckedRun, replay: Replay): Promise<AttemptResult> {
     const failure =
       this.#property === workloadSucceeds
         ? checked.workloadFailure
         : checked.run.session.properties.failures.find(({ property }) => property === this.#property);
-    return new AttemptEnd(failure && { kind: 'failed', checked, failure, replay });
+    const subject = this.#subjects.get(checked);
+    if (failure === undefined || subject === undefined) return { kind: 'rejected' };
+    const found = { checked, failure };
+    return {
+      kind: 'failed',
+      ...found,
+      replay,
+      races: await racesBehind(subject, found, causeOfFailure(found)),
+    };
   }
 
   /** @param replay a run in which the property fails with a change. It usually answers without a further search */
@@ -173,6 +238,14 @@ export class AttemptRunner {
   }
 }
 
+function requireNoHarm([harm]: readonly Harm[]): void {
+  if (harm !== undefined) throw new AttemptEnd({ kind: 'rejected', harm });
+}
+
+function isUnavoidable({ name }: MetRace): boolean {
+  return races[name].avoidedBy.length === 0;
+}
+
 /** The properties that fail in a run, and `workloadSucceeds` if the workload does. */
 function failedIn(
   { properties, workload }: RunOutcome,
@@ -186,54 +259,4 @@ function failedIn(
 /** Leaves out the verdict "not tested", which a replayed fault that misses can cause. */
 function violatedIn(checked: CheckedRun): readonly string[] {
   return failedIn(outcomeOf('', checked), ({ verdict }) => verdict === 'violated');
-}
-
-/**
- * Whether a start-first update of the changed service is stuck, because no node has room for a new task
- * beside the old one. Such an update causes no outage and so passes the test, but the change is no fix.
- */
-function blocksItsService({ run: { session } }: CheckedRun, { service }: Candidate): boolean {
-  const cause = service && causeOf(session.swarm, { service: service.name });
-  return cause?.kind === 'shortfall' && cause.obstacle.kind === 'no node' && cause.obstacle.isBesideOldTask;
-}
-
-/**
- * Returns a function that gives a workload the changes, as if its author had made them.
- * @param overridden receives each change that an update of the service would have undone
- */
-function amendmentOf(
-  changes: readonly Candidate[],
-  overridden: Set<Candidate>,
-): (workload: Workload) => Workload {
-  const amendService: ServiceAmendment = (given, occasion) =>
-    changes.reduce((spec, candidate) => {
-      const { service, setting } = candidate;
-      // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
-      if (service?.name !== spec.name || (occasion !== 'definition' && setting === replicasSetting))
-        return spec;
-      if (occasion === 'update' && fileChanges(spec, service.change).length > 0) overridden.add(candidate);
-      return service.change(spec);
-    }, given);
-  return (workload) =>
-    withCluster(
-      {
-        ...workload,
-        start: (session, io) => {
-          session.amendService = amendService;
-          const amendSwarm = (): void => {
-            session.swarm.amendSwarm = (given) =>
-              changes.reduce((spec, each) => each.swarm?.(spec) ?? spec, given);
-            session.swarm.amendBalancer = (given) =>
-              changes.reduce((config, each) => each.balancer?.(config) ?? config, given);
-            for (const { commands } of changes) if (commands) session.fibers.start(commands(session.swarm));
-          };
-          amendSwarm();
-          session.onWorldReplaced(amendSwarm);
-          // The services of a saved swarm were created with the world.
-          if (session.beginning.cluster.content?.services !== undefined) session.reset(session.beginning);
-          return workload.start(session, io);
-        },
-      },
-      (cluster) => changes.reduce((all, change) => change.cluster?.(all) ?? all, cluster),
-    );
 }

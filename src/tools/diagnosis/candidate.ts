@@ -1,6 +1,7 @@
 // One part of a fix: what the user is told to change, and how a test makes that change.
 
 import type { SpecEdit } from '../../lab/fixes/catalogue.ts';
+import type { Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
@@ -12,6 +13,8 @@ export interface Candidate {
   readonly setting: string;
   /** The advice, such as `give web 2 replicas (--replicas 2)`. */
   readonly text: string;
+  /** What its first run has shown, to follow `text`. */
+  readonly observed?: () => string | undefined;
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly swarm?: (spec: ClusterSpec) => ClusterSpec;
   readonly balancer?: (config: LoadBalancerConfig) => LoadBalancerConfig;
@@ -20,6 +23,7 @@ export interface Candidate {
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
   /** The commands that an operator types when they are due. It is started in each world. */
   readonly commands?: (swarm: Swarm) => Fiber<void>;
+  readonly onSession?: (session: Session) => void;
   /** Set if it labels single machines. `moved`: they leave another zone. */
   readonly labels?: 'added' | 'moved';
 }

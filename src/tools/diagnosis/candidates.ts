@@ -14,18 +14,28 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
-import type { Suggestion } from './candidate.ts';
+import type { Candidate, Suggestion } from './candidate.ts';
 import type { MachineCandidates } from './machine-candidates.ts';
-import { activations, furtherLabel, lostLabel, pathCopies } from './node-candidates.ts';
+import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-candidates.ts';
 import { lowerReservation, reservationsFor } from './resource-candidates.ts';
 import { type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
 
 /** Most promising first. */
 type Candidates = readonly Suggestion[];
 
+const withoutAutolock: Candidate = {
+  setting: 'autolock',
+  text: 'turn autolock off (docker swarm update --autolock=false)',
+  swarm: (spec) => ({ ...spec, autoLock: false }),
+  price:
+    'leaves the key to the secrets on the disks of the managers: to keep it on, unlock each manager after a restart',
+};
+
 /** Only managers bring a quorum back. More replicas may keep a count true, but leave the swarm unable to act. */
 export function changesFor(cause: Cause, session: Session, machines: MachineCandidates): Candidates {
-  return 'service' in cause ? serviceChanges(cause, session, machines) : machines.forQuorum(cause, session);
+  if ('service' in cause) return serviceChanges(cause, session, machines);
+  const repairs = [cause.locked.length > 0 && withoutAutolock, ...oldEntries(cause, session.swarm)];
+  return [...repairs, ...machines.forQuorum(cause, session)];
 }
 
 export function changesAgainst({ name, subject }: MetRace, session: Session): Candidates {
@@ -88,7 +98,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
     case 'too few wanted':
       return [
         edit.correction(cause.typo),
-        ...activations(cause.outages, [], swarm),
+        ...activations(cause.outages, [], swarm, machines.isSpared),
         cause.outages.length > 0 && machines.oneMoreWorker(session),
       ];
     case 'updating':
@@ -149,9 +159,8 @@ function shortfallChanges(
 function lackChanges(lack: Lack, { spec }: Service, edit: ServiceCandidates, session: Session): Candidates {
   switch (lack.kind) {
     case 'path':
-      // A copy of data would go its own way.
       return [
-        edit.isMovable && pathCopies(spec, lack.path, lack.holders, session.swarm),
+        pathCopies(spec, lack.path, lack.holders, session.swarm),
         ...lack.holders.slice(0, 1).map(edit.pin),
       ];
     case 'credentials':
@@ -182,12 +191,12 @@ function placementChanges(
   const lowered = lacks === 'resources' && lowerReservation(service, session);
   return [
     edit.correction(typo),
-    ...activations(outages, lost, swarm),
+    ...activations(outages, lost, swarm, machines.isSpared),
     isBesideOldTask && edit.stopFirst,
     edit.morePerNode,
     edit.ingress,
-    edit.isMovable && lostLabel(service.spec, swarm),
-    edit.isMovable && furtherLabel(service.spec, swarm),
+    lostLabel(service.spec, swarm),
+    ...furtherLabels(service.spec, swarm, machines.isSpared),
     typo === undefined && edit.unpin,
     ...machines.zoneLabels.map(edit.leaveZone),
     // The reservation is the likelier mistake if the tasks do not even fit while all machines are there.

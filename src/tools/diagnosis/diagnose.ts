@@ -3,21 +3,19 @@
 // the test passes.
 
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
-import { groupsOf } from '../../lab/base/groups.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
-import type { Session } from '../../lab/session/session.ts';
-import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
-import { races } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import { skippedSteps } from '../run/report-steps.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
+import { checkOf } from './early-check.ts';
 import { type WholeOutage, wholeOutage } from './outage.ts';
+import { racesBehind } from './races.ts';
 import type { UserTest } from './user-test.ts';
 
 export interface Advice {
@@ -66,6 +64,8 @@ export interface RunFailure extends StepErrors, Advice {
   readonly checked?: CheckedRun | undefined;
   readonly outage?: WholeOutage | undefined;
   readonly odds?: Odds | undefined;
+  /** The races whose harmful side the failure needs. */
+  readonly races?: readonly MetRace[] | undefined;
   /** The command that failed only under the faults, and so caused the failure. */
   readonly culprit?: CommandError | undefined;
   /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
@@ -81,6 +81,7 @@ export async function withOutage(subject: TestDefinition, found: CheckedFailure)
   return await optionalStep<CheckedFailure>('follow the outage', found, async () => ({
     ...found,
     outage: await wholeOutage(subject, found.checked, found.failure),
+    races: await racesBehind(subject, found, causeOfFailure(found)),
   }));
 }
 
@@ -108,7 +109,8 @@ export async function withAdvice(
       failure.verdict !== 'not tested' &&
       (failure.location === undefined ||
         causeOfFailure(found) !== undefined ||
-        racesBehind(found).length > 0);
+        checkOf(found) !== undefined ||
+        (found.races ?? []).length > 0);
     const isSkipped = subject[skippedSteps]?.includes('fix') === true;
     if (culprit !== undefined || isSkipped || !(mayHaveFix || isOfLoad(found))) return { ...found, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
@@ -153,33 +155,4 @@ export function causeInRun(found: RunFailure): Cause | undefined {
   const { checked, failure, outage } = found;
   if (outage?.length.withRepairs === undefined) return causeOfFailure(found);
   return outage.causeWithRepairs ?? checked?.causes.of(failure);
-}
-
-/** The harmful sides that came before a failure, and can have caused it. */
-export function racesBehind(found: CheckedFailure): readonly MetRace[] {
-  const { checked, failure } = found;
-  const { metRaces, faults } = checked.run.session;
-  const cause = causeOfFailure(found);
-  if (failure.verdict === 'not tested' || (cause && !('service' in cause))) return [];
-  const service = cause?.service.spec.name;
-  const harms = metRaces.filter(({ name, subject, isHarmful, at }) => {
-    const { subjectKind, harmLasts } = races[name];
-    if (!isHarmful || at > failure.at) return false;
-    if (subjectKind === 'service' && subject !== (service ?? subject)) return false;
-    if (harmLasts === 'briefly') return faults.schedule.races?.some((each) => each.name === name);
-    return harmLasts === 'indefinitely' || !hadRolledBack(checked.run.session, subject, failure);
-  });
-  return groupsOf(harms.toReversed(), ({ name }) => name).map(([latest]) => latest);
-}
-
-/** Whether a rollback had restored all tasks of the service before the outage of a failure began. */
-function hadRolledBack(
-  { swarm, properties }: Session,
-  service: string,
-  { property, at }: PropertyFailure,
-): boolean {
-  const { spec, updateStatus } = swarm.state()?.findByName('service', service) ?? {};
-  if (updateStatus?.state !== 'rollback_completed') return false;
-  const outageStart = properties.results.find(({ text }) => text === property)?.outages.at(-1)?.from ?? at;
-  return (updateStatus.completedAt ?? at) + (spec?.task.restart?.delay ?? defaultRestartDelay) < outageStart;
 }

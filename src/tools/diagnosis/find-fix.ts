@@ -7,17 +7,22 @@
 // breadth-first, so that ever more replicas cannot use up the attempts. An earlier change may no longer be needed
 // in the end, so each part of a fix is then taken away again.
 
+import { Rejection, WaitFailure } from '../../lab/base/failure.ts';
+import type { Harm } from '../../lab/explain/future/harm.ts';
+import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { TestDefinition } from '../run/check-test.ts';
-import { adviceFor, dataObstacle, noFixText } from './advice.ts';
+import { adviceFor, dataObstacle } from './advice.ts';
 import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
 import { changesAgainst, changesFor, changesForVacancies } from './candidates.ts';
-import { type Advice, type CheckedFailure, causeOfFailure, racesBehind } from './diagnose.ts';
+import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
+import { checkOf, waitBefore } from './early-check.ts';
 import { explained } from './explained.ts';
 import { fixText } from './fix-text.ts';
 import { MachineCandidates } from './machine-candidates.ts';
 import { enoughFor, savingsIn } from './phase-candidates.ts';
+import { lastingRaces } from './races.ts';
 import { serviceCandidates } from './service-candidates.ts';
 import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
@@ -36,7 +41,7 @@ export async function findFix(
   const { beginning, faults, properties } = first.run.session;
   const machines = new MachineCandidates(first.run.session, test.faults);
   const firstCause = causeOfFailure(found);
-  const runner = new AttemptRunner(test, first, firstFailure);
+  const runner = new AttemptRunner(test, found);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
   const ownService = firstCause && 'service' in firstCause ? firstCause.service : undefined;
@@ -54,22 +59,28 @@ export async function findFix(
   const queueFollowUps = ({ changes, replays }: Attempt, failed: CheckedFailure, replay: Replay): void => {
     const { run, causes } = failed.checked;
     const cause = causeOfFailure(failed);
-    const againstRaces = racesBehind(failed).flatMap((race) => changesAgainst(race, run.session));
+    const againstRaces = (failed.races ?? []).flatMap((race) => changesAgainst(race, run.session));
     const ofCause = cause
       ? changesFor(cause, run.session, machines)
       : changesForVacancies(causes.readsOf(failed.failure), run.session);
     const ofPhases = savings.map(({ change }) => change);
     // A shorter phase that seems not to be enough by itself is likelier to complete another change.
     const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
-    for (const next of [...againstRaces, ...others]) enqueue(changes, next, [...replays, replay]);
+    const mayTune = lastingRaces(failed.races).length === 0 && !isOwnEarlyCheck(failed);
+    for (const next of [
+      ...againstRaces,
+      ...(mayTune ? [waitBefore(failed, failed.failure.location === firstFailure.location), ...others] : []),
+    ])
+      enqueue(changes, next, [...replays, replay]);
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);
   const { from = 0, length } = found.outage ?? {};
   // The remedy for a race removes its outage altogether.
-  if (length?.isOver && racesBehind(found).length === 0)
+  if (length?.isOver && (found.races ?? []).length === 0)
     enqueue([], enoughFor(length.seconds - (firstFailure.at - from) / second, savings), [firstReplay]);
   queueFollowUps({ changes: [], replays: [] }, found, firstReplay);
   const failed = new Set<string>();
+  const harms: Harm[] = [];
   while (failed.size < maxAttempts && runner.hasBudget) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
@@ -82,17 +93,28 @@ export async function findFix(
     }
     if (runner.hasBudget) failed.add(keyOf(attempt.changes));
     if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
+    else if (result.harm !== undefined) harms.push(result.harm);
   }
   const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
-  const obstacle = firstCause && (machines.obstacle(firstCause) ?? dataObstacle(firstCause));
+  const obstacle = (firstCause && machines.obstacle(firstCause)) ?? dataObstacle(harms);
   if (obstacle !== undefined) return { noFix: obstacle };
   const advice = firstCause && adviceFor(firstCause, first.run.session.swarm);
   if (advice !== undefined) return { advice };
   const name = ownService?.spec.name ?? service;
-  const other = name === undefined ? undefined : explained(found, name);
-  return other?.advice || other?.note
-    ? other
-    : { ...other, noFix: noFixText(failed.size, !runner.hasBudget, name) };
+  // The row of a race says how to avoid it.
+  return (
+    (name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name)) ?? {}
+  );
+}
+
+/**
+ * Whether the user's own assertion has failed while Swarm was still recovering. The judge cannot repeat such an
+ * assertion in the settled swarm, and so could not tell a fix from a change that makes it hold only for a moment.
+ */
+function isOwnEarlyCheck(found: CheckedFailure): boolean {
+  const [error, cause] = [found.checked.run.failure?.cause, causeOfFailure(found)];
+  const isOwn = error !== undefined && !(error instanceof WaitFailure || error instanceof Rejection);
+  return isOwn && checkOf(found) === undefined && cause !== undefined && !isLasting(cause);
 }
 
 /**

@@ -23,7 +23,7 @@ function sentenceOf(changes: readonly Candidate[], { overridden }: Remedy): stri
   const text = changes
     .map((each, i) =>
       [
-        each.text,
+        each.text + (each.observed?.() ?? ''),
         ...(overridden.has(each) ? [`also in the update of ${each.service?.name}`] : []),
         ...(each.price === undefined || changes[i + 1]?.price === each.price ? [] : [`which ${each.price}`]),
       ].join(', '),
@@ -33,11 +33,13 @@ function sentenceOf(changes: readonly Candidate[], { overridden }: Remedy): stri
 }
 
 /** Says "Tested" only if the user's whole test has passed. */
-function evidenceOf({ test: result, runs, remaining }: Remedy, { name, isPart }: UserTest): string {
+function evidenceOf({ test: result, runs, remaining, races }: Remedy, { name, isPart }: UserTest): string {
   if (result === 'passed') return `${isPart ? 'Tried' : 'Tested'} in ${name}.`;
   const others = remaining.map((each) => (each === workloadSucceeds ? 'the workload' : JSON.stringify(each)));
   const still =
-    others.length > 0 && `where ${listOf(others, 2)} still ${others.length > 1 ? 'fail' : 'fails'}`;
+    others.length > 0
+      ? `where ${listOf(others, 2)} still ${others.length > 1 ? 'fail' : 'fails'}`
+      : races.length > 0 && `where only runs with the race ${listOf(races)} still fail`;
   if (result === 'failed')
     return `Tried in ${name}, ${still || 'which then has no violation but does not pass'}.`;
   const part = runs === 0 ? 'the failing run' : `${count(runs, 'run')} of ${name}`;

@@ -10,7 +10,9 @@ import { shortRun } from '../../lab/observe/outages/waits.ts';
 import { Quiescence, quietPeriod } from '../../lab/observe/quiescence.ts';
 import { currentWaits } from '../../lab/properties/question.ts';
 import type { StatedProperty } from '../../lab/properties/stated-property.ts';
+import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { repairFault } from '../../simulation/faults/inject.ts';
 import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
@@ -144,12 +146,19 @@ export class Follower {
 /** @returns false if no fault is in force */
 function repair(followed: FollowedOutage): boolean {
   const { swarm, faults } = followed.session;
-  const drains = faults.schedule.faults.filter(
-    ({ kind, duration }) => kind === 'drain' && duration === undefined,
-  );
-  if (!hasFaults(swarm) && drains.length === 0) return false;
-  followed.repair = { worldBefore: swarm.world.fork(), drained: drains.flatMap(({ targets }) => targets) };
-  for (const drain of drains) repairFault(swarm, drain);
-  clearFaults(swarm);
+  const drained = lastingDrains(faults.schedule).flatMap(({ targets }) => targets);
+  if (!hasFaults(swarm) && drained.length === 0) return false;
+  followed.repair = { worldBefore: swarm.world.fork(), drained };
+  repairAll(swarm, faults.schedule);
   return true;
+}
+
+/** Also undoes the drains that were injected faults. */
+export function repairAll(swarm: Swarm, schedule: FaultSchedule): void {
+  for (const drain of lastingDrains(schedule)) repairFault(swarm, drain);
+  clearFaults(swarm);
+}
+
+function lastingDrains({ faults }: FaultSchedule): FaultSchedule['faults'] {
+  return faults.filter(({ kind, duration }) => kind === 'drain' && duration === undefined);
 }

@@ -12,7 +12,7 @@ import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Labels } from '../../simulation/model/spec.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
-import { allowedMachines, maxPicksOf, minorityOf } from '../search/fault-targets.ts';
+import { allowedMachines, maxPicksOf, minorityOf, targetsAround } from '../search/fault-targets.ts';
 import type { Candidate } from './candidate.ts';
 import { withLabels } from './node-candidates.ts';
 
@@ -34,6 +34,8 @@ export class MachineCandidates {
   readonly zoneLabels: readonly string[];
   readonly #cluster: ClusterRequest;
   readonly #layout: Layout;
+  /** The layout as it is without faults. */
+  readonly #whole: Layout;
   readonly #options: FaultOptions;
   readonly #zoneKeys: readonly string[];
   /** How many zones may fail together. */
@@ -43,6 +45,10 @@ export class MachineCandidates {
   constructor({ beginning, swarm }: Session, options: FaultOptions = {}) {
     this.#cluster = beginning.cluster;
     this.#layout = layoutOf(swarm);
+    this.#whole = {
+      ...this.#layout,
+      machines: this.#layout.machines.map((each) => ({ ...each, isAlive: true })),
+    };
     this.#options = options;
     this.#zoneKeys = [...new Set([options.by ?? [], this.#layout.domains].flat())];
     this.#lostZones = options.by === undefined ? 1 : maxPicksOf(this.#layout.machines.length, options);
@@ -51,6 +57,10 @@ export class MachineCandidates {
       return (isOfEngine ? engineLabelPrefix : nodeLabelPrefix) + key;
     });
   }
+
+  /** Whether no fault of the test hits a machine. A service that moves there passes without being any safer. */
+  readonly isSpared = (machine: string): boolean =>
+    targetsAround(machine, this.#whole, this.#options).length === 0;
 
   /** Why no change of the machines within the present zones can help. Undefined if one may. */
   obstacle(cause: Cause): string | undefined {

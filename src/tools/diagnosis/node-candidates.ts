@@ -3,16 +3,18 @@
 import { listOf } from '../../lab/base/wording.ts';
 import { replay } from '../../lab/explain/replay.ts';
 import { nodeCommand } from '../../lab/fixes/forms.ts';
-import type { Outage } from '../../lab/observe/cause/cause.ts';
+import type { Outage, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import { type Commit, watchCommits } from '../../lab/observe/events/change-feed.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { WithoutId } from '../../simulation/cluster/types.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import type { ControlCall } from '../../simulation/model/calls.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
-import { setLabel } from '../../simulation/model/labels.ts';
+import { lookupLabel, setLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import type { Labels, NodeSpec, ServiceSpec } from '../../simulation/model/spec.ts';
 import type { Candidate } from './candidate.ts';
@@ -23,6 +25,13 @@ function nodeOf(swarm: Swarm, machine: string): Node | undefined {
     ?.list('node')
     .filter(({ description }) => description?.hostname === machine)
     .sort((a, b) => b.meta.createdAt - a.meta.createdAt)[0];
+}
+
+/** Docker refuses a host name that two entries have. */
+function nameOf({ id, description }: Node, swarm: Swarm): string {
+  const entries = swarm.state()?.list('node') ?? [];
+  const alike = entries.filter((each) => each.description?.hostname === description?.hostname);
+  return alike.length > 1 ? id : (description?.hostname ?? id);
 }
 
 function nodesOf(swarm: Swarm): readonly Node[] {
@@ -36,38 +45,48 @@ function wantedLabels({ task }: ServiceSpec): Labels {
     .map(({ label, value }) => [label, value] as const);
 }
 
-/** The nodes that have none of these labels. A script that sets another value would undo the change. */
-function unlabelled(swarm: Swarm, wanted: Labels): readonly Node[] {
-  return nodesOf(swarm).filter(
-    ({ spec }) => !spec.labels.some(([key]) => wanted.some(([label]) => label === key)),
-  );
+/** Undefined if the node has another value for one of the labels. A script that sets it would undo the change. */
+function missingLabels({ spec }: Node, wanted: Labels): Labels | undefined {
+  const missing = wanted.filter(([key, value]) => lookupLabel(spec.labels, key) !== value);
+  return missing.some(([key]) => lookupLabel(spec.labels, key) !== undefined) ? undefined : missing;
 }
 
 function labelsText(labels: Labels): string {
   return labels.map((pair) => pair.join('=')).join(' and ');
 }
 
-/** Gives a further machine the labels that a service asks for. */
-export function furtherLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
-  const wanted = wantedLabels(spec);
-  const machine = unlabelled(swarm, wanted).at(-1)?.description?.hostname;
-  if (machine === undefined || wanted.length === 0) return false;
+type IsSpared = (machine: string) => boolean;
+
+/** Gives a further machine the labels that a service asks for. A machine that the test spares comes last. */
+export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpared): readonly Candidate[] {
+  const [wanted, nodes] = [wantedLabels(spec), nodesOf(swarm)];
   // If machines have the label, but none has this value, those machines are meant.
-  const nodes = nodesOf(swarm);
   const hasValue = nodes.some((node) => meetsConstraints(spec.task.placement.constraints, node));
-  if (!hasValue && unlabelled(swarm, wanted).length < nodes.length) return false;
-  return {
-    setting: `labels of ${machine}`,
-    text: `give ${machine} the label ${labelsText(wanted)}`,
-    cluster: (cluster) => withLabels(cluster, machine, wanted),
-    labels: 'added',
-  };
+  if (!hasValue && nodes.some((node) => missingLabels(node, wanted) === undefined)) return [];
+  const options = nodes.toReversed().flatMap((node) => {
+    const [machine, missing = []] = [node.description?.hostname, missingLabels(node, wanted)];
+    const labelled = { ...node, spec: { ...node.spec, labels: [...node.spec.labels, ...missing] } };
+    const wouldQualify = missing.length > 0 && meetsConstraints(spec.task.placement.constraints, labelled);
+    return machine !== undefined && wouldQualify ? { machine, missing } : [];
+  });
+  const best = options.sort((a, b) => a.missing.length - b.missing.length);
+  return [
+    best.find(({ machine }) => !isSpared(machine)) ?? [],
+    best.find(({ machine }) => isSpared(machine)) ?? [],
+  ]
+    .flat()
+    .map(({ machine, missing }) => ({
+      setting: `labels of ${machine}`,
+      text: `give ${machine} the label ${labelsText(missing)}`,
+      cluster: (cluster) => withLabels(cluster, machine, missing),
+      labels: 'added',
+    }));
 }
 
 /** Labels a machine again that has joined as a new node, and so has lost its labels. */
 export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
   const wanted = wantedLabels(spec);
-  const nodes = wanted.length === 0 ? [] : unlabelled(swarm, wanted);
+  const nodes = nodesOf(swarm).filter((node) => missingLabels(node, wanted)?.length);
   // Only a replay shows the nodes that were removed, so it is made only if a machine has left.
   const hasLeft = swarm.world.journal.some(
     ({ input }) => input.kind === 'command' && input.body.kind === 'node.leave',
@@ -85,7 +104,7 @@ export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
   });
   return {
     setting: `labels of ${machine}`,
-    text: `label ${machine} again after it has rejoined the swarm (${nodeCommand(machine, node.spec, change(node.spec))})`,
+    text: `label ${machine} again after it has rejoined the swarm (${nodeCommand(nameOf(node, swarm), node.spec, change(node.spec))})`,
     commands: (each) => keepNode(each, machine, change),
   };
 }
@@ -106,39 +125,62 @@ export function activations(
   outages: readonly Outage[],
   lost: readonly string[],
   swarm: Swarm,
+  isSpared: IsSpared,
 ): readonly Candidate[] {
   const activate = (old: NodeSpec): NodeSpec => ({ ...old, availability: 'active' });
   return outages
     .flatMap(({ state, machines }) => (state === 'paused' || state === 'drained' ? machines : []))
+    .sort((a, b) => Number(isSpared(a)) - Number(isSpared(b)))
     .flatMap((machine) => {
       const node = lost.includes(machine) ? undefined : nodeOf(swarm, machine);
       if (node === undefined) return [];
       return {
         setting: `availability of ${machine}`,
-        text: `activate ${machine} (${nodeCommand(machine, node.spec, activate(node.spec))})`,
+        text: `activate ${machine} (${nodeCommand(nameOf(node, swarm), node.spec, activate(node.spec))})`,
         commands: (each) => keepNode(each, machine, activate),
       };
     });
 }
 
-/** Updates the node whenever it needs the change, as the next line of a script would. */
-function* keepNode(swarm: Swarm, machine: string, change: (old: NodeSpec) => NodeSpec): Fiber<void> {
-  const needed = (): Node | undefined => {
+/** Demotes and removes the entry of each manager that has left by force, and so still counts in Raft. */
+export function oldEntries({ absent }: QuorumCause, swarm: Swarm): readonly Candidate[] {
+  return absent
+    .filter(({ why, host, nodeId }) => why === 'left' && nodeOf(swarm, host)?.id !== nodeId)
+    .map(({ host, nodeId }) => ({
+      setting: `old entry of ${host}`,
+      text: `remove the old entry of ${host} after it has rejoined the swarm (docker node demote ${nodeId} && docker node rm ${nodeId})`,
+      commands: (each) =>
+        keepCalling(each, () => {
+          const [state, present] = [each.state(), nodeOf(each, host)];
+          const old = state
+            ?.list('node')
+            .find((node) => node.description?.hostname === host && node !== present);
+          if (old?.spec.role === 'manager') return update(old, { ...old.spec, role: 'worker' });
+          return old && { method: 'node.remove', nodeId: old.id, force: false };
+        }),
+    }));
+}
+
+type Call = WithoutId<ControlCall>;
+
+function update({ id, meta }: Node, spec: NodeSpec): Call {
+  return { method: 'node.update', nodeId: id, version: meta.version, spec };
+}
+
+function keepNode(swarm: Swarm, machine: string, change: (old: NodeSpec) => NodeSpec): Fiber<void> {
+  return keepCalling(swarm, () => {
     const node = nodeOf(swarm, machine);
-    return node && !equalData(change(node.spec), node.spec) ? node : undefined;
-  };
+    return node && !equalData(change(node.spec), node.spec) ? update(node, change(node.spec)) : undefined;
+  });
+}
+
+/** Makes a call whenever one is needed, as the next line of a script would. */
+function* keepCalling(swarm: Swarm, needed: () => Call | undefined): Fiber<void> {
   for (;;) {
     yield* sleepUntil(Number.POSITIVE_INFINITY, () => needed() !== undefined);
-    const [node, leader] = [needed(), swarm.leader()];
-    if (node !== undefined && leader !== undefined) {
-      const call = {
-        method: 'node.update',
-        nodeId: node.id,
-        version: node.meta.version,
-        spec: change(node.spec),
-      } as const;
+    const [call, leader] = [needed(), swarm.leader()];
+    if (call !== undefined && leader !== undefined)
       swarm.discardAnswer(swarm.sendCommand(leader, { kind: 'node.call', call }));
-    }
     yield* sleepUntil(swarm.world.now + second, () => needed() === undefined);
   }
 }

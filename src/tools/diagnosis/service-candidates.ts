@@ -1,5 +1,5 @@
 // The fixes from the catalogue that a failed test can try for one service, with their preconditions. A candidate
-// is false if it would change nothing, or could damage data.
+// is false if it would change nothing. Whether it does harm is for the judge to find.
 
 import { timeText } from '../../lab/base/time.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -24,12 +24,9 @@ import { namespaceLabel } from '../../simulation/docker/compose/convert/namespac
 import { registryOf } from '../../simulation/docker/service/auth.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
-import { unmountedData } from '../../simulation/model/images/known-images.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { RaceName } from '../../simulation/model/races.ts';
-import type { ContainerSpec, Resources, ServiceSpec } from '../../simulation/model/spec.ts';
-import { profileOf } from '../project/services/images.ts';
-import { type Storage, storageOf } from '../project/services/storage.ts';
+import type { Resources, ServiceSpec } from '../../simulation/model/spec.ts';
 import type { Candidate } from './candidate.ts';
 
 /** A script may scale a service on purpose, so `findFix` changes this setting only at creation or deploy. */
@@ -46,7 +43,6 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
   const { constraints, maxReplicas } = task.placement;
   const { healthCheck } = task.container;
   const replicas = mode.kind === 'replicated' ? mode.replicas : 0;
-  const isMovable = !hasData(task.container);
   const equalityOn = (wanted: string): string | undefined =>
     constraints.find((written) =>
       usableConstraints([written]).some(({ key, operator }) => key === wanted && operator === '=='),
@@ -71,16 +67,14 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
   const scaled = offer(`give ${name} ${replicas + 1} replicas`, edits.replicas(replicas + 1));
   const overlaps = 'runs both versions side by side';
   const isSlower = (rollout: Rollout): string => `makes its ${rollout}s slower`;
-  const rollBack = (monitor: number): Candidate | false =>
+  const rollBack = (monitor: number | undefined): Candidate | false =>
     offer(
       `let ${name} roll back a version that fails`,
-      edits.update({ failureAction: 'rollback', monitor, maxFailureRatio: 0 }),
-      `makes each update wait ${timeText(monitor)} at its end`,
+      edits.update({ failureAction: 'rollback', ...(monitor && { monitor }), maxFailureRatio: 0 }),
+      monitor === undefined ? undefined : `makes each update wait ${timeText(monitor)} at its end`,
     );
   return {
-    oneMoreReplica: replicas > 0 &&
-      isMovable &&
-      scaled && { ...scaled, cluster: scaledInSavedSwarm(name, replicas + 1) },
+    oneMoreReplica: replicas > 0 && scaled && { ...scaled, cluster: scaledInSavedSwarm(name, replicas + 1) },
     onePerNode:
       replicas > 1 &&
       maxReplicas === 0 &&
@@ -90,15 +84,10 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
         'needs a node for each replica',
       ),
     /** @param label such as `node.labels.zone` */
-    spread: (label: string) =>
-      replicas > 1 && isMovable && offer(`spread ${name} by ${label}`, edits.spread(label)),
+    spread: (label: string) => replicas > 1 && offer(`spread ${name} by ${label}`, edits.spread(label)),
     leaveZone: (label: string) => {
       const zone = equalityOn(label);
-      return (
-        zone !== undefined &&
-        isMovable &&
-        offer(`let ${name} run elsewhere too`, edits.removeConstraints(zone))
-      );
+      return zone !== undefined && offer(`let ${name} run elsewhere too`, edits.removeConstraints(zone));
     },
     morePerNode:
       maxReplicas > 0 &&
@@ -115,8 +104,7 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     restartDelay: (delay: number) =>
       delay < (task.restart?.delay ?? defaultRestartDelay) &&
       offer(`shorten the restart delay of ${name}`, edits.restart({ delay }), 'makes a crash loop faster'),
-    startFirst:
-      isMovable && offer(`update ${name} start-first`, edits.update({ order: 'start-first' }), overlaps),
+    startFirst: offer(`update ${name} start-first`, edits.update({ order: 'start-first' }), overlaps),
     against: (race: RaceName) =>
       editsAgainst(race, spec).map((edit) => offer(`keep ${name} out of the race ${race}`, edit)),
     stopFirst: offer(`update ${name} stop-first`, edits.stopFirst(), 'leaves each slot empty for a moment'),
@@ -131,14 +119,14 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
         edits.rollback({ parallelism: 1 }),
         isSlower('rollback'),
       ),
-      isMovable && offer(`roll ${name} back start-first`, edits.rollback({ order: 'start-first' }), overlaps),
+      offer(`roll ${name} back start-first`, edits.rollback({ order: 'start-first' }), overlaps),
     ],
     rolloutDelay: (rollout: Rollout, delay: number) =>
       offer(
         rollout === 'update' ? `update ${name} without a delay` : `roll ${name} back without a delay`,
         edits[rollout]({ delay }),
       ),
-    rollBack: [usualValues.monitor, usualValues.longMonitor].map(rollBack),
+    rollBack: [undefined, usualValues.monitor, usualValues.longMonitor].map(rollBack),
     moreMemory:
       task.limits.memoryBytes > 0 &&
       offer(`raise the memory limit of ${name}`, edits.memoryLimit(2 * task.limits.memoryBytes)),
@@ -196,18 +184,12 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       ),
     // A global service would no longer cover the managers.
     onManagers:
-      replicas > 0 &&
-      isMovable &&
-      offer(`keep ${name} on the managers`, edits.addConstraints('node.role==manager')),
+      replicas > 0 && offer(`keep ${name} on the managers`, edits.addConstraints('node.role==manager')),
     offManagers:
       replicas > 0 &&
-      isMovable &&
       session.swarm.machines.some(({ role }) => role === 'worker') &&
       offer(`keep ${name} off the managers`, edits.addConstraints('node.role==worker')),
-    unpin:
-      pin !== undefined &&
-      isMovable &&
-      offer(`let ${name} run on other machines`, edits.removeConstraints(pin)),
+    unpin: pin !== undefined && offer(`let ${name} run on other machines`, edits.removeConstraints(pin)),
     // No command changes the mode of a service that exists.
     global:
       replicas > 0 &&
@@ -231,7 +213,6 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
         edits.reservations(lowered),
         'overloads a machine if its tasks need more',
       ),
-    isMovable,
     volume: (target: string | undefined) =>
       target !== undefined &&
       offer(`keep the data of ${name} in a volume, which starts empty`, edits.volume(`${name}-data`, target)),
@@ -266,26 +247,4 @@ function loginForm({ name, task }: ServiceSpec, form: typeof updateCommand, { do
         ? `docker stack deploy ${flag}`
         : `docker service update ${flag} ${name}`;
   return docker.credentials.has(registryOf(image)) ? command : `${loginCommand(image)}, then ${command}`;
-}
-
-/** Whether another replica, or a task on another machine, would see different data. */
-function hasData(container: ContainerSpec): boolean {
-  const { image, command, args, env } = container;
-  return (
-    dataOf(container).length > 0 || unmountedData(image, [...command, ...args, ...env], []) !== undefined
-  );
-}
-
-/** Whether a volume or a folder of the machine holds data. */
-export function hasLocalData(container: ContainerSpec): boolean {
-  return dataOf(container).some(({ scope }) => scope === 'local');
-}
-
-function dataOf({ image, mounts }: ContainerSpec): readonly Storage[] {
-  return mounts
-    .flatMap(
-      (mount) =>
-        storageOf(mount, { name: mount.source, isExternal: false }, profileOf(image), new Map()) ?? [],
-    )
-    .filter(({ holdsData }) => holdsData);
 }

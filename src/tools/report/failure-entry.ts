@@ -15,7 +15,7 @@ import type { FaultSchedule, ScheduledFault } from '../../lab/session/faults/sch
 import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
-import { causeInRun, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
+import { causeInRun, type RunFailure } from '../diagnosis/diagnose.ts';
 import { isSameCause } from '../diagnosis/outage.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
@@ -73,7 +73,7 @@ function openingRows(found: RunFailure, observed: readonly Row[]): readonly Row[
   return [
     ...observed,
     ...faultRowsOf(checked, found.failure),
-    ...listRows('race', racesBehind({ ...found, checked }).map(harmText)),
+    ...listRows('race', (found.races ?? []).map(harmText)),
     ...clientRows(checked),
     ...outageRows(found),
   ];

@@ -88,19 +88,25 @@ export interface TestDefinition
       | 'scope'
       | 'focus'
     > {
+  /** Called before each run, in addition to its own `onSession`. */
+  readonly beforeRun?: (session: Session) => void;
   /** Awaited after each run, also after a run that only helps to plan a search. It may throw to end the sweep. */
   readonly afterRun?: (checked: CheckedRun) => Promise<void>;
 }
 
 /** Makes one run of a sweep. An unmet `sometimes` property is no failure, as another run may satisfy it. */
 export async function checkDefinition(
-  { workload, properties, afterRun, ...settings }: TestDefinition,
+  { workload, properties, beforeRun, afterRun, ...settings }: TestDefinition,
   run: Pick<Test, 'seed' | 'faults'>,
   options: CheckOptions = {},
 ): Promise<CheckedRun> {
+  const onSession = (session: Session): void => {
+    beforeRun?.(session);
+    options.onSession?.(session);
+  };
   const checked = await checkTest(
     { workload, properties, ...run },
-    { ...options, ...settings, sharesSometimes: true },
+    { ...options, ...settings, onSession, sharesSometimes: true },
   );
   await afterRun?.(checked);
   return checked;

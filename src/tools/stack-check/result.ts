@@ -5,6 +5,7 @@
 // A trial is one failure or operation on a copy of the deployed swarm. A finding is a problem that trials
 // show. A caveat is a limit on what the result proves, such as an assumption that the check had to make.
 
+import type { DataUse } from '../../lab/explain/future/data-use.ts';
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
 import type { Resource } from '../project/cluster/resources.ts';
@@ -117,7 +118,12 @@ export interface Measurements {
 /** `caveat` is the strictest level: every finding fails the check, and so does an open caveat. */
 export type FailOn = Severity | 'caveat';
 
+/** A symbol, so that the member is no part of the JSON. */
+export const dataByTrial: unique symbol = Symbol('dataByTrial');
+
 export interface StackResult {
+  /** What the services did with their data, for the judge of a fix. */
+  readonly [dataByTrial]?: ReadonlyMap<string, readonly DataUse[]>;
   /** The name of the stack, or the names of all stacks. */
   readonly stack: string;
   /** The user has not given the name of the stack. */

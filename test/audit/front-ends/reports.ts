@@ -26,6 +26,7 @@ const rows: Readonly<Record<keyof RunFailure, ((subject: Subject) => Promise<voi
   outage: checkOutageRow,
   checked: { unchecked: 'it is the run itself, whose faults are inputs' },
   odds: { unchecked: 'it counts reruns, and so is an experiment itself' },
+  races: { unchecked: 'each is confirmed by a rerun with its other side' },
   culprit: { unchecked: 'it is found by reruns in which the command fails or succeeds' },
   fix: { unchecked: 'fixes.ts checks it, as a command prints it' },
   explanation: { unchecked: 'it is the line of lab explain, which has a front end of its own' },

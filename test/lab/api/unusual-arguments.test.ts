@@ -31,7 +31,7 @@ test('null and undefined stand for an omitted argument', () => {
 });
 
 test('a cluster may leave out its managers, and voters may be a set', () => {
-  expect(planOf({ workers: 2 }, 1, ['node ls']).cluster).toMatchObject({ workers: 2 });
+  expect(call(planOf, undefined, { workers: 2 }, 1, ['node ls'])).toMatchObject({ cluster: { workers: 2 } });
   expect(call(raft.votersOnly, raft, new Set([1, 2]))).toEqual(raft.votersOnly([1, 2]));
 });
 

@@ -131,7 +131,7 @@ test('a machine that is off still counts as having the image', async () => {
 
 test('data is not copied, and the report says why there is no fix', async () => {
   const text = unwrapped((await run(bound('target=/var/lib/uploads'))).text);
-  expect(text).toContain('no fix web keeps its data on its machine');
+  expect(text).toContain('no fix web keeps its data in /srv/site on manager1');
 });
 
 test('a reservation is not lowered below what the program uses', async () => {

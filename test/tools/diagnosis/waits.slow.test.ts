@@ -78,7 +78,7 @@ describe('a report', () => {
             "lab property 'eventually image web web:2 within 3m'",
             'docker service update -d --image web:2 web; sleep 6; lab crash worker1; sleep 30; lab restart worker1; sleep 60',
           ],
-          /rolled back, because worker1 went down .* 1 of 2 tasks failed.*--update-max-failure-ratio 0\).* fix .*--update-max-failure-ratio 0\.5\), which/,
+          /rolled back, because worker1 was marked down .* 1 of 2 tasks failed.*--update-max-failure-ratio 0\).* fix .*--update-max-failure-ratio 0\.5\), which/,
         ],
         [
           'names the dependency of a crash loop',

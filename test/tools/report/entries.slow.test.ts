@@ -72,7 +72,7 @@ test.each([
     `${onWorkers} --replicas 2`,
     'web.running <= 2',
     'isolate worker1 for 1m',
-    /3 of 2 tasks: the old web\.\d still runs on worker1, which is cut off.* no fix swarmlab knows no setting/,
+    /3 of 2 tasks: the old web\.\d still runs on worker1, which is cut off(?!.* no fix )/,
   ],
   [
     `${onWorkers} --replicas 2`,

@@ -2,12 +2,7 @@
 
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import { zonesMember } from '../../../lab/session/faults/zones.ts';
-import {
-  confirm,
-  counterexampleOf,
-  failedRunOf,
-  type MayContinue,
-} from '../../../tools/campaign/counterexample.ts';
+import { confirm, counterexampleOf, failedRunOf } from '../../../tools/campaign/counterexample.ts';
 import { withOdds } from '../../../tools/campaign/odds.ts';
 import { replaySeed, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
@@ -23,11 +18,9 @@ import { linkToRun } from '../links.ts';
 import type { Replayer } from './counterexamples.ts';
 
 interface Campaign extends Pick<RepeatedCampaign, 'seeds' | 'saved' | 'caveats'> {
-  /** With `--bail`, no other seed is tried: neither for the odds, nor for a fix. */
+  /** With `--bail`, no other seed is tried for the odds or for a fix. */
   readonly hasBailed?: boolean | undefined;
 }
-
-const never: MayContinue = () => Promise.resolve(false);
 
 /**
  * @param subject the workload; undefined if its file is not available, as in a merge on another machine
@@ -74,10 +67,10 @@ export function scheduleReplayer(
         const lines = scheduleLines(schedule, test?.inventory?.machines ?? []);
         return { ...original, log: () => unshrunkReport(failure, lines, replay) };
       }
-      const { countOdds, ...found } = await mostReliable(subject, smallest, hasBailed ? never : mayContinue);
+      const { countOdds, ...found } = await mostReliable(subject, smallest, mayContinue);
       const followed: CheckedFailure = (await mayContinue(0)) ? await withOutage(subject, found) : found;
       onShrunk(followed);
-      const counted = { ...followed, ...(await countOdds()) };
+      const counted = { ...followed, ...(!hasBailed && (await countOdds())) };
       const { lostOwnMachine } = found.checked.run;
       const outcome = {
         ...unshrunk,

@@ -1,95 +1,72 @@
-// Finds the harm of a fix, by comparing a copy of the world that has the fix with a copy that was left alone.
+// The judge of a change. A test that passes does not make a change a fix, so reports, `lab explain` and the stack check
+// all ask here what the change has done to the world, compared with the same run without it.
 
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { equalData } from '../../../simulation/model/equal.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
-import {
-  containerOf,
-  hasEndedByItself,
-  machineOf,
-  runs,
-  type ServiceScope,
-} from '../../observe/cause/slots.ts';
-import { shouldRun } from '../../observe/converged.ts';
-import { type Message, msg } from '../catalogue/message.ts';
-import { tasksThatRan } from '../placement/home-nodes.ts';
-import { holdsLocalData } from '../placement/local-data.ts';
-import type { RunRecord } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
-import { standingOf } from './standing.ts';
+import { type DataUse, keyOf } from './data-use.ts';
+import type { Standing } from './standing.ts';
+
+/** What a run has left behind. */
+export interface Aftermath {
+  readonly data: readonly DataUse[];
+  /** The services, once the swarm has had the time to settle. */
+  readonly services?: readonly Standing[];
+  /** The places of the commands that have failed, and of the waits that have timed out. */
+  readonly failures?: readonly string[];
+  /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
+  readonly hasPassingCheck?: boolean;
+}
+
+export type Harm =
+  /** A task on `to` starts without the data that is on `from`. */
+  | { readonly kind: 'data left'; readonly use: DataUse; readonly from: string; readonly to: string }
+  /** `further copy`: a further replica starts without the data of the others. */
+  | { readonly kind: 'further copy' | 'second writer'; readonly use: DataUse }
+  | {
+      readonly kind: 'missing tasks';
+      readonly service: string;
+      readonly missing: number;
+      readonly of: number;
+    }
+  | { readonly kind: 'failed command' | 'passing check' };
 
 /**
- * One clause for each service that loses tasks or data.
- * @param copied the paths that the fix tells the user to copy
+ * @param subject a service that the change is about. A change applies from the start of a test, so it can place that
+ * service on another machine by chance. In a swarm that runs already, the task would then leave its data.
  */
-export function harmOf(
-  record: RunRecord,
-  untouched: SwarmWorld,
-  fixed: SwarmWorld,
-  copied: readonly string[],
-): readonly Message[] {
-  return (record.state()?.list('service') ?? []).flatMap(({ id, spec: { name } }) => {
-    const [before, after] = [standingOf(record, untouched, id), standingOf(record, fixed, id)];
-    if (before === undefined || after === undefined || after.service.jobStatus !== undefined) return [];
-    // A global service wants fewer tasks when a fix takes a node from it, and that is a loss too.
-    const due =
-      after.service.spec.mode.kind === 'global' ? before.serving : Math.min(before.serving, after.wanted);
-    if (after.serving < due && (runningTasks(after).length < due || after.outlook !== 'settling'))
-      return msg('stopsTasks', name, due - after.serving, due);
-    return dataLoss(record, before, after, copied) ?? [];
-  });
+export function harmOf(without: Aftermath, changed: Aftermath, subject?: string): readonly Harm[] {
+  const harms: (Harm | false | undefined)[] = [
+    ...changed.data.map((use) => {
+      const before = without.data.find((each) => keyOf(each) === keyOf(use));
+      return before && dataHarm(before, use, use.service === subject);
+    }),
+    ...(changed.services ?? []).map((after) => {
+      const before = without.services?.find(({ service }) => service.spec.name === after.service.spec.name);
+      return before && missingTasks(before, after);
+    }),
+    changed.failures?.some((place) => !without.failures?.includes(place)) && { kind: 'failed command' },
+    changed.hasPassingCheck && { kind: 'passing check' },
+  ];
+  return harms.flatMap((harm) => harm || []);
 }
 
-export function runningTasks(scope: ServiceScope): readonly Task[] {
-  return scope.state.tasksOfService(scope.service.id).filter((task) => shouldRun(task) && runs(scope, task));
+function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | undefined {
+  if (use.writers > Math.max(1, before.writers)) return { kind: 'second writer', use };
+  if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
+  // A task that was elsewhere without the change has met other faults, so its move says nothing about the change.
+  const [move] = [...use.moves].filter(([from]) => before.machines.has(from) && !before.moves.has(from));
+  if (move !== undefined) return { kind: 'data left', use, from: move[0], to: move[1] };
+  const [from] = [...before.machines].filter((machine) => !use.machines.has(machine));
+  const [to] = [...use.machines].filter((machine) => !before.machines.has(machine));
+  const hasMoved = isSubject && use.source !== '' && from !== undefined && to !== undefined;
+  return hasMoved ? { kind: 'data left', use, from, to } : undefined;
 }
 
-/** The running tasks, and those of a crash loop that are about to run. A copy may end between two restarts. */
-function activeTasks(scope: ServiceScope): readonly Task[] {
-  const tasks = scope.state.tasksOfService(scope.service.id);
-  const ended = tasks.filter(
-    (task) => hasEndedByItself(task) && (containerOf(scope, task)?.startedAt ?? 0) > 0,
-  );
-  const restarts = (task: Task): boolean =>
-    task.nodeId !== '' &&
-    task.status.state < TaskState.Running &&
-    ended.some((each) => isSameSlot(each, task) && equalData(each.spec, task.spec));
-  return tasks.filter((task) => shouldRun(task) && (runs(scope, task) || restarts(task)));
-}
-
-function dataLoss(
-  record: RunRecord,
-  before: ServiceScope,
-  after: ServiceScope,
-  copied: readonly string[],
-): Message | undefined {
-  const {
-    id,
-    spec: { name },
-  } = after.service;
-  const kept = activeTasks(before);
-  const started = activeTasks(after).filter((task) => kept.every((each) => each.id !== task.id));
-  const past = started.length === 0 ? [] : tasksThatRan(record, id);
-  for (const task of started) {
-    const old = past.findLast((each) => isSameSlot(each, task));
-    if (old === undefined) continue;
-    const [from, to] = [record.nodeName(old.nodeId), machineOf(after, task)];
-    const { mounts } = task.spec.container;
-    const isAtHome = from === to || kept.some(({ nodeId }) => nodeId === task.nodeId);
-    const left = isAtHome
-      ? undefined
-      : old.spec.container.mounts.find(
-          (mount) => holdsLocalData(after.swarm.memoryOf(to), mount) && !copied.includes(mount.source),
-        );
-    if (left !== undefined) return msg('leavesData', name, to, left.source, from);
-    // The image may declare an anonymous volume that the spec lacks.
-    const anonymous = containerOf(after, task)?.mounts.find(
-      ({ type, target }) =>
-        type === 'volume' && !mounts.some((own) => own.target === target && own.source !== ''),
-    );
-    if (anonymous !== undefined && kept.some((each) => each.id === old.id))
-      return msg('losesAnonymousVolume', name, anonymous.target);
-  }
-  return undefined;
+function missingTasks(before: Standing, after: Standing): Harm | undefined {
+  const { service, serving, wanted, unplaced, outlook } = after;
+  if (service.jobStatus !== undefined || outlook === 'settling') return undefined;
+  // A global service wants fewer tasks when a change takes a node from it, and that is a loss too.
+  const due = service.spec.mode.kind === 'global' ? Math.max(wanted, before.serving) : wanted;
+  // A start-first update whose new task fits nowhere causes no outage, but never ends.
+  const missing = Math.max(due - serving, unplaced);
+  const isWorse = missing > Math.max(0, before.wanted - before.serving, before.unplaced);
+  return isWorse ? { kind: 'missing tasks', service: service.spec.name, missing, of: due } : undefined;
 }

@@ -13,9 +13,8 @@ import { withNodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { callLeader, changeService, forceUpdateAdvice, stackFileOf } from './advice.ts';
-import { runningTasks } from './harm.ts';
 import { registryRepair } from './repairs.ts';
-import { standingOf } from './standing.ts';
+import { runningTasks, standingOf } from './standing.ts';
 import { type Advice, verifiedAdvice } from './trial.ts';
 
 /** Each earlier image costs a trial. */

@@ -21,7 +21,13 @@ import {
   type Slot,
   slotsOf,
 } from '../../observe/cause/slots.ts';
-import { ConvergenceCache, desiredTaskCount, isConverged, isYetToComplete } from '../../observe/converged.ts';
+import {
+  ConvergenceCache,
+  desiredTaskCount,
+  isConverged,
+  isYetToComplete,
+  shouldRun,
+} from '../../observe/converged.ts';
 import { hasStarted } from '../../observe/programs.ts';
 import { isHealthy } from '../../observe/running.ts';
 import { homeNodes } from '../placement/home-nodes.ts';
@@ -48,13 +54,20 @@ export interface Standing extends ServiceScope {
   readonly outlook: 'converged' | 'settling' | 'failing' | 'stuck';
 }
 
-/** Undefined if no manager of the copy knows the service. */
-export function standingOf(record: RunRecord, world: SwarmWorld, serviceId: string): Standing | undefined {
+/**
+ * Undefined if no manager of the copy knows the service.
+ * @param record the run before the copy. Without it, every task of the copy counts as new
+ */
+export function standingOf(
+  record: RunRecord | undefined,
+  world: SwarmWorld,
+  serviceId: string,
+): Standing | undefined {
   const state = stateOf(world);
   const service = state?.get('service', serviceId);
   if (state === undefined || service === undefined) return undefined;
   const scope = { swarm: SwarmView.of(world), state, service };
-  const present = record.state();
+  const present = record?.state();
   const isNew = ({ id }: Task) =>
     (present?.get('task', id)?.status.state ?? TaskState.New) < TaskState.Running;
   const slots = slotsOf(scope);
@@ -95,12 +108,16 @@ export function standingOf(record: RunRecord, world: SwarmWorld, serviceId: stri
       !isYetToComplete(task) && runs(scope, task) && state.get('node', task.nodeId)?.status.state === 'down',
   );
   const lostNodes =
-    service.spec.mode.kind === 'global'
+    record !== undefined && service.spec.mode.kind === 'global'
       ? homeNodes(record, service).filter(
           ({ id }) => !tasks.some((task) => task.nodeId === id && isYetToComplete(task)),
         )
       : [];
   return { ...scope, wanted, serving, unplaced, leftover, lostNodes, outlook: outlook() };
+}
+
+export function runningTasks(scope: ServiceScope): readonly Task[] {
+  return scope.state.tasksOfService(scope.service.id).filter((task) => shouldRun(task) && runs(scope, task));
 }
 
 function isComplete({ status }: Task): boolean {

@@ -13,8 +13,8 @@ import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { duration } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
-import { harmOf } from './harm.ts';
-import { futureOf, horizon, runAhead } from './look-ahead.ts';
+import { harmInCopy } from './copy-harm.ts';
+import { futureOf, horizon, runAhead, watchData } from './look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from './standing.ts';
 
 /** One step of a suggested fix: its description, and the inputs that carry it out. */
@@ -154,6 +154,7 @@ function tryFix(
   harmfulRace?: RaceName,
 ): Result {
   const world = record.world.fork();
+  const data = watchData(record, world);
   const openRaces = raceNames.filter((name) => world.races.modeOf(name) === 'random');
   for (const name of openRaces) world.races.setMode(name, name === harmfulRace ? 'always' : 'never');
   world.races.forgetMeetings();
@@ -182,10 +183,10 @@ function tryFix(
   return {
     helps: goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined,
     remainder,
-    harm: harmOf(
+    harm: harmInCopy(
       record,
       untouched,
-      world,
+      { world, data },
       steps.flatMap(({ copies }) => copies ?? []),
     ),
     races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),

@@ -209,6 +209,12 @@ export interface NoNode {
   readonly error: string;
   /** What the available machines lack. `places`: a host port or the replicas per node limit the tasks. */
   readonly lacks?: 'resources' | 'places' | 'platform';
+  /** If they lack resources: what the scheduler counts as unreserved on each available machine. */
+  readonly rooms?: readonly {
+    readonly machine: string;
+    readonly memoryBytes: number;
+    readonly nanoCpus: number;
+  }[];
   /** The machines that meet the constraints. `outages` lists the ones that cannot take a task. */
   readonly allowed: readonly string[];
   readonly outages: readonly Outage[];

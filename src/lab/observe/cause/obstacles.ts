@@ -10,7 +10,7 @@ import { missingAttachments } from '../../../simulation/agent/task.ts';
 import { agentWaitOf, restartRefusalOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
 import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
-import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
@@ -129,10 +129,16 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
   );
   const [typo] = constraintTypos(constraints, nodes);
   const lacks = shortageOf(task);
+  const rooms = allowed.flatMap((node) => {
+    const free = isUnusable(node) ? undefined : swarm.leadership()?.reactors?.scheduler.nodes.get(node.id);
+    const machine = node.description?.hostname ?? node.id;
+    return free ? { machine, memoryBytes: free.memoryBytes, nanoCpus: free.nanoCpus } : [];
+  });
   return {
     kind: 'no node',
     error: task.status.err,
     ...(lacks && { lacks }),
+    ...(lacks === 'resources' && { rooms }),
     allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
     outages: outagesOf(swarm, allowed),
     isBesideOldTask:

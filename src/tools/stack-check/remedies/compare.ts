@@ -1,7 +1,8 @@
 // Compares the results of a check with and without fixes.
 
+import { harmOf } from '../../../lab/explain/future/harm.ts';
 import type { Finding } from '../finding.ts';
-import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
+import { type Cell, dataByTrial, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
 
 export function isSame(one: Finding, other: Finding): boolean {
   // All violated user properties have the same name, and no service.
@@ -70,5 +71,13 @@ export function worseCells(
     if (wasHidden && (old === undefined || !wasJudged(old))) return false;
     if (findings.some((name) => !known.has(`${name} ${service}`))) return true;
     return changed.has(service) && verdict === 'violated' && old?.verdict === 'held';
+  });
+}
+
+/** Whether the judge of changes finds harm to the data of a service, in a trial that both checks have run. */
+export function harmsData(fullName: string, before: StackResult, after: StackResult): boolean {
+  return [...(after[dataByTrial] ?? [])].some(([trial, uses]) => {
+    const data = uses.filter(({ service }) => service === fullName);
+    return harmOf({ data: before[dataByTrial]?.get(trial) ?? [] }, { data }).length > 0;
   });
 }

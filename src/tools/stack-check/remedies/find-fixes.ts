@@ -6,7 +6,7 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
-import { affectedGroups, isFixed, isSame, worseCells } from './compare.ts';
+import { affectedGroups, harmsData, isFixed, isSame, worseCells } from './compare.ts';
 import { combined, type FindingWithFix, type Fix, withTradeOff } from './fixed-result.ts';
 import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
@@ -246,8 +246,9 @@ class Search {
     const isChanged = this.#steps.some(
       ({ finding, queue }) => finding.service === name && queue?.[0] !== undefined,
     );
+    if (!isChanged) return true;
+    if (harmsData(now.fullName, this.#before, after)) return false;
     return (
-      !isChanged ||
       this.#protectsData(name) ||
       !longerOutages(name, this.#before, after).some((outage) => prohibitsFix(outage, old, now))
     );

@@ -1,13 +1,9 @@
-// The safety rules for fixes. They compare the services as deployed with and without the fixes, so they hold
-// for every candidate and every chain, however the file spells its values.
+// The safety rules that only a spec can decide; lab/explain/future/harm.ts judges what the trials show. They compare
+// the services as deployed with and without the fixes, so they hold for every candidate and every chain.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Mount, ServiceSpec } from '../../../simulation/model/spec.ts';
-import {
-  needsExclusiveAccess,
-  type StackService,
-  toleratesOverlap,
-} from '../../project/services/services.ts';
+import { type StackService, toleratesOverlap } from '../../project/services/services.ts';
 
 /** @returns the rule that the change from `before` to `after` breaks; undefined if it is safe */
 export function brokenRule(before: StackService, after: StackService | undefined): string | undefined {
@@ -49,20 +45,10 @@ function timesOf({ task: { container, restart }, update, rollback }: ServiceSpec
   ].map((time) => time ?? 0);
 }
 
+/** A program may need to run alone although it has no volume, as a scheduler does. No trial shows that. */
 function addsWriter(before: StackService, after: StackService): boolean {
   if (toleratesOverlap(before) && toleratesOverlap(after)) return false;
   const overlaps = ({ spec }: StackService): number =>
     [spec.update, spec.rollback].filter((config) => config?.order === 'start-first').length;
-  const constraints = ({ spec }: StackService): number => spec.task.placement.constraints.length;
-  const hasNewVolume = after.storage.some(({ target }) =>
-    before.storage.every((old) => old.target !== target),
-  );
-  const hasSeveral = after.spec.mode.kind === 'replicated' && after.replicas > 1;
-  return (
-    after.replicas > before.replicas ||
-    overlaps(after) > overlaps(before) ||
-    // On one machine, containers share their local volumes.
-    ((hasNewVolume || constraints(after) > constraints(before)) &&
-      (hasSeveral || (overlaps(after) > 0 && needsExclusiveAccess(after))))
-  );
+  return after.replicas > before.replicas || overlaps(after) > overlaps(before);
 }

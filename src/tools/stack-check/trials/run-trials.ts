@@ -22,7 +22,7 @@ import { factsOf, sizeFacts } from '../judge/facts.ts';
 import type { Evaluation } from '../judge/judge.ts';
 import { evaluate } from '../judge/judge.ts';
 import type { Surroundings } from '../judge/violation.ts';
-import type { StackResult, TrialGroup } from '../result.ts';
+import { dataByTrial, type StackResult, type TrialGroup } from '../result.ts';
 import { EveryTrial, type TrialResult } from './strategy.ts';
 import { survivalTrials } from './survive.ts';
 import { deployTrial, releases, type Topology, type Trial, trialsOf } from './trials.ts';
@@ -58,7 +58,15 @@ export type Trials = Evaluation &
   WithNotSimulated &
   Pick<
     StackResult,
-    'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses' | 'alsoOnOneMachine'
+    | typeof dataByTrial
+    | 'managers'
+    | 'workers'
+    | 'tried'
+    | 'comesUp'
+    | 'services'
+    | 'facts'
+    | 'addresses'
+    | 'alsoOnOneMachine'
   >;
 
 export async function runTrials(
@@ -152,6 +160,7 @@ export async function runTrials(
     ),
     services,
     cells,
+    [dataByTrial]: new Map(results.map(({ trial, observed }) => [trial.name, observed.data])),
     findings: findings.map((finding) =>
       finding.name === 'machine-tied' ? { ...finding, plan: without(finding.plan) } : finding,
     ),

@@ -2,6 +2,7 @@
 // It runs the trial's commands and faults in a copy of the deployed swarm, and observes the services and
 // their addresses (URLs and published ports) under light load.
 
+import { type DataUse, DataWatcher } from '../../../lab/explain/future/data-use.ts';
 import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { Quiescence, quietPeriod } from '../../../lab/observe/quiescence.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
@@ -35,6 +36,8 @@ export interface TrialBase {
 export interface TrialRecord {
   /** By name. */
   readonly services: ReadonlyMap<string, ServiceObservation>;
+  /** What the services did with their data. */
+  readonly data: readonly DataUse[];
   /** How requests to each address fared. Empty in trials that the report's address table does not show. */
   readonly addresses: readonly AddressObservation[];
   /** How long the managers took to mark a lost machine down. Undefined if that did not happen. */
@@ -112,6 +115,13 @@ async function playSteps(
   const observers = services.map(
     (service) => new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services),
   );
+  const data = new DataWatcher(world, ({ task }, mount) =>
+    services.some(
+      ({ id, storage }) =>
+        id === task.serviceId &&
+        storage.some(({ target, holdsData }) => holdsData && target === mount.target),
+    ),
+  );
   const byName = new Map(observers.map((each) => [each.service.name, each]));
   const isInAddressTable = isRelease || group === 'deploy' || group === 'machine lost';
   const addressObservers = isInAddressTable
@@ -163,6 +173,7 @@ async function playSteps(
   }
   return {
     services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
+    data: data.uses,
     addresses: addressObservers.map(({ observed }) => observed),
     detection: detection?.observed,
     leaderless: hadLeader ? leaderless.seconds(world.now).total : Number.POSITIVE_INFINITY,

@@ -65,6 +65,8 @@ export const advice = {
     `that stops ${all === 1 ? 'the only task' : `${lost} of the ${all} tasks`} of ${service}`,
   leavesData: (service: string, to: string, source: string, from: string) =>
     `${service} moves to ${to}, but its data in ${source} stays on ${from}`,
+  splitsData: (service: string, source: string, isShared: boolean) =>
+    `a further task of ${service} ${isShared ? 'also writes to' : 'starts without the data in'} ${source}`,
   losesAnonymousVolume: (service: string, path: string) =>
     `${service} loses the data in its anonymous volume at ${path}`,
   dependsOnRace: (race: string, flaw: string) => `If the race ${race} takes its harmful side, ${flaw}.`,

@@ -85,7 +85,7 @@ export const reasons = {
   managersGaveUp: (task: string, machine: string) =>
     `the managers gave up ${task}${machine && ` on ${machine}`}`,
   lostWithMachine: (task: string, machine: string, why: 'node down' | 'drain' | 'restart') =>
-    `${machine} ${{ 'node down': 'went down', drain: 'was drained', restart: 'restarted' }[why]} while it ran ${task}`,
+    `${machine} ${{ 'node down': 'was marked down', drain: 'was drained', restart: 'restarted' }[why]} while it ran ${task}`,
   newTaskOf: (image: string) => `a task of ${image}`,
   newLeaderStops: (leader: string, task: string) => `the new leader ${leader} has stopped the old ${task}`,
   keepsOnlyNewTask: () =>
@@ -182,6 +182,8 @@ export const reasons = {
   placementAllows: (constraints: string, machines: string) =>
     `Its placement (${constraints}) allows ${machines === '' ? 'no machine' : `only ${machines}`}.`,
   replicasPerNode: (n: number) => `It may have at most ${count(n, 'replica')} per node.`,
+  amountOn: (amount: string, machine: string) => `${amount} on ${machine}`,
+  onlyUnreserved: (amounts: string) => `The scheduler finds only ${amounts} unreserved.`,
   taskReserves: (resources: string) => `Each task reserves ${resources}.`,
   oneTaskPerPort: (port: number) => `Only one task per machine can have host port ${port}.`,
   noRoomBesideOld: () => 'its start-first update has no room beside the old task',

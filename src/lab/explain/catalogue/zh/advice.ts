@@ -62,6 +62,10 @@ export const advice: typeof english = {
   stopsTasks: (service, lost, all) => zh`这会停止 ${service} 的 ${all} 个任务中的 ${lost} 个`,
   leavesData: (service, to, source, from) =>
     zh`${service} 随后会在 ${to} 上启动，而它的数据留在 ${from} 的 ${source} 中`,
+  splitsData: (service, source, isShared) =>
+    isShared
+      ? zh`${service} 的另一个任务也会写入 ${source}`
+      : zh`${service} 的另一个任务启动时没有 ${source} 中的数据`,
   losesAnonymousVolume: (service, path) => zh`${service} 随后会丢失 ${path} 处匿名卷中的数据`,
   dependsOnRace: (race, flaw) => zh`如果竞态 ${race} 出现有害结果，${flaw}。`,
   testedBriefly: (span) => zh`这个集群过于繁忙，所以该修复只测试了 ${span}。`,

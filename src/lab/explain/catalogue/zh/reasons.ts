@@ -72,7 +72,7 @@ export const reasons: typeof english = {
   managersGaveUp: (task, machine) =>
     machine === '' ? zh`管理节点放弃了 ${task}` : zh`管理节点放弃了 ${machine} 上的 ${task}`,
   lostWithMachine: (task, machine, why) =>
-    zh`${machine} 在运行 ${task} 时${{ 'node down': '宕机', drain: '被排空', restart: '重启' }[why]}`,
+    zh`${machine} 在运行 ${task} 时${{ 'node down': '被标记为宕机', drain: '被排空', restart: '重启' }[why]}`,
   newTaskOf: (image) => zh`${image} 的一个任务`,
   newLeaderStops: (leader, task) => zh`新领导者 ${leader} 停止了旧的 ${task}`,
   keepsOnlyNewTask: () => '接手更新的领导者在每个槽位只保留新任务，即使采用 start-first 也是如此。',
@@ -154,6 +154,8 @@ export const reasons: typeof english = {
       ? zh`它的放置约束（${constraints}）不允许任何机器。`
       : zh`它的放置约束（${constraints}）只允许 ${machines}。`,
   replicasPerNode: (n) => zh`每个节点最多只能有它的 ${n} 个副本。`,
+  amountOn: (amount, machine) => zh`${machine} 上的 ${amount}`,
+  onlyUnreserved: (amounts) => zh`调度器只找到 ${amounts} 尚未预留。`,
   taskReserves: (resources) => zh`每个任务预留 ${resources}。`,
   oneTaskPerPort: (port) => zh`每台机器上只有一个任务能占用主机端口 ${port}。`,
   noRoomBesideOld: () => '它的 start-first 更新在旧任务旁边没有空间',

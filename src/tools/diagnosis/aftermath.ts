@@ -1,0 +1,86 @@
+// Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { type DataTest, DataWatcher } from '../../lab/explain/future/data-use.ts';
+import type { Aftermath } from '../../lab/explain/future/harm.ts';
+import { runAhead } from '../../lab/explain/future/look-ahead.ts';
+import { longestTrial, standingOf } from '../../lab/explain/future/standing.ts';
+import { Quiescence } from '../../lab/observe/quiescence.ts';
+import { copySession } from '../../lab/operations/clone.ts';
+import { expectCondition } from '../../lab/operations/conditions.ts';
+import { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { profileOf } from '../project/services/images.ts';
+import { storageOf } from '../project/services/storage.ts';
+import type { CheckedRun } from '../run/check-test.ts';
+import { beforeCheckAt, unattended } from './early-check.ts';
+import { repairAll } from './follower.ts';
+
+interface Observation {
+  data: DataWatcher;
+  /** Repeats the failed check in a copy of its moment, once that has settled. */
+  holdsLater?: () => boolean;
+}
+
+const observations = new WeakMap<Session, Observation>();
+
+/** Files of settings, logs and caches are no data. */
+const holdsData: DataTest = ({ task }, mount) => {
+  const profile = profileOf(task.spec.container.image);
+  return storageOf(mount, { name: mount.source, isExternal: false }, profile, new Map())?.holdsData === true;
+};
+
+/** @param check the place of the check that has failed without a change */
+export function observe(session: Session, check: string | undefined): void {
+  const observation: Observation = { data: new DataWatcher(session.swarm.world, holdsData) };
+  observations.set(session, observation);
+  session.onWorldReplaced(() => {
+    observation.data = new DataWatcher(session.swarm.world, holdsData);
+  });
+  if (check === undefined) return;
+  beforeCheckAt(check, session, 'last', (words, isNegated) => {
+    const copy = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }, { hasStory: false });
+    copySession(session, copy);
+    observation.holdsLater = () => {
+      settle(copy.swarm);
+      try {
+        copy.fibers.drive(expectCondition(copy, words, { isNegated }, unattended));
+        return true;
+      } catch (error) {
+        if (error instanceof ScenarioFailure) return false;
+        throw error;
+      }
+    };
+    return undefined;
+  });
+}
+
+/** The part of the aftermath that costs no further simulation. */
+export function dataOf({ run: { session } }: CheckedRun): Aftermath {
+  return { data: observations.get(session)?.data.uses ?? [] };
+}
+
+export function aftermathOf(checked: CheckedRun): Aftermath {
+  const { session } = checked.run;
+  const swarm = session.swarm.at(session.swarm.world.fork());
+  repairAll(swarm, session.faults.schedule);
+  settle(swarm);
+  const waits = [...session.openChecks].filter(({ kind }) => kind === 'wait');
+  return {
+    ...dataOf(checked),
+    services: (swarm.state()?.list('service') ?? []).flatMap(
+      ({ id }) => standingOf(undefined, swarm.world, id) ?? [],
+    ),
+    failures: [
+      ...checked.failed.map(({ location, line }) => location ?? line),
+      // A script may have handled the timeout.
+      ...waits.map(({ place }) => `${place?.file}: wait in line ${place?.line}`),
+    ],
+    hasPassingCheck: observations.get(session)?.holdsLater?.() === false,
+  };
+}
+
+function settle(swarm: Swarm): void {
+  const quiescence = new Quiescence(swarm);
+  runAhead(swarm.world, () => quiescence.isReached(), longestTrial / 2);
+}

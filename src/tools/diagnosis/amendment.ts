@@ -1,0 +1,49 @@
+// Gives a workload the changes of a fix.
+
+import { fileChanges } from '../../lab/fixes/forms.ts';
+import type { ServiceAmendment } from '../../lab/session/session.ts';
+import { type Workload, withCluster } from '../run/workload.ts';
+import type { Candidate } from './candidate.ts';
+import { replicasSetting } from './service-candidates.ts';
+
+/**
+ * Returns a function that gives a workload the changes, as if its author had made them.
+ * @param overridden receives each change that an update of the service would have undone
+ */
+export function amendmentOf(
+  changes: readonly Candidate[],
+  overridden: Set<Candidate>,
+): (workload: Workload) => Workload {
+  const amendService: ServiceAmendment = (given, occasion) =>
+    changes.reduce((spec, candidate) => {
+      const { service, setting } = candidate;
+      // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
+      if (service?.name !== spec.name || (occasion !== 'definition' && setting === replicasSetting))
+        return spec;
+      if (occasion === 'update' && fileChanges(spec, service.change).length > 0) overridden.add(candidate);
+      return service.change(spec);
+    }, given);
+  return (workload) =>
+    withCluster(
+      {
+        ...workload,
+        start: (session, io) => {
+          session.amendService = amendService;
+          const amendSwarm = (): void => {
+            session.swarm.amendSwarm = (given) =>
+              changes.reduce((spec, each) => each.swarm?.(spec) ?? spec, given);
+            session.swarm.amendBalancer = (given) =>
+              changes.reduce((config, each) => each.balancer?.(config) ?? config, given);
+            for (const { commands } of changes) if (commands) session.fibers.start(commands(session.swarm));
+          };
+          for (const { onSession } of changes) onSession?.(session);
+          amendSwarm();
+          session.onWorldReplaced(amendSwarm);
+          // The services of a saved swarm were created with the world.
+          if (session.beginning.cluster.content?.services !== undefined) session.reset(session.beginning);
+          return workload.start(session, io);
+        },
+      },
+      (cluster) => changes.reduce((all, change) => change.cluster?.(all) ?? all, cluster),
+    );
+}

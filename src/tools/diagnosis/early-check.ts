@@ -1,0 +1,62 @@
+// The fix for a check that only came too early: a wait for its condition.
+
+import { AssertionFailure } from '../../lab/base/failure.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
+import { formatTime, timeText } from '../../lab/base/time.ts';
+import { unmetConditions, waitForCondition } from '../../lab/operations/conditions.ts';
+import type { Caller } from '../../lab/operations/wait.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { second } from '../../simulation/model/duration.ts';
+import type { Candidate } from './candidate.ts';
+import type { CheckedFailure } from './diagnose.ts';
+
+export const unattended: Caller = { interrupted: () => false };
+
+/** The place of a failure that is a `lab expect` with a built-in condition. */
+export function checkOf({
+  checked,
+  failure,
+}: Pick<CheckedFailure, 'checked' | 'failure'>): string | undefined {
+  const error = checked.run.failure?.cause;
+  const isCheck =
+    failure.property === 'lab expect' || (error instanceof AssertionFailure && unmetConditions.has(error));
+  return isCheck ? failure.location : undefined;
+}
+
+export function beforeCheckAt(
+  place: string,
+  session: Session,
+  order: 'first' | 'last',
+  action: Session['beforeCheck'][number],
+): void {
+  // Compare only the ends, because the place of an assertion names its script without the folder.
+  session.beforeCheck[order === 'first' ? 'unshift' : 'push']((words, isNegated) =>
+    session.properties.currentLine()?.endsWith(place) ? action(words, isNegated) : undefined,
+  );
+}
+
+/** @param isReported whether it is the failure that the report names */
+export function waitBefore(found: CheckedFailure, isReported: boolean): Candidate | false {
+  const place = checkOf(found);
+  if (place === undefined) return false;
+  const isScript = found.checked.run.failure?.cause === undefined;
+  let observed: string | undefined;
+  return {
+    setting: `wait at ${place}`,
+    text: `wait before the check${isReported ? '' : ` at ${place}`}`,
+    observed: () => observed,
+    onSession: (session) =>
+      beforeCheckAt(place, session, 'first', function* (words, isNegated) {
+        // No wait has a negated condition.
+        if (isNegated) return;
+        const [condition, from] = [words.join(' '), session.swarm.world.now];
+        yield* waitForCondition(session, words, { timeout: '5m', caller: unattended });
+        const { now } = session.swarm.world;
+        const line = isScript ? `lab wait ${quoted(condition)}` : `lab.until('${condition}')`;
+        const delay = timeText(Math.max(1, Math.round((now - from) / second)) * second);
+        // The first run of an attempt is the one that has failed.
+        if (now > from)
+          observed ??= ` (${line}): its condition became true at ${formatTime(now)}, ${delay} later`;
+      }),
+  };
+}

@@ -1,0 +1,68 @@
+// Finds the races of Docker that have caused a failure. A race counts only if the failure needs its harmful side.
+
+import { groupsOf } from '../../lab/base/groups.ts';
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
+import type { MetRace } from '../../lab/session/races.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { races } from '../../simulation/model/races.ts';
+import type { TestDefinition } from '../run/check-test.ts';
+import { eventLimitOf } from '../run/event-limit.ts';
+import type { CheckedFailure } from './diagnose.ts';
+import { replayOf } from './user-test.ts';
+
+/** Repeats the run with the harmless side of each race that may be to blame. */
+export async function racesBehind(
+  subject: TestDefinition,
+  found: CheckedFailure,
+  cause: Cause | undefined,
+): Promise<readonly MetRace[]> {
+  const { checked, failure } = found;
+  const { beginning, faults } = checked.run.session;
+  const { schedule } = faults;
+  const confirmed: MetRace[] = [];
+  for (const race of suspects(found, cause)) {
+    const { name } = race;
+    const sides = [
+      ...(schedule.races ?? []).filter((each) => each.name !== name),
+      { name, mode: 'never' } as const,
+    ];
+    const replay = replayOf(subject, beginning.seed, { ...schedule, races: sides });
+    const { workloadFailure, run } = await replay((each) => ({
+      ...each,
+      ...eventLimitOf(checked),
+      keepsGoing: true,
+    }));
+    const failsAgain = [workloadFailure, ...run.session.properties.failures].some((each) =>
+      isSameFailure(each, failure),
+    );
+    // A workload can force the harmful side itself.
+    if (!failsAgain || harmsIn(run.session, failure).some((each) => each.name === name)) confirmed.push(race);
+  }
+  return confirmed;
+}
+
+/** The latest harmful side of each race that came before a failure. */
+function suspects({ checked, failure }: CheckedFailure, cause: Cause | undefined): readonly MetRace[] {
+  if (failure.verdict === 'not tested' || (cause && !('service' in cause))) return [];
+  const service = cause?.service.spec.name;
+  const { session } = checked.run;
+  const harms = harmsIn(session, failure).filter(({ name, subject }) => {
+    const { subjectKind, isHarmBrief } = races[name];
+    if (subjectKind === 'service' && subject !== (service ?? subject)) return false;
+    return !isHarmBrief || session.faults.schedule.races?.some((each) => each.name === name);
+  });
+  return groupsOf(harms.toReversed(), ({ name }) => name).map(([latest]) => latest);
+}
+
+function harmsIn({ metRaces }: Session, failure: PropertyFailure): readonly MetRace[] {
+  return metRaces.filter(({ isHarmful, at }) => isHarmful && at <= failure.at);
+}
+
+/**
+ * The races against which no setting may be tuned, because it would only make the seeds miss them. A brief harm is
+ * different: it counts only if a schedule forces it, and so a fix has to pass with it.
+ */
+export function lastingRaces(confirmed: readonly MetRace[] = []): readonly MetRace[] {
+  return confirmed.filter(({ name }) => !races[name].isHarmBrief);
+}

@@ -1,0 +1,127 @@
+// Failures whose usual answer is no setting of a service: a wait, a race, or a command for a manager or a machine.
+
+import type { Lab } from 'swarmlab';
+import { expect, test } from 'vitest';
+import { libraryWith } from '../../support/brief-library.ts';
+import { unwrapped } from '../report/unwrapped.ts';
+import { commandsOnScripts } from '../sweep/commands.ts';
+
+const { run, campaign } = commandsOnScripts('fix');
+const { assertScenario } = libraryWith('fix');
+const reportOf = async (lines: string[], flags = {}) => unwrapped((await run(lines, flags)).text);
+const create = 'docker service create -q --name';
+
+test('a check that comes too early gets a wait, which works as it is printed', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 2',
+    `${create} web --replicas 3 nginx`,
+    'lab crash worker1; sleep 10',
+  ];
+  const check = "lab expect 'web.running = 3'";
+  const report = await reportOf([...lines, check]);
+  const [, wait = '', time] =
+    /fix Wait before the check \((.+?)\): its condition became true at (\S+), \d+s later\. Tested/.exec(
+      report,
+    ) ?? [];
+  const { code, text } = await run([...lines, wait, check, 'lab status'], {});
+  expect([code, wait]).toEqual([0, "lab wait 'web.running = 3'"]);
+  expect(text).toContain(time);
+});
+
+test('in a scenario the wait is a method, and an assertion of its own gets no more replicas', async () => {
+  const failure = (check: (lab: Lab) => void) =>
+    assertScenario({
+      title: 'Early',
+      cluster: { managers: 1, workers: 2 },
+      script(lab) {
+        lab.docker('service create --name web --replicas 3 nginx');
+        lab.crash('worker1');
+        lab.wait('10s');
+        check(lab);
+      },
+    }).catch((error) => unwrapped(error.message));
+  expect(await failure((lab) => lab.expect('web.running = 3'))).toContain("(lab.until('web.running = 3'))");
+  expect(await failure((lab) => lab.expectEqual('web', lab.alive('web').length, 3))).not.toContain(' fix ');
+});
+
+const lostQuorum = [
+  'lab cluster --managers 3 --workers 3',
+  `${create} web --replicas 3 --constraint node.role==worker nginx`,
+  "lab property 'web.running >= 3'",
+  'lab crash manager2 manager3; sleep 120; lab restart manager2 manager3; lab wait has quorum; sleep 120',
+];
+
+test('a race gets no tuned settings, and the line that it names excludes it', async () => {
+  const report = await reportOf(lostQuorum, { seed: '8' });
+  expect(report).toMatch(
+    /worker1 was marked down.* race leaked-dispatcher .* a bug in Docker.*To avoid it, start one lost manager/,
+  );
+  expect(report).not.toContain(' fix ');
+  const [, line = ''] = /To test without it, add `(.+?)`/.exec(report) ?? [];
+  expect((await run(lostQuorum.toSpliced(1, 0, line), { seed: '8' })).code).toBe(0);
+});
+
+test('a race is not blamed for a failure that its other side has too', async () => {
+  const lines = [
+    ...lostQuorum.toSpliced(2, 1),
+    "lab property 'web.running >= 3'; lab race; lab crash worker1; sleep 60",
+  ];
+  const report = await reportOf(lines, { seed: '8' });
+  expect(report).toMatch(/leaked-dispatcher random .*harmful.* fix Give web 4 replicas/);
+  expect(report).not.toContain('race leaked-dispatcher at');
+});
+
+test('the old entry of a manager that has joined again is removed by its ID', async () => {
+  const rejoin = [
+    'lab cluster --managers 3 --workers 0; token=$(docker swarm join-token -q manager)',
+    'ssh manager3 docker swarm leave --force; sleep 20',
+    'ssh manager3 docker swarm join --token $token manager1:2377; sleep 40',
+  ];
+  const loss = "lab property 'has quorum within 1m'; lab crash manager2; sleep 120";
+  const [, line = ''] =
+    /fix Remove the old entry of manager3 .*?\((.+?)\)\. Tested/.exec(await reportOf([...rejoin, loss])) ??
+    [];
+  expect(line).toMatch(/^docker node demote (\w+) && docker node rm \1$/);
+  expect((await run([...rejoin, `set -e; ${line}`, loss], {})).code).toBe(0);
+});
+
+test('managers that stay locked get both answers', async () => {
+  const report = await reportOf([
+    'lab cluster --managers 3 --workers 0; docker swarm update --autolock=true; sleep 10',
+    "lab property 'has quorum within 2m'; lab reboot manager2; sleep 120; lab reboot manager3; sleep 300",
+  ]);
+  expect(report).toMatch(
+    /fix Turn autolock off \(docker swarm update --autolock=false\).*unlock each manager.*Tested/,
+  );
+});
+
+test('a missing label goes to a worker, and not to the only manager, which the search spares', async () => {
+  const { text } = await campaign(
+    [
+      'lab cluster --managers 1 --workers 2 --label worker1:env=prod --label worker1:size=big --label manager1:env=prod',
+      `${create} render --constraint node.labels.env==prod --constraint node.labels.size==big render:1`,
+      "lab property 'render.running >= 1 within 30s'",
+    ],
+    { seeds: ['1'], faultKinds: ['crash'] },
+  );
+  expect(unwrapped(text)).toContain('fix Give worker2 the label env=prod and size=big. Tested');
+});
+
+test('a task that fits nowhere names the machine that is too small', async () => {
+  const report = await reportOf([
+    'lab cluster --managers 1 --workers 1 --memory manager1=1g --memory worker1=4g',
+    `${create} db --reserve-memory 2g db:1; lab property 'db.running >= 1 within 40s'; lab crash worker1; sleep 60`,
+  ]);
+  expect(report).toContain('Each task reserves 2GiB. The scheduler finds only 1GiB on manager1 unreserved.');
+});
+
+test('--bail keeps a fault as long as other seeds need it', async () => {
+  const lines = [
+    'lab cluster --managers 2 --workers 0',
+    `${create} shop --replicas 2 shop:1`,
+    "lab property 'shop.running >= 2 within 1m'",
+  ];
+  const { text } = await commandsOnScripts('odds').campaign(lines, { seeds: ['1', '2'], bail: true });
+  // The fault that was found lasts 90 s. With seed 1 alone, 30 s would be enough.
+  expect(text).toContain("--faults 'crash manager1 at 0s for 1m30s'");
+});
