@@ -4,6 +4,7 @@
 import type { Audit } from './checks/phases.ts';
 import { Experiments, hostOfWeb } from './experiments.ts';
 import { Findings } from './findings.ts';
+import { auditAdvice } from './front-ends/advice.ts';
 import { auditCampaign, auditCaveats, auditStackCheck } from './front-ends/commands.ts';
 import { auditExplanation } from './front-ends/explain.ts';
 import { auditFix, campaignOn, runOf } from './front-ends/fixes.ts';
@@ -18,6 +19,8 @@ interface FrontEnd {
   readonly endingOf?: (incident: Incident) => Ending;
   /** It audits one workload in this many. Default: all. */
   readonly every?: number;
+  /** The same, in an audit of only fixes and advice. Default: none. */
+  readonly everyAmongFixes?: number;
 }
 
 export const frontEnds = {
@@ -36,8 +39,17 @@ export const frontEnds = {
     every: 2,
   },
   campaign: { audit: auditCampaign, endingOf: () => ({ observer: 'property', until: 0 }), every: 13 },
-  'fix of a run': { audit: (audit) => auditFix(audit.findings, runOf(audit.incident)), every: 4 },
-  'fix of a campaign': { audit: (audit) => auditFix(audit.findings, campaignOn(audit.incident)), every: 47 },
+  'fix of a run': {
+    audit: (audit) => auditFix(audit.findings, runOf(audit.incident)),
+    every: 4,
+    everyAmongFixes: 1,
+  },
+  'fix of a campaign': {
+    audit: (audit) => auditFix(audit.findings, campaignOn(audit.incident)),
+    every: 47,
+    everyAmongFixes: 47,
+  },
+  advice: { audit: auditAdvice, every: 4, everyAmongFixes: 1 },
   caveats: { audit: auditCaveats, every: 17 },
   'stack check': { audit: auditStackCheck, every: 19 },
 } satisfies Readonly<Record<string, FrontEnd>>;
@@ -70,12 +82,17 @@ export async function auditWith(
 }
 
 /** The results of one generated workload, by front end. */
-export async function auditWorkload(seed: number): Promise<ReadonlyMap<string, Result>> {
+export async function auditWorkload(
+  seed: number,
+  isOnlyFixes: boolean,
+): Promise<{ readonly incident: Incident; readonly results: ReadonlyMap<string, Result> }> {
   const incident = await generateIncident(seed, hostOfWeb);
   const experiments = new Experiments();
   const results = new Map<string, Result>();
-  for (const [name, frontEnd] of Object.entries<FrontEnd>(frontEnds))
-    if (seed % (frontEnd.every ?? 1) === 0)
+  for (const [name, frontEnd] of Object.entries<FrontEnd>(frontEnds)) {
+    const every = isOnlyFixes ? frontEnd.everyAmongFixes : (frontEnd.every ?? 1);
+    if (every !== undefined && seed % every === 0)
       results.set(name, await auditWith(frontEnd, incident, experiments));
-  return results;
+  }
+  return { incident, results };
 }

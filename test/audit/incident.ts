@@ -14,10 +14,24 @@ export type Step =
   | { readonly fault: ScheduledFault }
   | { readonly commands: readonly (readonly [at: number, line: string])[] };
 
+/** A check at one moment, which takes the place of the property when a fix is audited. */
+export interface Moment {
+  /** In seconds since `stepsBegin`. */
+  readonly at: number;
+  /** How the running tasks are compared with their number before the first step, or else a request. */
+  readonly expects: '=' | '>=' | 'responds';
+  /** Whether the test is a script without `set -e`, which first waits until web has converged. */
+  readonly waits?: boolean;
+}
+
 export interface Incident {
   readonly seed: string;
   readonly managers: number;
   readonly workers: number;
+  /** The workers that have the label `disk=ssd`. */
+  readonly labelled?: readonly string[];
+  /** The machines that take no tasks from the start, each with its availability. */
+  readonly inactive?: Readonly<Record<string, string>>;
   /** The first image of web. */
   readonly image: string;
   /** The flags of web, and the swarm's `--dispatcher-heartbeat`. */
@@ -30,6 +44,7 @@ export interface Incident {
   readonly limit: number;
   /** When the first explanation is requested, in seconds since `stepsBegin`. The second comes at `lastSecond`. */
   readonly asked: number;
+  readonly moment?: Moment;
 }
 
 /** In seconds of virtual time. Every variant of an incident has converged by then. */
@@ -76,7 +91,16 @@ const faultsOn = (target: string): readonly Template[] =>
 
 const update = 'service update -d';
 
-const tables: Readonly<Record<string, readonly Template[]>> = {
+type Tables = Readonly<Record<string, readonly Template[]>>;
+
+const tables: Tables = {
+  shape: [
+    [11, 'any'],
+    [3, 'only one machine'],
+    [2, 'one on each machine'],
+    [2, 'early check'],
+    [2, 'early request'],
+  ],
   harm: [
     [5, '{faultOfHost}'],
     [4, '{lossOfHost}'],
@@ -108,17 +132,26 @@ const tables: Readonly<Record<string, readonly Template[]>> = {
   manager: [[2, 'manager1'], 'manager2'],
   worker: ['1', '2'],
   lasts: ['', [3, ' for {length}']],
+  longLoss: [
+    [3, 'crash {host} at {at}s'],
+    'crash {host} at {at}s for 100s',
+    'drain {host} at {at}s for 100s',
+  ],
   length: ['800ms', '8s', '30s', '1m', '100s'],
   later: ['70', '100', '130'],
   monitor: ['5s', '30s'],
   release: Object.keys(images).filter((name) => name.endsWith(':2')),
   image: [[3, 'plain:1'], [2, 'late:1'], 'big:1', 'stubborn:1'],
+  storage: [[4, 'none'], 'volume', 'database'],
   flags: ['{mode} {placement} {restart} {health} {order} {rest}'],
   mode: [[5, '--replicas=1'], [2, '--replicas=2'], '--replicas=3', '--mode=global'],
   placement: [
     [5, '--constraint=node.role==worker'],
     [2, '--constraint=node.hostname==worker1'],
-    '--constraint=node.role==worker --replicas-max-per-node=1',
+    [2, '--constraint=node.role==worker --replicas-max-per-node=1'],
+    [2, '--constraint=node.labels.disk==ssd'],
+    '',
+    '--replicas-max-per-node=1',
   ],
   restart: [
     [4, '--restart-delay=5s'],
@@ -141,10 +174,59 @@ const tables: Readonly<Record<string, readonly Template[]>> = {
     '--dispatcher-heartbeat=8s',
     '--network=back',
   ],
-  managers: ['1', [5, '3'], '5'],
-  workers: ['2', '2', '3'],
+  managers: [[2, '1'], [5, '3'], '5'],
+  workers: ['1', [3, '2'], '3'],
+  labelled: ['worker1', 'worker1 worker2'],
+  inactive: [[6, ''], 'worker2', 'worker2 worker3 manager1'],
+  availability: ['drain', 'pause'],
   limit: ['5', '10', '20', '40'],
   asked: ['35', '50', '80'],
+  check: [[8, 'property'], 'moment', 'wait'],
+  moment: ['33', '40', '50'],
+};
+
+/** Where a harmful change is the easiest way to pass the test. Each shape replaces some of the tables. */
+const shapes: Readonly<Record<string, Tables>> = {
+  'only one machine': {
+    storage: ['volume', 'database'],
+    mode: ['--replicas=1'],
+    placement: [[3, '--constraint=node.role==worker'], '--constraint=node.labels.disk==ssd'],
+    inactive: ['worker2 worker3 manager1', 'worker2 worker3'],
+    harm: ['{longLoss}'],
+    limit: ['40', '60'],
+    check: [[3, 'property'], 'moment'],
+    moment: ['80'],
+  },
+  'one on each machine': {
+    storage: ['none', [2, 'volume'], [2, 'database']],
+    mode: ['--replicas=2'],
+    placement: ['--constraint=node.role==worker --replicas-max-per-node=1'],
+    workers: ['2'],
+    inactive: [''],
+    harm: ['{longLoss}'],
+    limit: ['40', '60'],
+  },
+  'early check': {
+    storage: [[4, 'none'], 'volume'],
+    mode: ['--replicas=2', '--replicas=3'],
+    placement: ['', '--constraint=node.role==worker'],
+    harm: ['{lossOfHost}'],
+    check: ['moment'],
+    moment: ['33', '40'],
+  },
+  // The program of a converged service may not listen yet.
+  'early request': {
+    storage: [[4, 'none'], 'volume'],
+    mode: ['--replicas=1', [2, '--replicas=2']],
+    health: [''],
+    harm: [`{at} ${update} --image slow:2 web`],
+    check: ['wait'],
+  },
+};
+
+const storageFlags: Readonly<Record<string, string>> = {
+  volume: '--mount=source=data,target=/data',
+  database: '--mount=source=data,target=/var/lib/postgresql/data --env=POSTGRES_PASSWORD=x',
 };
 
 /** @param hostOf finds the machine of a task of web, in an incident that has no steps yet */
@@ -153,10 +235,16 @@ export async function generateIncident(
   hostOf: (incident: Incident) => Promise<string>,
 ): Promise<Incident> {
   const stream = new Streams(`audit ${seed}`, () => {}).stream('incident');
-  const choose = (text: string, more: Readonly<Record<string, readonly Template[]>> = {}): string =>
-    expand(text, new Map(Object.entries({ ...tables, ...more })), stream, () => {});
+  const shape = shapes[expand('{shape}', new Map(Object.entries(tables)), stream, () => {})];
+  const choose = (text: string, more: Tables = {}): string =>
+    expand(text, new Map(Object.entries({ ...tables, ...shape, ...more })), stream, () => {});
+  const [storage, check] = [choose('{storage}'), choose('{check}')];
+  const [managers, workers] = [Number(choose('{managers}')), Number(choose('{workers}'))];
+  const existing = (names: string) =>
+    names.split(' ').filter((name) => machineNames({ managers, workers }).includes(name));
   const flags = Object.fromEntries(
-    choose('{flags}')
+    `${choose('{flags}')} ${storageFlags[storage] ?? ''}`
+      .trim()
       .split(/ +/)
       .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
   );
@@ -165,9 +253,13 @@ export async function generateIncident(
   const names = ['one', 'one', 'all', 'responds', 'quorum', 'function', 'invariant', 'spread'] as const;
   const calm: Incident = {
     seed: String(seed + 1),
-    managers: Number(choose('{managers}')),
-    workers: Number(choose('{workers}')),
-    image: choose('{image}'),
+    managers,
+    workers,
+    labelled: flags['--constraint']?.includes('labels') ? existing(choose('{labelled}')) : [],
+    inactive: Object.fromEntries(
+      existing(choose('{inactive}')).map((name) => [name, choose('{availability}')]),
+    ),
+    image: storage === 'database' ? 'postgres:17' : choose('{image}'),
     flags,
     steps: [],
     condition: names[stream.draw(names.length)] ?? 'one',
@@ -178,8 +270,13 @@ export async function generateIncident(
   const texts = [
     choose('{harm}', { host, at: ['30'] }),
     choose('{other}', { host, at: ['0', '29', '32', '34', '37', '60'] }),
-  ].map((text) => (calm.managers === 1 ? text.replace(/(manager1,)?manager2/, 'manager1') : text));
-  return { ...calm, steps: texts.filter((text) => text !== '').map(stepOf) };
+  ]
+    .map((text) => (managers === 1 ? text.replace(/(manager1,)?manager2/, 'manager1') : text))
+    .map((text) => (workers === 1 ? text.replace('worker2', 'worker1') : text));
+  const incident = { ...calm, steps: texts.filter((text) => text !== '').map(stepOf) };
+  if (check === 'property') return incident;
+  const expects = check === 'wait' ? 'responds' : stream.draw(2) === 0 ? '=' : '>=';
+  return { ...incident, moment: { at: Number(choose('{moment}')), expects, waits: check === 'wait' } };
 }
 
 /** Reads a fault of a schedule, or commands such as `30 service update -d web; 70 service rollback -d web`. */
@@ -189,9 +286,19 @@ export function stepOf(text: string): Step {
   return { commands: text.split('; ').map((part) => [Number.parseInt(part, 10), part.replace(/^\d+ /, '')]) };
 }
 
-/** The number of workers that may run web, or its replicas if they are fewer. */
-export function machinesOf({ flags, workers }: Incident): number {
-  const allowed = flags['--constraint']?.includes('hostname') ? 1 : workers;
+function machineNames({ managers, workers }: Pick<Incident, 'managers' | 'workers'>): readonly string[] {
+  const named = (role: string, length: number) => Array.from({ length }, (_, i) => `${role}${i + 1}`);
+  return [...named('manager', managers), ...named('worker', workers)];
+}
+
+/** The number of machines that may run web, or its replicas if they are fewer. */
+export function machinesOf(incident: Incident): number {
+  const { flags, labelled = [], inactive = {} } = incident;
+  // The value of a constraint is a role, the name of a machine, or that of the label.
+  const [, value = ''] = flags['--constraint']?.split('==') ?? [];
+  const allowed = machineNames(incident).filter(
+    (name) => (value === 'ssd' ? labelled.includes(name) : name.startsWith(value)) && !(name in inactive),
+  ).length;
   return Math.min(allowed, Number(flags['--replicas'] ?? allowed));
 }
 

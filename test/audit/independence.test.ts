@@ -6,10 +6,13 @@ import { expect, test } from 'vitest';
 test.each([
   'polling.ts',
   'experiments.ts',
+  'program.ts',
+  'checks/advice.ts',
   'checks/blame.ts',
   'checks/causes.ts',
   'checks/fixes.ts',
   'checks/forecast.ts',
+  'checks/harm.ts',
 ])('%s imports only types from observers and explanations', (file) => {
   const source = readFileSync(new URL(file, import.meta.url), 'utf8');
   const imports = source.match(/^import [^;]+;/gm) ?? [];

@@ -41,6 +41,8 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
       isConnected: hasEngine && hasSession && !isFrozen && isLinked(name, leader ?? name),
       status: node?.status.state,
       availability: node?.spec.availability,
+      labels: node?.spec.labels,
+      role: node?.spec.role,
     };
   });
   const containers = hosts.flatMap((machine) => {
@@ -80,6 +82,11 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
           phase,
           health: health.status,
           lacks,
+          slot: config.name.split('.')[1],
+          /** The named volumes of its machine that it has been started with. */
+          volumes: config.mounts.flatMap(({ type, source }) =>
+            type === 'volume' && source !== '' && startedAt !== 0 ? source : [],
+          ),
           ...facts,
           ...end,
         };
@@ -101,6 +108,7 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
     hasMajority: voters.some(reachesMajority),
     hasQuorum: leader !== undefined && reachesMajority(leader),
     machines,
+    nodes: nodes.length,
     containers,
     tasks,
     update: record?.updateStatus?.state,

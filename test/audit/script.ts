@@ -1,8 +1,18 @@
-// Writes an incident as a scenario. The auditor runs that same text, so the script that it prints repeats the run.
+// Writes an incident as a scenario or as a bash script. The auditor runs that same text, so the script that it prints
+// repeats the run.
 
 import { compileFunction } from 'node:vm';
 import { type FaultSchedule, scheduleText } from '../../src/lab/session/faults/schedule.ts';
-import { conditions, type Incident, images, machinesOf, replicasOf, stepsBegin } from './incident.ts';
+import { lineOfImage } from '../../src/lab/session/plan/lab-lines.ts';
+import {
+  conditions,
+  type Incident,
+  images,
+  type Moment,
+  machinesOf,
+  replicasOf,
+  stepsBegin,
+} from './incident.ts';
 
 /** What the script does besides the steps, and when it ends, in seconds since `stepsBegin`. */
 export interface Ending {
@@ -27,8 +37,13 @@ function observerLine(incident: Incident, observer: Ending['observer']): readonl
     : [`lab.property({ name: 'enough', when: 'always', within: '${limit}s', holds: ${source} });`];
 }
 
-export function scenarioSource(incident: Incident, { observer, until }: Ending): string {
-  const { managers, workers, image, steps } = incident;
+function conditionOf(incident: Incident, { expects }: Moment): string {
+  return expects === 'responds' ? 'web responds' : `web.running ${expects} ${replicasOf(incident)}`;
+}
+
+/** What both forms of an incident have. The docker commands lack the word `docker`. */
+function partsOf(incident: Incident, until: number) {
+  const { managers, image, steps, labelled = [], inactive = {} } = incident;
   const { '--dispatcher-heartbeat': heartbeat, ...flags } = incident.flags;
   const commands = steps
     .flatMap((step) => ('commands' in step ? step.commands : []))
@@ -39,17 +54,27 @@ export function scenarioSource(incident: Incident, { observer, until }: Ending):
   const beside = flags['--network']
     ? '--mode global --network back'
     : `--constraint node.hostname==manager${managers}`;
+  const setup = [
+    ...(heartbeat ? [`swarm update --dispatcher-heartbeat ${heartbeat}`] : []),
+    ...labelled.map((name) => `node update --label-add disk=ssd ${name}`),
+    ...Object.entries(inactive).map(([name, state]) => `node update --availability ${state} ${name}`),
+    ...(flags['--network'] ? ['network create -d overlay back'] : []),
+    `service create -d --name other ${beside} other:1`,
+    `service create -d --name web -p 80:80 ${Object.entries(flags).flat().join(' ')} ${image}`,
+  ];
+  return { usedImages: Object.entries(images).filter(([name]) => used.includes(name)), setup, commands };
+}
+
+/** @param moment a check that follows the ending */
+export function scenarioSource(incident: Incident, { observer, until }: Ending, moment?: Moment): string {
+  const { managers, workers } = incident;
+  const { usedImages, setup, commands } = partsOf(incident, until);
   const lines = [
     "const until = (second) => lab.wait(Math.max(0, Math.round((second - lab.seconds) * 1000)) + 'ms');",
-    ...Object.entries(images)
-      .filter(([name]) => used.includes(name))
-      .map(([name, script]) => `lab.image('${name}', ${JSON.stringify(script)});`),
+    ...usedImages.map(([name, script]) => `lab.image('${name}', ${JSON.stringify(script)});`),
     ...(incident.race ? [`lab.race('${incident.race}', 'always');`] : []),
-    ...(heartbeat ? [`lab.docker("swarm update --dispatcher-heartbeat ${heartbeat}");`] : []),
-    ...(flags['--network'] ? ["lab.docker('network create -d overlay back');"] : []),
-    `lab.docker("service create -d --name other ${beside} other:1");`,
     // The flags of a fix may have single quotes.
-    `lab.docker("service create -d --name web -p 80:80 ${Object.entries(flags).flat().join(' ')} ${image}");`,
+    ...setup.map((line) => `lab.docker("${line}");`),
     `until(${stepsBegin});`,
     ...observerLine(incident, observer),
     'lab.faults.begin();',
@@ -58,6 +83,7 @@ export function scenarioSource(incident: Incident, { observer, until }: Ending):
         `until(${stepsBegin + at}); lab.rejection(() => lab.at('manager${managers}').docker("${line}"));`,
     ),
     `until(${stepsBegin + until});`,
+    ...(moment ? [`lab.expect('${conditionOf(incident, moment)}');`] : []),
   ];
   return `{
   title: 'An incident',
@@ -66,6 +92,29 @@ export function scenarioSource(incident: Incident, { observer, until }: Ending):
     ${lines.join('\n    ')}
   },
 }`;
+}
+
+/** The same as a bash script, without an observer. */
+export function shellSource(incident: Incident, until: number, moment?: Moment): string {
+  const { managers, workers } = incident;
+  const { usedImages, setup, commands } = partsOf(incident, until);
+  return [
+    `lab cluster --managers ${managers} --workers ${workers}`,
+    ...usedImages.map(([name, script]) => lineOfImage(name, script, undefined)),
+    ...(incident.race ? [`lab race ${incident.race} always`] : []),
+    ...setup.map((line) => `docker ${line}`),
+    waitLine(0),
+    'lab faults begin',
+    ...commands.flatMap(([at, line]) => [waitLine(at), `ssh manager${managers} docker ${line}`]),
+    waitLine(until),
+    ...(moment?.waits ? ['lab wait converged web'] : []),
+    ...(moment ? [`lab expect '${conditionOf(incident, moment)}'`] : []),
+  ].join('\n');
+}
+
+/** @param until in seconds since `stepsBegin` */
+export function waitLine(until: number): string {
+  return `lab wait to ${Math.round((stepsBegin + until) * 1000)}ms`;
 }
 
 export function scenarioOf(incident: Incident, ending: Ending) {

@@ -1,5 +1,6 @@
 // Makes the changes of a printed fix in a system's files, from its words alone, as their author would.
 
+import { withWait } from './edits/check.ts';
 import { withFlags, withFlagsInUpdates } from './edits/flags.ts';
 import { withOptions, withStackKeys } from './edits/keys.ts';
 import { editLines } from './edits/lines.ts';
@@ -10,9 +11,12 @@ export type Sources = Readonly<Partial<Record<'sh' | 'ts' | 'yml' | 'settings', 
 
 /** The row `fix` of each cause, on one line. */
 export function fixesIn(report: string): readonly string[] {
-  return Array.from(report.matchAll(/^( +fix +)(.*(?:\n {8,}\S.*)*)/gm), ([, , text = '']) =>
-    text.replace(/\s+/g, ' '),
-  );
+  return rowsIn(report, 'fix');
+}
+
+export function rowsIn(report: string, label: string): readonly string[] {
+  const rows = report.matchAll(new RegExp(`^ +${label} +(.*(?:\\n {8,}\\S.*)*)`, 'gm'));
+  return Array.from(rows, ([, text = '']) => text.replace(/\s+/g, ' '));
 }
 
 export function isCalledTested(fix: string): boolean {
@@ -44,6 +48,9 @@ function withPart(sources: Sources, part: string): Sources {
     ...given,
     [language]: edit((given[language] ?? '').replace(/\s*\\\n\s*/g, ' ')),
   });
+  const [, awaited] = /^wait before the check: "(.*?)"/i.exec(action) ?? [];
+  if (awaited !== undefined && change !== undefined)
+    return inProgram(sources, (program) => withWait(program, awaited, change));
   const [, path] = /^copy (\S+) to /i.exec(action) ?? [];
   const words = action.split(/[ ,]+/);
   // A stack file alone has no commands, so its settings say which files every machine has.

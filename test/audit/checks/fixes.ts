@@ -1,28 +1,47 @@
-// Checks the fixes of a printed report. It knows only their words, and the verdicts of the user's test.
+// Checks the fixes of a printed report. It knows only their words, the verdicts of the user's test, and the polls.
 
-import { fixesIn, isCalledTested, partsOf } from '../../pairs/apply-fix.ts';
+import { fixesIn, isCalledTested, partsOf, withParts } from '../../pairs/apply-fix.ts';
 import { trialsOf } from '../../pairs/trials.ts';
 import type { Findings } from '../findings.ts';
+import type { Incident } from '../incident.ts';
+import { type Program, withRepeatRow } from '../program.ts';
+import { checkHarm } from './harm.ts';
 
 export type Verdict = 'held' | 'violated' | 'not tested';
 
 export interface FailedTest {
-  readonly scenario: string;
-  readonly seed: number;
-  /** Repeats the test with another scenario or seed. */
-  readonly verdictOf: (scenario: string, seed: number, minSeeds?: number) => Promise<Verdict>;
+  readonly incident: Incident;
+  readonly program: Program;
+  /** Repeats the test with another text or seed. */
+  readonly verdictOf: (text: string, seed: number, minSeeds?: number) => Promise<Verdict>;
 }
 
 const otherSeeds = 2;
 
 export async function checkFixes(findings: Findings, test: FailedTest, report: string): Promise<void> {
-  for (const entry of report.split(/^ *repeat .*/m))
-    for (const fix of fixesIn(entry).filter(isCalledTested)) {
+  for (const entry of entriesOf(report))
+    for (const fix of fixesIn(entry)) {
+      const text = fixedText(findings, test.program, fix);
+      if (text === undefined) continue;
+      await checkHarm(findings, test.incident, withRepeatRow(test.program, entry), text);
+      if (!isCalledTested(fix)) continue;
       checkAgainstCause(findings, entry, fix);
-      await checkTrials(findings, test, fix).catch((error: unknown) =>
-        findings.check('fix from its words', false, String(error)),
-      );
+      await checkTrials(findings, test, fix);
     }
+}
+
+/** The causes of a report. Each ends with its row `repeat`, if it has one. */
+export function entriesOf(report: string): readonly string[] {
+  return report.split(/(?<=^ *repeat .*\n)/m);
+}
+
+function fixedText(findings: Findings, { language, text }: Program, fix: string): string | undefined {
+  try {
+    return withParts({ [language]: text }, partsOf(fix))[language];
+  } catch (error) {
+    findings.check('fix from its words', false, String(error));
+    return undefined;
+  }
 }
 
 /** More replicas can satisfy a count without a quorum, but Swarm still replaces no task. */
@@ -37,9 +56,10 @@ function checkAgainstCause(findings: Findings, entry: string, fix: string): void
 }
 
 async function checkTrials(findings: Findings, test: FailedTest, fix: string): Promise<void> {
-  const trials = trialsOf({ ts: test.scenario }, fix, test.seed, otherSeeds);
+  const { language, text } = test.program;
+  const trials = trialsOf({ [language]: text }, fix, Number(test.program.seed), otherSeeds);
   for (const { kind, sources, seed, minSeeds, objection } of trials) {
-    const verdict = await test.verdictOf(sources.ts ?? '', seed, minSeeds);
+    const verdict = await test.verdictOf(sources[language] ?? '', seed, minSeeds);
     if (kind === 'same test') findings.check('fix in the same test', verdict === 'held', objection);
     else if (kind === 'without a part') findings.check('fix without a part', verdict !== 'held', objection);
     else if (fix.includes('Tested in this run only'))

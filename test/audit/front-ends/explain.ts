@@ -30,9 +30,6 @@ interface Subject extends Audit {
 const ofPlacement = {
   unchecked: "the scheduler's own record, which the conformance suite placement compares",
 };
-const ofTrial = {
-  unchecked: 'a copy of the world has shown it, and test/lab/explain/generated applies it again',
-};
 
 const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Promise<void>) | Unchecked>> = {
   line: checkLine,
@@ -48,9 +45,9 @@ const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Pr
   others: { unchecked: 'only a stack has them' },
   nodes: ofPlacement,
   decidedBy: ofPlacement,
-  ifOnly: ofTrial,
-  youCan: ofTrial,
-  suggestions: ofTrial,
+  ifOnly: { unchecked: 'a copy of the world has shown it' },
+  youCan: { unchecked: 'it repeats the suggestions' },
+  suggestions: { unchecked: 'advice.ts runs them in a shell' },
 };
 
 function checkLine({ findings, draft, world }: Subject): void {

@@ -30,7 +30,7 @@ const rows: Readonly<Record<keyof RunFailure, ((subject: Subject) => Promise<voi
   culprit: { unchecked: 'it is found by reruns in which the command fails or succeeds' },
   fix: { unchecked: 'fixes.ts checks it, as a command prints it' },
   explanation: { unchecked: 'it is the line of lab explain, which has a front end of its own' },
-  advice: { unchecked: 'it is about an image or a registry, which no run can change' },
+  advice: { unchecked: 'fixes.ts runs its commands, as a command prints them' },
   noFix: { unchecked: 'it counts machines and zones' },
   note: { unchecked: 'it names a command, and says nothing about the run' },
   page: { unchecked: 'it is an address' },

@@ -1,0 +1,112 @@
+// Checks advice by typing its commands, as they are printed, at the end of the script of a run.
+
+import { quoted } from '../../../src/lab/base/shell-words.ts';
+import type { Findings } from '../findings.ts';
+import { type Incident, stepsBegin } from '../incident.ts';
+import type { Snapshot } from '../polling.ts';
+import { type Program, pollProgram, repeatText, scheduleUpTo } from '../program.ts';
+import { scheduleOf, shellSource, waitLine } from '../script.ts';
+import { emptyVolumes, mostWriters, settlingSeconds, tasksAtEnd } from './harm.ts';
+
+/** A run that ends when the advice is given. No fault, repair or command follows. */
+export interface Occasion extends Program {
+  /** In seconds since `stepsBegin`. */
+  readonly at: number;
+}
+
+export function occasionOf(
+  incident: Incident,
+  at: number,
+  { seed, schedule }: Pick<Program, 'seed' | 'schedule'> = { ...incident, schedule: scheduleOf(incident) },
+): Occasion {
+  return { language: 'sh', text: shellSource(incident, at), seed, schedule: scheduleUpTo(schedule, at), at };
+}
+
+/** Each command has this many seconds. One that still waits for a service to converge has been accepted. */
+const commandSeconds = 60;
+const timeoutMessage = /\b124$/;
+/** A word in capitals, which the reader has to replace. */
+const placeholder = /[ '"][A-Z]{3,}(?:$|[ '"])/;
+
+/** What a command can change, apart from versions and times. */
+function worldOf(snapshots: readonly Snapshot[]): string {
+  const {
+    machines,
+    nodes,
+    containers = [],
+    spec,
+    update,
+    hasQuorum,
+    isRegistryDown,
+  } = snapshots.at(-1) ?? {};
+  const running = containers.flatMap(({ taskId, runs }) => (runs ? taskId : []));
+  const isUpdateStopped = update?.endsWith('paused') === true;
+  return JSON.stringify([machines, nodes, running, spec, isUpdateStopped, hasQuorum, isRegistryDown]);
+}
+
+/** The leader, or else a manager that is on. */
+function managerAt(snapshots: readonly Snapshot[], at: number): string {
+  const { leader, machines = [] } = snapshots.findLast((state) => state.at <= stepsBegin + at) ?? {};
+  return (
+    leader ??
+    machines.find(({ name, isOn, isFrozen }) => name.startsWith('manager') && isOn && !isFrozen)?.name ??
+    'manager1'
+  );
+}
+
+/**
+ * @param lines the steps of one piece of advice
+ * @returns a script that repeats it; empty if nothing was run
+ */
+export async function checkAdvice(findings: Findings, occasion: Occasion, lines: readonly string[]) {
+  if (lines.length === 0) return '';
+  if (lines.some((line) => placeholder.test(line))) {
+    findings.count('advice with a placeholder');
+    return '';
+  }
+  findings.count('advice');
+  const timeOf = (step: number) => occasion.at + step * commandSeconds;
+  const ending = waitLine(timeOf(lines.length) + settlingSeconds);
+  const programWith = (typed: readonly string[]): Program => ({
+    ...occasion,
+    text: [occasion.text, ...typed, ending].join('\n'),
+  });
+  const alone = await pollProgram(programWith([]));
+  const manager = managerAt(alone.snapshots, occasion.at);
+  const typed: string[] = [];
+  let last = alone;
+  for (const [i, line] of lines.entries()) {
+    typed.push(waitLine(timeOf(i)), `timeout ${commandSeconds} ssh ${manager} ${quoted(line)}`);
+    const next = await pollProgram(programWith(typed));
+    const [refusal] = next.checked.failed
+      .slice(last.checked.failed.length)
+      .filter(({ message }) => !timeoutMessage.test(message));
+    findings.checkGrave('advice is accepted', refusal === undefined, `${line}: ${refusal?.message}`);
+    if (refusal === undefined)
+      findings.checkGrave('advice has an effect', worldOf(next.snapshots) !== worldOf(last.snapshots), line);
+    last = next;
+  }
+  checkAdviceHarm(findings, alone.snapshots, last.snapshots);
+  return repeatText(programWith(typed));
+}
+
+function checkAdviceHarm(findings: Findings, alone: readonly Snapshot[], advised: readonly Snapshot[]): void {
+  const [empty, writers] = [emptyVolumes(advised), mostWriters(advised)];
+  findings.check(
+    'advice keeps the data',
+    empty.length <= emptyVolumes(alone).length,
+    `a task starts with the empty volume ${empty.join(' and ')}`,
+  );
+  findings.check(
+    'advice adds no writer',
+    writers <= mostWriters(alone),
+    `${writers} containers run on one volume`,
+  );
+  const [before, after] = [tasksAtEnd(alone), tasksAtEnd(advised)];
+  // To stop a container that the service does not want is no loss.
+  findings.check(
+    'advice keeps the containers',
+    after.running >= Math.min(before.running, before.wanted),
+    `web runs ${after.running} containers, and ${before.running} if it is left alone`,
+  );
+}
