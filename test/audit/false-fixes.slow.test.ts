@@ -5,7 +5,8 @@ import { checkAdvice, occasionOf } from './checks/advice.ts';
 import { checkFixes } from './checks/fixes.ts';
 import { Findings } from './findings.ts';
 import { checkAdviceRows, runOf } from './front-ends/fixes.ts';
-import { type Incident, stepOf } from './incident.ts';
+import { type Incident, lastSecond, stepOf } from './incident.ts';
+import { type Program, pollProgram } from './program.ts';
 
 const pinned: Incident = {
   ...{ seed: '3', managers: 1, workers: 2, image: 'plain:1', condition: 'one', limit: 10, asked: 40 },
@@ -67,7 +68,16 @@ const activate = 'docker node update --availability active worker2';
 const tooMany = 'Give web 3 replicas (--replicas 3 --replicas-max-per-node 1)';
 
 test.each<[string[], Incident, string]>([
-  [['fix keeps the data'], besideDrained, `Activate worker2 (${activate})`],
+  [
+    ['fix keeps the data'],
+    {
+      ...besideDrained,
+      workers: 1,
+      inactive: { manager1: 'drain' },
+      flags: { '--mount': volume['--mount'] },
+    },
+    'Activate manager1 (docker node update --availability active manager1)',
+  ],
   [['fix adds no writer'], twoDatabases, 'Allow 2 replicas of web per node (--replicas-max-per-node 2)'],
   [['fix leaves no task missing'], twoReplicas, tooMany],
   [
@@ -122,4 +132,13 @@ test('the command of a row advice is run at the moment of the failure', async ()
   const [script] = await checkAdviceRows(findings, runOf(pinned), report);
   expect(findings.falseClaims).toEqual([expect.stringMatching(/^advice is accepted.*is not down/)]);
   expect(script).toMatch(/lab wait to 140\d{3}ms\ntimeout 60 ssh manager1 'docker node rm worker1'/);
+});
+
+test('a scenario and its script are the same run, so the advice of one fits the other', async () => {
+  const incident = { ...besideDrained, steps: [stepOf('30 service update -d --image tiring:2 web')] };
+  const tasksOf = async (program: Program) =>
+    (await pollProgram(program)).snapshots.find(({ at }) => at === 200)?.tasks;
+  const tasks = await tasksOf(runOf(incident).program);
+  expect(tasks?.length).toBeGreaterThan(2);
+  expect(await tasksOf(occasionOf(incident, lastSecond))).toEqual(tasks);
 });
