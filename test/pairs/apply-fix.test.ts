@@ -1,11 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { partsOf, type Sources, withFix, withParts } from './apply-fix.ts';
+import { fixesIn, partsOf, type Sources, withFix, withParts } from './apply-fix.ts';
 
 const cluster = 'lab cluster --managers 1';
 const create = 'docker service create --name web';
 const tested = (sentence: string) => `${sentence}, which costs something. Tested in the same test.`;
 const fixed = (sources: Sources, sentence: string) => withParts(sources, partsOf(tested(sentence)));
+
+test('a row is read to its end, also if its label is the longest', () => {
+  const report = '  why  It is off.\n  fix  Give web\n       2 replicas.\n\nFAILED';
+  expect(fixesIn(report)).toEqual(['Give web 2 replicas.']);
+});
 
 describe('in a script', () => {
   test.each([

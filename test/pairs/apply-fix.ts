@@ -15,7 +15,7 @@ export function fixesIn(report: string): readonly string[] {
 }
 
 export function rowsIn(report: string, label: string): readonly string[] {
-  const rows = report.matchAll(new RegExp(`^ +${label} +(.*(?:\\n {8,}\\S.*)*)`, 'gm'));
+  const rows = report.matchAll(new RegExp(`^ +${label} +(.*(?:\\n {7,}\\S.*)*)`, 'gm'));
   return Array.from(rows, ([, text = '']) => text.replace(/\s+/g, ' '));
 }
 
