@@ -93,7 +93,7 @@ test.each<[string[], Incident, string]>([
   [
     [],
     earlyCheck,
-    `Wait before the check: "web.running = 2" became true at 02:30.000, 15s later (lab.until('web.running = 2'))`,
+    `Wait before the check (lab.until('web.running = 2')): its condition became true at 02:30.000, 15s later`,
   ],
 ])('the checks %j report the harm of a fix that was only tried', async (checks, incident, fix) => {
   const findings = await findingsOf('web is down.', `${fix}. Tried only in the failing run.`, incident);

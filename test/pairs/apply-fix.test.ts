@@ -75,9 +75,9 @@ describe('in a script', () => {
       'lab cluster --managers 3 --label manager1:zone=a,manager2:zone=b --label manager3:zone=c',
     ],
     [
-      'Wait before the check: "web.running = 3" became true at 00:25.100, 15s later (lab wait web.running = 3)',
+      "Wait before the check (lab wait 'web.running = 3'): its condition became true at 00:25.100, 15s later",
       "lab expect web.running = 30\nsleep 10; lab expect 'web.running = 3'",
-      "lab expect web.running = 30\nsleep 10; lab wait web.running = 3\nlab expect 'web.running = 3'",
+      "lab expect web.running = 30\nsleep 10; lab wait 'web.running = 3'\nlab expect 'web.running = 3'",
     ],
   ])('%s', (sentence, before, after) => {
     expect(withFix(before, tested(sentence))).toBe(after);
@@ -85,7 +85,7 @@ describe('in a script', () => {
 
   test.each([
     ['Try harder', /cannot follow/],
-    ['Wait before the check: "has quorum" became true (lab wait has quorum)', /does not check/],
+    ["Wait before the check (lab wait 'has quorum')", /does not check/],
     ['Give db 2 replicas (--replicas 2)', /no line like/],
     ['Let web run elsewhere too (remove --constraint node.role==worker)', /has no --constraint/],
   ])('"%s" cannot be made', (sentence, error) => {
@@ -129,7 +129,7 @@ describe('in a scenario', () => {
 
   test('a wait comes before the check', () => {
     const [wait, check] = ["lab.until('web.running = 3')", "lab.expect('web.running = 3');"];
-    const fix = `Wait before the check: "web.running = 3" became true at 00:25.100, 15s later (${wait}). Tested in this run only.`;
+    const fix = `Wait before the check (${wait}): its condition became true at 00:25.100, 15s later. Tested in this run only.`;
     expect(withParts({ ts: scenario('managers: 1', check) }, partsOf(fix)).ts).toBe(
       scenario('managers: 1', wait, check),
     );

@@ -41,14 +41,14 @@ export function withFix(script: string, fix: string): string {
 
 function withPart(sources: Sources, part: string): Sources {
   const [, action = part.replace(/, which .*/, ''), written, isInUpdate] =
-    /^(.*?) \((.*?)\)(, also in the update of [^\s,]+)?(?:, which .*)?$/.exec(part) ?? [];
+    /^(.*?) \((.*?)\)(, also in the update of [^\s,]+)?(?:, which .*|: its condition .*)?$/.exec(part) ?? [];
   const change = written && withoutReplicas(written, action);
   const language = sources.ts === undefined ? 'sh' : 'ts';
   const inProgram = (given: Sources, edit: (program: string) => string): Sources => ({
     ...given,
     [language]: edit((given[language] ?? '').replace(/\s*\\\n\s*/g, ' ')),
   });
-  const [, awaited] = /^wait before the check: "(.*?)"/i.exec(action) ?? [];
+  const [, awaited] = /^lab(?: wait |\.until\()'(.*)'/.exec(change ?? '') ?? [];
   if (awaited !== undefined && change !== undefined)
     return inProgram(sources, (program) => withWait(program, awaited, change));
   const [, path] = /^copy (\S+) to /i.exec(action) ?? [];

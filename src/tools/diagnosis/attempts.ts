@@ -89,7 +89,8 @@ export class AttemptRunner {
     this.#test = test;
     this.#property = failure === checked.workloadFailure ? workloadSucceeds : failure.property;
     this.#check = checkOf(found);
-    this.#service = cause && 'service' in cause ? cause.service.spec.name : undefined;
+    const result = checked.run.session.properties.results.find(({ text }) => text === failure.property);
+    this.#service = cause && 'service' in cause ? cause.service.spec.name : result?.service;
     this.#limitOfRun = eventLimitOf(checked);
     this.hasBudget = checked.events < eventBudget;
   }

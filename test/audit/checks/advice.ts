@@ -92,19 +92,19 @@ export async function checkAdvice(findings: Findings, occasion: Occasion, lines:
 
 function checkAdviceHarm(findings: Findings, alone: readonly Snapshot[], advised: readonly Snapshot[]): void {
   const [empty, writers] = [emptyVolumes(advised), mostWriters(advised)];
-  findings.check(
+  findings.checkGrave(
     'advice keeps the data',
     empty.length <= emptyVolumes(alone).length,
     `a task starts with the empty volume ${empty.join(' and ')}`,
   );
-  findings.check(
+  findings.checkGrave(
     'advice adds no writer',
     writers <= mostWriters(alone),
     `${writers} containers run on one volume`,
   );
   const [before, after] = [tasksAtEnd(alone), tasksAtEnd(advised)];
   // To stop a container that the service does not want is no loss.
-  findings.check(
+  findings.checkGrave(
     'advice keeps the containers',
     after.running >= Math.min(before.running, before.wanted),
     `web runs ${after.running} containers, and ${before.running} if it is left alone`,
