@@ -1,6 +1,7 @@
 // Connects bash to a session: gives its shells the world, the machines' files and the programs.
 
 import { type Omission, omissionOf, omissionText } from '../../simulation/model/not-simulated.ts';
+import { daemonPid } from '../base/daemon.ts';
 import { WorldReplaced } from '../base/fibers.ts';
 import { scriptFolder } from '../base/script-folder.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -13,7 +14,6 @@ import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
 import { MachineFiles } from './machine-files.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
-import { daemonPid } from './programs/daemon.ts';
 import { composeProgram, curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
 import { dockerMachineProgram } from './programs/docker-machine.ts';
 import { editorPrograms } from './programs/editors.ts';

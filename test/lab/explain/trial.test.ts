@@ -1,4 +1,4 @@
-// Advice must end the symptom for good and harm nothing, or say what it leaves broken or costs.
+// Advice must end the symptom for good and harm nothing, or say what it leaves broken.
 
 import { assert, expect, test } from 'vitest';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
@@ -77,20 +77,20 @@ test.each<[string, number, string, string]>([
     `${node} --label-add group=apps worker1
     ${create} web --constraint node.labels.group==apps --mount src=files,dst=/files app; sleep 9
     ${node} --label-add group=data worker1; ${create} db --constraint node.labels.group==data db; sleep 30`,
-    'Label the node. docker node update --label-add group=apps worker1 Warning: that stops the only task of db.',
+    'Each remedy found does harm: that stops the only task of db.',
   ],
   [
     'names the data that it leaves behind',
     1,
     `${create} web --constraint node.role==worker --mount src=files,dst=/files app; sleep 9
     lab crash worker1; lab wipe worker1; lab restart worker1; sleep 30`,
-    'Remove the constraint. docker service update --constraint-rm node.role==worker web Warning: web moves to manager1, but its data in files stays on worker1.',
+    'Each remedy found does harm: web moves to manager1, but its data in files stays on worker1.',
   ],
   [
     'names the anonymous volume that a restart loses',
     0,
     `${create} web --replicas 2 --mount dst=/files app; sleep 9; lab node add worker1; sleep 9`,
-    'Rebalance with a rolling restart. docker service update --force web Warning: web loses the data in its anonymous volume at /files.',
+    'Each remedy found does harm: web loses the data in its anonymous volume at /files.',
   ],
   [
     'labels the newcomer that a global service leaves out',
@@ -106,7 +106,7 @@ test.each<[string, number, string, string]>([
 test.each([
   [
     'lab change-address manager1 192.168.99.200',
-    /^Give manager1 its address back\. lab change-address \S+ \S+$/,
+    /^Give manager1 its address 192\.168\.99\.100 back\.$/,
   ],
   ['lab link worker1 manager1 --loss 100', /^Undo this fault: .*\(loss 100%\)\.$/],
   ['ssh worker1 docker swarm leave', /^Join the swarm again\. ssh worker1 docker swarm join \S+ \S+ \S+$/],
@@ -136,15 +136,34 @@ test('a fix that meets a race says what its harmful side leaves', () => {
   const kills = (record.state()?.list('task') ?? []).map(
     ({ id }) => ({ kind: 'command', host: 'manager1', body: { kind: 'node.kill', taskId: id } }) as const,
   );
-  const fixes = verifiedAdvice(
-    record,
-    [{ ...release, inputs: [...release.inputs, ...kills] }],
-    withChangedSpec(service),
-  );
+  const kill = { text: msg('stopContainer'), inputs: kills };
+  const detached = { ...release, command: `${release.command} -d` };
+  const fixes = verifiedAdvice(record, [[detached, kill]], withChangedSpec(service));
   expect(fixes?.map(({ text }) => render(text, english))).toEqual([
     'Update the service',
+    'Stop the container',
     'If the race leftover-tasks takes its harmful side, web has extra or outdated tasks.',
   ]);
+});
+
+test.each<[string, readonly string[], boolean]>([
+  ['that works', ['docker service scale web=1'], true],
+  ['that Docker refuses', ['docker service scale web=1 missing=1'], false],
+  ['whose first command fails', ['ssh manager1 docker start missing && docker service scale web=1'], false],
+  ['that changes nothing', ['docker node update --availability active manager1', 'docker service scale web=1'], false],
+  [
+    'that never returns, before another line',
+    ['docker service update --replicas 2 --replicas-max-per-node 1 web', 'docker service scale web=1'],
+    false,
+  ],
+])('the trial runs a line %s', (_, lines, isPrinted) => {
+  const { world } = play({ managers: 1, workers: 0 }, (lab) => {
+    lab.docker('service create -q --name web --replicas 0 app:1');
+  });
+  const record = RunRecord.of(world);
+  const steps = lines.map((command) => ({ text: msg('scaleUp'), command }));
+  const fixes = verifiedAdvice(record, [steps], { serviceId: record.state()?.list('service')[0]?.id, tasks: 1 });
+  expect(fixes).toEqual(isPrinted ? steps : undefined);
 });
 
 // In system 141, the fix moves a crash loop away from its volume, and the trial ends between two restarts.

@@ -1,14 +1,15 @@
-// The steps that fixes are made of, as commands and as inputs. trial.ts tests them.
+// The steps that fixes are made of, each a command line or a sentence. trial.ts tests them.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
-import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import type { Input } from '../../../simulation/sim/event.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
 import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
-import { fileKeys, nodeCommand, updateCommand } from '../../fixes/forms.ts';
+import { fileKeys, loginCommand, nodeCommand, updateCommand } from '../../fixes/forms.ts';
+import { hasLeft } from '../../observe/cause/outages.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
@@ -33,13 +34,12 @@ export function restoreAdvice(
     .hostNames()
     .filter((name) => name === host || tasks.some(({ nodeId }) => record.nodeName(nodeId) === name));
   const all = serviceId === undefined ? undefined : restoreHosts(record, hosts);
-  return (
-    restore && verifiedAdvice(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) })
-  );
+  if (restore.length === 0) return undefined;
+  return verifiedAdvice(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
 }
 
-/** The fix for machines that are off, paused, locked or unreachable. Undefined if all of them are available. */
-export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advice | undefined {
+/** The steps for machines that are off, paused, unreachable or locked. None if all of them are available. */
+export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly Advice[] {
   const outages = hosts.flatMap((host) => {
     const found = currentOutage(record, host);
     return found === undefined ? [] : [{ host, ...found }];
@@ -54,64 +54,40 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
   });
   const closedPorts = [...new Set(firewalledHosts)].map((host) => ({ host, port: managersPort }));
   const hasCutLinks = cut.length > firewalledHosts.length;
-  const texts = [
-    ...(off.length > 0 ? [msg('restartHosts', list(off))] : []),
-    ...(frozen.length > 0 ? [msg('resumeHosts', list(frozen))] : []),
-    ...(locked.length > 0 ? [msg('unlockHosts', list(locked))] : []),
-    ...(hasCutLinks ? [msg('repairNetwork')] : []),
-    ...closedPorts.map(({ host, port }) => msg('openPort', port, host)),
+  return [
+    ...(off.length > 0
+      ? [
+          repair(
+            msg('restartHosts', list(off)),
+            off.map((host) => ({ kind: 'restart', host })),
+          ),
+        ]
+      : []),
+    ...(frozen.length > 0
+      ? [
+          repair(
+            msg('resumeHosts', list(frozen)),
+            frozen.map((host) => ({ kind: 'resume', host })),
+          ),
+        ]
+      : []),
+    ...(hasCutLinks ? [repair(msg('repairNetwork'), [{ kind: 'heal' }])] : []),
+    ...closedPorts.map(({ host, port }) =>
+      repair(msg('openPort', port, host), [{ kind: 'open', host, port }]),
+    ),
+    ...locked.map((host) => ({ text: msg('unlockHost', host), command: 'docker swarm unlock', host })),
   ];
-  if (texts.length === 0) return undefined;
-  return {
-    fix: { text: msg('sentences', texts) },
-    inputs: [
-      ...off.map((host) => fault({ kind: 'restart', host })),
-      ...frozen.map((host) => fault({ kind: 'resume', host })),
-      ...locked.map((host) => unlock(record, host)),
-      ...(hasCutLinks ? [fault({ kind: 'heal' })] : []),
-      ...closedPorts.map(({ host, port }) => fault({ kind: 'open', host, port })),
-    ],
-  };
 }
 
-function fault(given: Extract<Input<SwarmTypes>, { readonly kind: 'fault' }>['fault']): Input<SwarmTypes> {
-  return { kind: 'fault', fault: given };
-}
-
-/** A command ID that no operator's command uses. */
-const commandId = Number.MAX_SAFE_INTEGER;
-
-function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
-  return { kind: 'command', host, body };
-}
-
-function unlock({ world }: RunRecord, host: string): Input<SwarmTypes> {
-  const memory = world.stateOf(host);
-  const key = (memory?.role === 'node' && memory.locked) || '';
-  return commandInput(host, { kind: 'node.unlock', command: commandId, key });
+/** A sentence that asks the user to undo injected faults. */
+export function repair(text: Message, undo: readonly Fault[]): Advice {
+  return { text, inputs: undo.map((fault) => ({ kind: 'fault', fault })) };
 }
 
 /** The recovery from a permanent loss of quorum. */
 export function forceNewCluster(host: string, members: readonly string[]): Advice {
   const note = msg('newClusterLoses', list([...new Set(members)].filter((each) => each !== host)), host);
-  return {
-    fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host, note },
-    inputs: [commandInput(host, { kind: 'node.init', command: commandId, forceNewCluster: true })],
-  };
-}
-
-export function restartEngine(host: string): Advice {
-  return {
-    fix: { text: msg('restartEngine', host), command: 'systemctl restart docker', host },
-    inputs: [commandInput(host, { kind: 'node.stop-daemon', restart: true })],
-  };
-}
-
-export function leave(host: string): Advice {
-  return {
-    fix: { text: msg('leaveSwarm'), command: 'docker swarm leave', host },
-    inputs: [commandInput(host, { kind: 'node.leave', command: commandId, force: false })],
-  };
+  return { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host, note };
 }
 
 /** Makes a worker join the swarm again at the leader. It leaves first, unless it has done so. */
@@ -119,49 +95,33 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
   const [manager] = record.leader() ?? [];
   const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
   if (manager === undefined || token === undefined) return undefined;
-  const command = commandId - 1; // The join needs an ID of its own.
-  const join = [commandInput(host, { kind: 'node.join', command, manager, token, availability: 'active' })];
-  const fix = { text: msg('joinAgain'), command: `docker swarm join --token ${token} ${manager}:2377`, host };
-  if (record.swarm.memoryOf(host)?.identity === undefined) return { fix, inputs: join };
+  const leave = record.swarm.memoryOf(host)?.identity === undefined ? '' : 'docker swarm leave && ';
   return {
-    fix: { ...fix, command: `docker swarm leave && ${fix.command}` },
-    inputs: leave(host).inputs,
-    later: join,
+    text: msg('joinAgain'),
+    command: `${leave}docker swarm join --token ${token} ${manager}:2377`,
+    host,
   };
 }
 
-/** A fix that gives a machine the path that a task bind-mounts. */
-export function providePath(fix: Fix, host: string, path: string): Advice {
-  return {
-    fix,
-    copies: path,
-    inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
-  };
-}
-
-/**
- * A fix from the catalogue. For a service of a stack, it also says what to change in the stack file.
- * @param typed the edit as the user gives it, if the client resolves a name in it to an ID or a digest
- */
+/** A fix from the catalogue. For a service of a stack, it also says what to change in the stack file. */
 export function changeService(
   record: RunRecord,
   text: Message,
   service: Service,
   edit: SpecEdit,
-  typed = edit,
-): Advice | undefined {
-  const {
-    id: serviceId,
-    meta: { version },
-    spec,
-  } = service;
-  const keys = stackOf(service) === undefined ? '' : fileKeys(spec, typed);
-  const fix = {
+): Advice & { readonly command: string } {
+  const keys = stackOf(service) === undefined ? '' : fileKeys(service.spec, edit);
+  return {
     text,
-    command: updateCommand(spec, typed),
+    command: updateCommand(service.spec, edit),
     ...(keys !== '' && { note: msg('changeStackFile', stackFileOf(record, service), keys) }),
   };
-  return callLeader(record, fix, { method: 'service.update', serviceId, version, spec: edit(spec) });
+}
+
+/** Logs in to the registry of a service's image, and updates the service with that login and further flags. */
+export function sendLogin({ spec: { name, task } }: Service, ...flags: readonly string[]): Advice {
+  const update = ['docker service update --with-registry-auth', ...flags, name].join(' ');
+  return { text: msg('sendLogin'), command: `${loginCommand(task.container.image)} && ${update}` };
 }
 
 /** The last file in the last deploy of the service's stack. Empty if it is not known. */
@@ -170,34 +130,51 @@ export function stackFileOf(record: RunRecord, service: Service): string {
   return words?.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
 }
 
-export function callLeader(
-  record: RunRecord,
-  fix: Fix,
-  call: Extract<NodeCommand, { readonly kind: 'node.call' }>['call'],
-): Advice | undefined {
-  const [leader] = record.leader() ?? [];
-  if (leader === undefined) return undefined;
-  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command: commandId, call })] };
-}
-
 /** Replaces all tasks of a service without changing anything else. */
-export function forceUpdateAdvice(
-  record: RunRecord,
-  service: Service,
-  text = msg('forceUpdate'),
-): Advice | undefined {
+export function forceUpdateAdvice(record: RunRecord, service: Service, text = msg('forceUpdate')): Advice {
   return changeService(record, text, service, edits.force());
 }
 
+/** Undefined without a leader, so that the other steps of a fix are tried alone. */
 export function changeNode(
   record: RunRecord,
   text: Message,
-  { id, meta: { version }, spec: old }: Node,
+  node: Node,
   change: Partial<Pick<NodeSpec, 'labels' | 'availability'>>,
 ): Advice | undefined {
-  const spec = { ...old, ...change };
-  const fix = { text, command: nodeCommand(record.nodeName(id), old, spec) };
-  return callLeader(record, fix, { method: 'node.update', nodeId: id, version, spec });
+  const command = nodeCommand(nodeArgument(record, node), node.spec, { ...node.spec, ...change });
+  return record.leader() && { text, command };
+}
+
+/** The steps that `docker node rm` needs first, and the command itself. */
+export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
+  const [host, argument] = [record.nodeName(node.id), nodeArgument(record, node)];
+  const first: readonly Advice[] =
+    node.spec.role === 'manager'
+      ? [{ text: msg('demoteNode'), command: `docker node demote ${argument}` }]
+      : hasLeft(record.swarm, host, node.id)
+        ? []
+        : [{ text: msg('leaveSwarm'), command: 'docker swarm leave', host }];
+  // Docker refuses the removal until the node is down, and no longer a member of Raft.
+  const pause = first.length > 0 || node.status.state !== 'down' ? 'sleep 30 && ' : '';
+  return [...first, { text: msg('removeNode'), command: `${pause}docker node rm ${argument}` }];
+}
+
+/** The managers whose machine has left the swarm, and perhaps joined again as a new node. They still count in Raft. */
+export function departedManagers(record: RunRecord): readonly Node[] {
+  return (record.state()?.list('node') ?? []).filter(
+    ({ id, spec }) => spec.role === 'manager' && hasLeft(record.swarm, record.nodeName(id), id),
+  );
+}
+
+/** The host name of a node, or its ID if a machine that has joined again has several entries. */
+function nodeArgument(record: RunRecord, { id }: Node): string {
+  const host = record.nodeName(id);
+  const named = record
+    .state()
+    ?.list('node')
+    .filter(({ description }) => description?.hostname === host);
+  return named?.length === 1 && named[0]?.id === id ? host : id;
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {

@@ -7,6 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
+import type { Fibers } from '../../base/fibers.ts';
 import { watchCommits } from '../../observe/events/change-feed.ts';
 import { ServiceOutages } from '../../observe/outages/service-outages.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -22,11 +23,18 @@ const maxEvents = 100_000;
 
 /**
  * Steps a world until `isDone`, the end of `span` or the event limit.
+ * @param fibers the commands that run in the world meanwhile
  * @returns for how long it has run; `span` only if nothing has ended it sooner
  */
-export function runAhead(world: SwarmWorld, isDone: () => boolean = () => false, span = horizon): number {
+export function runAhead(
+  world: SwarmWorld,
+  isDone: () => boolean = () => false,
+  span = horizon,
+  fibers?: Fibers,
+): number {
   const [start, lastEvent] = [world.now, world.handled + maxEvents];
-  while (world.step(start + span)) if (isDone() || world.handled >= lastEvent) return world.now - start;
+  while ((fibers ?? world).step(start + span))
+    if (isDone() || world.handled >= lastEvent) return world.now - start;
   return span;
 }
 

@@ -12,7 +12,7 @@ import { stackOf } from '../network/service-names.ts';
 import { withNodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
-import { callLeader, changeService, forceUpdateAdvice, stackFileOf } from './advice.ts';
+import { changeService, forceUpdateAdvice, stackFileOf } from './advice.ts';
 import { registryRepair } from './repairs.ts';
 import { runningTasks, standingOf } from './standing.ts';
 import { type Advice, verifiedAdvice } from './trial.ts';
@@ -39,33 +39,21 @@ export function releaseAdvice(record: RunRecord, service: Service): readonly Fix
 
 /** Undefined if the previous spec has the same tasks. */
 export function rollBack(record: RunRecord, service: Service): Advice | undefined {
-  const {
-    id: serviceId,
-    meta: { version },
-    previousSpec,
-    spec,
-  } = service;
+  const { previousSpec, spec } = service;
   if (
     previousSpec === undefined ||
     equalData([previousSpec.task, previousSpec.endpoint], [spec.task, spec.endpoint])
   )
     return undefined;
-  const fix = {
+  return {
     text: msg('rollBack'),
     command: `docker service rollback ${spec.name}`,
     ...(stackOf(service) !== undefined && { note: msg('revertStackFile', stackFileOf(record, service)) }),
   };
-  return callLeader(record, fix, {
-    method: 'service.update',
-    serviceId,
-    version,
-    spec,
-    rollback: 'previous',
-  });
 }
 
 /** The newest image comes first. Its digest stays, because the tag may have moved. */
-function formerImages(record: RunRecord, service: Service): readonly (Advice | undefined)[] {
+function formerImages(record: RunRecord, service: Service): readonly Advice[] {
   const images = record
     .changesOf('service')
     .flatMap(({ event }) =>

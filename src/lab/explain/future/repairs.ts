@@ -6,13 +6,13 @@ import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { groupsOf } from '../../base/groups.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { faultsInForce } from '../origins/faults-in-force.ts';
 import { faultSummary } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
-import { isReady, restoreAdvice, restoreHosts } from './advice.ts';
+import { isReady, repair, restoreAdvice, restoreHosts } from './advice.ts';
 import { type Advice, type Candidate, verifiedAdvice } from './trial.ts';
 
 /** Each single repair costs a trial. */
@@ -21,10 +21,10 @@ const maxSingleRepairs = 4;
 /** The candidates that undo one of the latest faults, followed by the candidate that undoes all faults. */
 export function faultRepairs(record: RunRecord): readonly Candidate[] {
   const repairs = faultsInForce(record).flatMap(({ body }) =>
-    isFault(body) ? (repairOf(record, body) ?? []) : [],
+    isFault(body) ? [repairOf(record, body)].filter((steps) => steps.length > 0) : [],
   );
-  const distinct = groupsOf(repairs, ({ fix }) => fix).map(([first]) => first);
-  return [...distinct.slice(-maxSingleRepairs), distinct];
+  const distinct = groupsOf(repairs, (steps) => steps.map(({ text }) => text)).map(([first]) => first);
+  return [...distinct.slice(-maxSingleRepairs), distinct.flat()];
 }
 
 /** The advice that lets the managers reach the machine of a task that they have given up. */
@@ -41,32 +41,23 @@ export function registryRepair({ world, registryOutages }: RunRecord): Advice | 
   if (config?.role !== 'registry' || !config.state.down) return undefined;
   const up = { ...config, state: { ...config.state, down: false } };
   return {
-    fix: { text: msg('restoreRegistry'), command: 'lab registry up' },
+    text: msg('restoreRegistry'),
     inputs: [{ kind: 'fault', fault: { kind: 'configure', host: registryHost, config: up } }],
   };
 }
 
-function repairOf(record: RunRecord, fault: Fault): Advice | undefined {
-  const advice = (text: Message, ...faults: readonly Fault[]): Advice => ({
-    fix: { text },
-    inputs: faults.map((each) => ({ kind: 'fault', fault: each })),
-  });
+function repairOf(record: RunRecord, fault: Fault): readonly Advice[] {
   if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'pause')
     return restoreHosts(record, [fault.host]);
-  const [, repair] = recordOf(fault).repair?.(fault) ?? [];
+  const [, undo] = recordOf(fault).repair?.(fault) ?? [];
   const opening =
-    fault.kind === 'firewall' ? ({ kind: 'open', host: fault.host, port: managersPort } as const) : repair;
-  if (opening?.kind === 'open') return advice(msg('openPort', opening.port, opening.host), opening);
-  if (repair?.kind === 'heal') return advice(msg('repairNetwork'), repair);
-  if (repair?.kind === 'address') {
-    const command = `lab change-address ${repair.host} ${record.world.addresses.first(repair.host)}`;
-    return {
-      fix: { text: msg('restoreAddress', repair.host), command },
-      inputs: [{ kind: 'fault', fault: repair }],
-    };
-  }
-  const text = msg('undoFault', faultSummary(fault));
+    fault.kind === 'firewall' ? ({ kind: 'open', host: fault.host, port: managersPort } as const) : undo;
+  if (opening?.kind === 'open') return [repair(msg('openPort', opening.port, opening.host), [opening])];
+  if (undo === undefined) return [];
+  if (undo.kind === 'heal') return [repair(msg('repairNetwork'), [undo])];
+  if (undo.kind === 'address')
+    return [repair(msg('restoreAddress', undo.host, record.world.addresses.first(undo.host)), [undo])];
   // A command changes a link in both directions, and only the first counts as a fault in force.
-  if (repair?.kind === 'link') return advice(text, repair, { ...repair, from: repair.to, to: repair.from });
-  return repair && advice(text, repair);
+  const reverse = undo.kind === 'link' ? [{ ...undo, from: undo.to, to: undo.from }] : [];
+  return [repair(msg('undoFault', faultSummary(fault)), [undo, ...reverse])];
 }

@@ -10,7 +10,8 @@ import { type ServiceOutage, ServiceOutages } from '../../observe/outages/servic
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import type { RunRecord } from '../record.ts';
-import { changeService } from './advice.ts';
+import { changeService, withChangedSpec } from './advice.ts';
+import { verifiedAdvice } from './trial.ts';
 
 /** Undefined unless the run has no outage when it is repeated with a health check in the service's updates. */
 export function startupAdvice(
@@ -44,9 +45,9 @@ export function startupAdvice(
   });
   const hasUpdated = world.now > end.at && outages?.downSince(id) === undefined;
   const hasOutage = outages?.ended.some((each) => each.start.task.serviceId === id) !== false;
-  const advice =
-    hasUpdated && !hasOutage
-      ? changeService(record, msg('addHealthCheck', test === unknownTest ? test : '', port), service, edit)
-      : undefined;
-  return advice && [advice.fix];
+  if (!hasUpdated || hasOutage) return undefined;
+  // Only the user knows which command of the image can test the port.
+  if (test === unknownTest) return [{ text: msg('addOwnHealthCheck', port) }];
+  const advice = changeService(record, msg('addHealthCheck'), service, edit);
+  return verifiedAdvice(record, [advice], withChangedSpec(service));
 }

@@ -1,33 +1,40 @@
-// The test that all advice passes. A fix is applied to a copy of the world, which runs for at least three minutes.
-// At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A fix that repairs
-// only a part, does harm, or depends on a race is offered only if there is no better one, and then it says so.
+// The test that all advice passes. Its command lines run in a copy of the world, which goes on for at least three
+// minutes. At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A fix that
+// repairs only a part, or depends on a race, is offered only if there is no better one, and then it says so.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { type RaceName, raceNames } from '../../../simulation/model/races.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
+import { Fibers } from '../../base/fibers.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { machineOf } from '../../observe/cause/slots.ts';
+import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
+import { pastedLine } from '../explanation.ts';
 import { duration } from '../phrases.ts';
-import type { RunRecord } from '../record.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+import { TrialConsole } from './console.ts';
 import { harmInCopy } from './copy-harm.ts';
 import { futureOf, horizon, runAhead, watchData } from './look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from './standing.ts';
 
-/** One step of a suggested fix: its description, and the inputs that carry it out. */
-export interface Advice {
-  readonly fix: Fix;
-  readonly inputs: readonly Input<SwarmTypes>[];
-  /** The inputs of a second command, which needs the first to have ended. */
-  readonly later?: readonly Input<SwarmTypes>[];
+/**
+ * One step of a suggested fix: a command line, or a sentence. A sentence asks for what no command of Docker does,
+ * such as switching a machine on or copying files, and `inputs` do that in the trial.
+ */
+export type Advice = Fix & {
   /** Set if the step gives up a rule of the user. Even a partial repair is preferred. */
   readonly isLastResort?: true;
   /** The path whose content the user is told to provide. */
   readonly copies?: string;
-}
+} & (
+    | { readonly command: string; readonly inputs?: never }
+    | { readonly command?: never; readonly inputs: readonly Input<SwarmTypes>[] }
+  );
 
 /** A fix of one or several steps. Undefined stands for a step that does not apply. */
 export type Candidate = Advice | undefined | readonly (Advice | undefined)[];
@@ -55,15 +62,13 @@ interface Result {
   readonly cutShortAt: number | undefined;
 }
 
-/** The time between the two commands of a fix. */
-const commandInterval = 30 * second;
-
 /** From the best kind of fix to the worst. */
 const ranks = { repair: 0, partialRepair: 1, lastResort: 2, harmful: 3, useless: 4 } as const;
 
 /**
  * The steps of the best candidate, followed by what the user must know about them. Among equals, the first wins.
- * Undefined if no candidate helps, or if the problem resolves itself.
+ * If all candidates that help also do harm, only a sentence about that harm. Undefined if no candidate helps, or
+ * if the problem resolves itself.
  */
 export function verifiedAdvice(
   record: RunRecord,
@@ -78,7 +83,7 @@ export function verifiedAdvice(
   if (isSolved(record, untouched, goal)) return undefined;
   let best: { readonly steps: readonly Advice[]; readonly result: Result } | undefined;
   let bestRank: number = ranks.useless;
-  for (const [steps] of groupsOf(fixes, (each) => each.map(({ fix }) => fix))) {
+  for (const [steps] of groupsOf(fixes, (each) => each.map(printedPart))) {
     const bestPossible = steps.some(({ isLastResort }) => isLastResort) ? ranks.lastResort : ranks.repair;
     if (bestPossible >= bestRank) continue;
     const result = tryFix(record, untouched, steps, goal);
@@ -88,9 +93,9 @@ export function verifiedAdvice(
   if (best === undefined) return undefined;
   const { steps, result } = best;
   const { remainder, harm, races, cutShortAt } = result;
+  if (harm[0] !== undefined) return [{ text: msg('remediesDoHarm', harm[0]) }];
   const warnings = [
     ...(remainder === undefined ? [] : [msg('evenThen', remainder)]),
-    ...harm.map((each) => msg('warning', each)),
     // One race at a time, because one harmful side can hide another.
     ...(cutShortAt === undefined
       ? races.flatMap((race) =>
@@ -100,7 +105,16 @@ export function verifiedAdvice(
         )
       : [msg('testedBriefly', duration(cutShortAt))]),
   ];
-  return [...steps.map(({ fix }) => fix), ...warnings.map((text) => ({ text }))];
+  return [...steps.map(printedPart), ...warnings.map((text) => ({ text }))];
+}
+
+/** Whether the result of `verifiedAdvice` has steps to take. */
+export function hasSteps(advice: readonly Fix[] | undefined): advice is readonly Fix[] {
+  return advice !== undefined && advice[0]?.text.id !== 'remediesDoHarm';
+}
+
+function printedPart({ inputs: _, copies: __, isLastResort: ___, ...fix }: Advice): Fix {
+  return fix;
 }
 
 function rankOf({ helps, remainder, harm }: Result): number {
@@ -113,7 +127,7 @@ function rankOf({ helps, remainder, harm }: Result): number {
 function furtherFlaws(first: Result, { helps, remainder, harm }: Result): readonly Message[] {
   return [remainder ?? (helps ? undefined : msg('problemRemains')), ...harm]
     .filter((flaw) => flaw !== undefined)
-    .filter((flaw) => ![first.remainder, ...first.harm].some((known) => equalData(known, flaw)));
+    .filter((flaw) => !equalData(first.remainder, flaw));
 }
 
 /** The copy of the forecast. A service that is still settling there gets as much time as it would with a fix. */
@@ -125,14 +139,14 @@ function untouchedWorld(record: RunRecord, goal: Goal): SwarmWorld {
   return copy;
 }
 
-function settle(record: RunRecord, world: SwarmWorld, goal: Goal): void {
+function settle(record: RunRecord, world: SwarmWorld, goal: Goal, fibers?: Fibers): void {
   let nextLook = world.now;
   const hasSettled = (): boolean => {
     if (world.now < nextLook) return false;
     nextLook += minute / 2;
     return subjectIn(record, world, goal)?.outlook !== 'settling';
   };
-  runAhead(world, hasSettled, longestTrial - horizon);
+  runAhead(world, hasSettled, longestTrial - horizon, fibers);
 }
 
 function subjectIn(record: RunRecord, world: SwarmWorld, { serviceId }: Goal): Standing | undefined {
@@ -158,40 +172,91 @@ function tryFix(
   const openRaces = raceNames.filter((name) => world.races.modeOf(name) === 'random');
   for (const name of openRaces) world.races.setMode(name, name === harmfulRace ? 'always' : 'never');
   world.races.forgetMeetings();
-  for (const input of steps.flatMap(({ inputs }) => inputs)) world.inject(input);
-  world.schedule(
-    steps.flatMap(({ later = [] }) => later).map((input) => ({ at: world.now + commandInterval, input })),
-  );
+  const terminal = new TrialConsole(world);
+  const fibers = new Fibers(terminal.swarm);
+  const remaining = [...steps];
+  const user = fibers.start(takeSteps(terminal, remaining));
+  const hasFailed = (): boolean => {
+    if (user.end !== undefined && 'error' in user.end) throw user.end.error;
+    return user.end?.result === false;
+  };
 
   // The symptom must stay away, so it is also tested every five seconds of the last minute.
   let nextLook = world.now + horizon - minute;
   let hasRelapsed = false;
   let wasMet = false;
-  const length = runAhead(world, () => {
-    if (world.now < nextLook) return false;
-    nextLook += 5 * second;
-    const isMet = goal.isMet?.(world) ?? true;
-    hasRelapsed ||= wasMet && !isMet;
-    wasMet = isMet;
-    return false;
-  });
-  if (length === horizon) settle(record, world, goal);
+  const length = runAhead(
+    world,
+    () => {
+      if (world.now < nextLook) return hasFailed();
+      nextLook += 5 * second;
+      const isMet = goal.isMet?.(world) ?? true;
+      hasRelapsed ||= wasMet && !isMet;
+      wasMet = isMet;
+      return false;
+    },
+    horizon,
+    fibers,
+  );
+  if (length === horizon) settle(record, world, goal, fibers);
+  // The last command may still wait for its service to converge. An earlier one has kept the user from going on.
+  const hasRun = !hasFailed() && remaining.length === 0;
 
   const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];
   const remainder = goal.remainder?.(world) ?? (after && remainderOf(after, goal));
   const hasImproved = after !== undefined && (remainder === undefined || isBetter(after, before));
+  const harm = harmOf(
+    record,
+    untouched,
+    world,
+    steps.flatMap(({ copies }) => copies ?? []),
+  );
   return {
-    helps: goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined,
+    helps:
+      hasRun &&
+      (goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined),
     remainder,
-    harm: harmInCopy(
-      record,
-      untouched,
-      { world, data },
-      steps.flatMap(({ copies }) => copies ?? []),
-    ),
+    harm: [...harm, ...(before && after ? lostContainers(before, after) : [])],
     races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),
     cutShortAt: length < horizon ? length : undefined,
   };
+}
+
+/**
+ * Takes the steps in order, each when the one before has ended.
+ * @param remaining loses each step as it begins
+ * @returns false if a line fails, or if a line for the managers changes no service and no node
+ */
+function* takeSteps(terminal: TrialConsole, remaining: Advice[]): Fiber<boolean> {
+  const { world } = terminal.swarm;
+  const specs = () =>
+    (['service', 'node'] as const).map((kind) =>
+      stateOf(world)
+        ?.list(kind)
+        .map(({ spec }) => spec),
+    );
+  for (let step = remaining.shift(); step !== undefined; step = remaining.shift()) {
+    for (const input of step.inputs ?? []) world.inject(input);
+    world.runUntil(world.now);
+    const [line, before] = [pastedLine(step), specs()];
+    if (line === undefined) continue;
+    if (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs()))) return false;
+  }
+  return true;
+}
+
+/** A clause if the fix leaves the subject with too few containers. Those of ended tasks count too, because they serve. */
+function lostContainers(before: Standing, after: Standing): readonly Message[] {
+  // The number changes from moment to moment in a crash loop, and during an update.
+  if (before.outlook === 'failing' || after.outlook === 'settling') return [];
+  const count = ({ swarm: { world }, service }: Standing): number =>
+    world
+      .hostNames()
+      .flatMap((host) => runningContainersOn(world, host))
+      .filter(({ task }) => task.serviceId === service.id).length;
+  const due = Math.min(count(before), after.wanted);
+  const lost = due - Math.max(count(after), after.serving);
+  return lost > 0 ? [msg('stopsTasks', after.service.spec.name, lost, due)] : [];
 }
 
 /** More tasks serve, a task that had no node has got as far as its next problem, or a stopped update goes on. */

@@ -9,7 +9,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { specLinks } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
@@ -30,7 +30,8 @@ export function networkGap(record: RunRecord, client: Task, target: Service): Ne
   const task = record.taskName(client);
   const [missing] = theirs;
   const service = record.state()?.get('service', client.serviceId);
-  const attach = service && missing !== undefined ? attachNetwork(record, service, missing) : undefined;
+  const edit = missing === undefined ? undefined : edits.network(record.nameOf('network', missing));
+  const attach = service && edit && changeService(record, msg('attachNetwork'), service, edit);
   return {
     link: {
       at: record.world.now,
@@ -48,17 +49,6 @@ export function networkGap(record: RunRecord, client: Task, target: Service): Ne
         ),
     }),
   };
-}
-
-function attachNetwork(record: RunRecord, service: Service, networkId: string): Advice | undefined {
-  const network = record.nameOf('network', networkId);
-  return changeService(
-    record,
-    msg('attachNetwork'),
-    service,
-    edits.network(networkId),
-    edits.network(network),
-  );
 }
 
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */

@@ -282,7 +282,7 @@ export function networkAdvice(
 ): readonly Fix[] | undefined {
   const wider = activeNetworkFaults(record).filter(({ undo }) => isPartOf(fault.undo, undo));
   const candidates = [fault, ...wider].map(({ repairs, undo }) =>
-    repairs.map((text, i) => ({ fix: { text }, inputs: i === 0 ? undo : [] })),
+    repairs.map((text, i) => ({ text, inputs: i === 0 ? undo : [] })),
   );
   return verifiedAdvice(record, candidates, {
     remainder: (world) =>

@@ -31,7 +31,7 @@ import { explainLeak } from './leaked-dispatcher.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
-import { explainLeft } from './removal.ts';
+import { explainLeft, explainOldEntry } from './removal.ts';
 import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
 
@@ -81,7 +81,11 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
         explainDown(record, host, node, stateChange)
       );
     case 'ready':
-      return explainSilentNode(record, host) ?? explainReady(record, host, node, stateChange);
+      return (
+        explainSilentNode(record, host) ??
+        explainOldEntry(record, host, stateChange) ??
+        explainReady(record, host, node, stateChange)
+      );
     default:
       return explainAwaited(record, host, node, stateChange);
   }

@@ -5,12 +5,13 @@ import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { callLeader, leave } from '../future/advice.ts';
+import { departedManagers, removeNode } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { explainNoLeader } from '../raft/quorum.ts';
-import { type RunRecord, stateOf } from '../record.ts';
+import { type Change, type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined unless the machine runs, and no longer is this node. */
 export function explainLeft(record: RunRecord, host: string, nodeId: string): Draft | undefined {
@@ -29,31 +30,28 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Dr
   return { subject: host, line: msg('leftAndListed', host), chain, ...(youCan && { youCan }) };
 }
 
-/** The steps that `docker node rm` needs first, and the command itself, if they work in a copy of the world. */
+/**
+ * Explains the old entry of a manager whose machine has joined again. Undefined if it has none.
+ * @param ready the change that has made the new entry ready
+ */
+export function explainOldEntry(record: RunRecord, host: string, ready: Change<'node'>): Draft | undefined {
+  const old = departedManagers(record).find(({ id }) => record.nodeName(id) === host);
+  if (old === undefined) return undefined;
+  const youCan = removalAdvice(record, old.id);
+  return {
+    subject: host,
+    line: msg('oldManagerEntry', host),
+    chain: chainOf(causesOf(record, ready), originsOf(record, [{ kind: 'left', host, nodeId: old.id }])),
+    ...(youCan && { youCan }),
+  };
+}
+
+/** The steps that remove a node, if they work in a copy of the world. */
 export function removalAdvice(record: RunRecord, nodeId: string): readonly Fix[] | undefined {
-  const [node, host] = [record.state()?.get('node', nodeId), record.nodeName(nodeId)];
-  const fix = { text: msg('removeNode'), command: `docker node rm ${host}` };
-  const remove = callLeader(record, fix, { method: 'node.remove', nodeId, force: false });
-  if (node === undefined || remove === undefined) return undefined;
-  const first =
-    node.spec.role === 'manager'
-      ? callLeader(
-          record,
-          { text: msg('demoteNode'), command: `docker node demote ${host}` },
-          {
-            method: 'node.update',
-            nodeId,
-            version: node.meta.version,
-            spec: { ...node.spec, role: 'worker' },
-          },
-        )
-      : hasLeft(record.swarm, host, nodeId)
-        ? undefined
-        : leave(host);
-  const removal = { fix, inputs: [], later: remove.inputs };
+  const node = record.state()?.get('node', nodeId);
   const isRemoved = (world: SwarmWorld) =>
     stateOf(world)
       ?.list('node')
       .every(({ id }) => id !== nodeId) === true;
-  return verifiedAdvice(record, [[first, removal]], { isMet: isRemoved });
+  return verifiedAdvice(record, [node && removeNode(record, node)], { isMet: isRemoved });
 }

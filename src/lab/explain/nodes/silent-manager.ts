@@ -9,7 +9,7 @@ import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restartEngine, restoreHosts } from '../future/advice.ts';
+import { restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
 import { linkAt } from '../origins/links.ts';
@@ -58,7 +58,8 @@ export function explainSilence(
     const memory = world.stateOf(machine);
     return memory?.role === 'node' && memory.agent !== undefined && memory.agent.stuckReport === undefined;
   };
-  const fixes = [restartEngine(machine), restoreHosts(record, [oldLeader])];
+  const restart = { text: msg('restartEngine', machine), command: 'systemctl restart docker', host: machine };
+  const fixes = [restart, restoreHosts(record, [oldLeader])];
   return {
     subject,
     line,

@@ -12,7 +12,7 @@ import { type Message, msg, type Text } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
-import { type Advice, type Goal, verifiedAdvice } from '../future/trial.ts';
+import { type Candidate, type Goal, verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
@@ -182,7 +182,7 @@ function remediesOf(
   service: Service,
   node: Node,
   fixable: NodeStatus['fixable'],
-): readonly (Advice | undefined)[] {
+): readonly Candidate[] {
   switch (fixable) {
     case 'constraints':
       return [

@@ -1,27 +1,68 @@
-// Explains and corrects a likely typo in a placement constraint or preference that matches no node.
+// Explains and corrects a placement constraint or preference that matches no node: a likely typo, or a contradiction.
 
-import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { nodeLabelPrefix, usableConstraints } from '../../../simulation/model/constraint.ts';
+import { setLabel } from '../../../simulation/model/labels.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { constraintTypos, intendedLabel } from '../../observe/cause/typos.ts';
+import { exclusiveConstraints } from '../../observe/exclusive-constraints.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { changeService } from '../future/advice.ts';
-import type { Advice } from '../future/trial.ts';
+import { changeNode, changeService } from '../future/advice.ts';
+import type { Candidate } from '../future/trial.ts';
+import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { branchOf } from './decision.ts';
 
-/** A constraint or preference that matches no node, probably because of a typo. */
+/** A constraint or preference that matches no node, probably by mistake. */
 export interface NearMiss {
   /** The constraint or preference as the user wrote it. */
   readonly written: string;
   /** Says how the scheduler treats it. */
   readonly sentence: Message;
   /** Undefined if no node has a similar label or attribute. */
-  readonly correction?: Advice | undefined;
+  readonly correction?: Candidate;
 }
 
-/** The first constraint that no node meets because of a typo. The correction covers all such constraints. */
+/** The constraints that exclude each other. The correction follows what the user has probably meant. */
+export function conflictOf(record: RunRecord, service: Service): NearMiss | undefined {
+  const nodes = record.state()?.list('node') ?? [];
+  const exclusive = exclusiveConstraints(service.spec.task.placement.constraints, nodes);
+  const [written] = exclusive;
+  if (written === undefined) return undefined;
+  const found = { written, sentence: msg('constraintsExclude', list(exclusive), exclusive.length) };
+  const nodesOf = (constraint: string) => nodes.filter((node) => meetsConstraints([constraint], node));
+  const met = exclusive.filter((each) => nodesOf(each).length > 0);
+  // An update that adds one value was meant to replace the other.
+  const added = exclusive.filter(
+    (each) => service.previousSpec?.task.placement.constraints.includes(each) === false,
+  );
+  const meant = added.length === 1 ? added : met;
+  if (meant.length < 2 || usableConstraints(meant).some(({ operator }) => operator === '!=')) {
+    const edit = edits.removeConstraints(...exclusive.filter((each) => each !== (meant[0] ?? written)));
+    return { ...found, correction: changeService(record, msg('removeConstraint'), service, edit) };
+  }
+  // Several values were meant as alternatives, which only a common label can express.
+  const label = `runs-${service.spec.name}`;
+  const labelling = meant
+    .flatMap(nodesOf)
+    .map((node) =>
+      changeNode(record, msg('labelNode'), node, { labels: setLabel(node.spec.labels, label, 'true') }),
+    );
+  const edit = allEdits(
+    edits.removeConstraints(...exclusive),
+    edits.addConstraints(`${nodeLabelPrefix}${label}==true`),
+  );
+  return {
+    ...found,
+    correction: [...labelling, changeService(record, msg('requireCommonLabel'), service, edit)],
+  };
+}
+
+/** A conflict, or the first constraint that no node meets because of a typo. The correction covers all such constraints. */
 export function missedConstraint(record: RunRecord, service: Service): NearMiss | undefined {
+  const conflict = conflictOf(record, service);
+  if (conflict !== undefined) return conflict;
   const nodes = record.state()?.list('node') ?? [];
   const { constraints } = service.spec.task.placement;
   const unmet = constraintTypos(constraints, nodes);

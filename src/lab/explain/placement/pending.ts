@@ -24,7 +24,7 @@ import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
 import { withDataWarning } from './local-data.ts';
 import { lostNodeOf } from './lost-node.ts';
-import { missedConstraint } from './near-misses.ts';
+import { conflictOf, missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { bringBack, dropConstraints, nodeRepairs, remediesFor, withNodeRepairs } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
@@ -52,8 +52,9 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
   if (isUnqueued(view, task))
     return { subject: name, chain: chainOf(links), nodes: rows, ...explainUnqueued(record, task) };
   const service = view.store.get('service', task.serviceId);
-  const lost = lostNodeOf(record, task);
-  const typo = service && lost === undefined ? missedConstraint(record, service) : undefined;
+  const conflict = service && conflictOf(record, service);
+  const lost = conflict ? undefined : lostNodeOf(record, task);
+  const typo = conflict ?? (service && lost === undefined ? missedConstraint(record, service) : undefined);
   const blockers = findBlockers(record, view, task, verdicts);
   const undo = lost ? bringBack(record, [lost.node], service) : typo?.correction;
   const advice =

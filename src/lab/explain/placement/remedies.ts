@@ -59,7 +59,7 @@ export function bringBack(
 ): readonly (Advice | undefined)[] {
   const hosts = nodes.map(({ id }) => record.nodeName(id)).filter((host) => record.world.hasHost(host));
   // The commands come first: while a node reconnects, its update can fail with "update out of sequence".
-  return [...nodeCommands(record, nodes, service), restoreHosts(record, hosts.sort(compareStrings))];
+  return [...nodeCommands(record, nodes, service), ...restoreHosts(record, hosts.sort(compareStrings))];
 }
 
 function nodeCommands(
@@ -105,15 +105,18 @@ function strayWorkers(record: RunRecord, { id }: Service): readonly string[] {
   );
 }
 
-/** A change of a service, first alone and then together with the repair of the nodes that the service has lost. */
+/**
+ * A change of a service, first alone and then after the repair of the nodes that the service has lost.
+ * The repair comes first, because the command waits until the service has converged.
+ */
 export function withNodeRepairs(
   record: RunRecord,
   service: Service,
-  changes: readonly (Advice | undefined)[],
+  changes: readonly Candidate[],
 ): readonly Candidate[] {
   const repairs = nodeRepairs(record, service);
   return changes.flatMap((change) =>
-    change === undefined ? [] : [change, ...repairs.map((steps) => [change, ...steps])],
+    change === undefined ? [] : [change, ...repairs.map((steps) => [...steps, ...[change].flat()])],
   );
 }
 
@@ -180,7 +183,7 @@ export function dropConstraints(
     .sort((a, b) => a.length - b.length);
   if (unmet.length === 0) return undefined;
   const drop = changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...unmet));
-  return drop && { ...drop, isLastResort: true };
+  return { ...drop, isLastResort: true };
 }
 
 /** Parses node label constraints. Returns undefined if any is invalid or is about something else. */

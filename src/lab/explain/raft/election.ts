@@ -6,6 +6,8 @@ import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
+import { departedManagers } from '../future/advice.ts';
+import { removalAdvice } from '../nodes/removal.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { originsOf, withOrigins } from '../origins/fact-origins.ts';
@@ -73,8 +75,11 @@ export function explainLeader(record: RunRecord, serviceId?: string): Draft {
     };
     return withOrigins(record, draft, quorumFacts(managerReach(record)));
   }
+  const [departed] = departedManagers(record);
+  const youCan = departed && removalAdvice(record, departed.id);
   return {
     ...elected,
+    ...(youCan && { youCan }),
     chain: chainOf(
       [...elected.chain, ...formerLeaderLinks(record, host)],
       originsOf(record, quorumFacts(managerReach(record))),

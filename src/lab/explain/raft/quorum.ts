@@ -8,10 +8,10 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { absenceTexts } from '../cause-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { forceNewCluster, restoreHosts } from '../future/advice.ts';
+import { departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
-import { type Goal, verifiedAdvice } from '../future/trial.ts';
+import { type Goal, hasSteps, verifiedAdvice } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
 import { currentOutage } from '../origins/availability.ts';
 import type { Disruption } from '../origins/disruptions.ts';
@@ -61,14 +61,17 @@ function withoutQuorum(
     record,
     absent.map(({ host }) => host),
   );
-  const repair = verifiedAdvice(record, [restore, ...faultRepairs(record)], goal);
+  // Once the quorum is back, a manager that has left can be removed. Otherwise the next failure costs it again.
+  const removals = departedManagers(record).flatMap((node) => removeNode(record, node));
+  const repair = verifiedAdvice(record, [[...restore, ...removals], restore, ...faultRepairs(record)], goal);
   // A machine that is off may never return. Otherwise a repair that works is all that is needed.
   const needsRecovery =
-    survivor !== undefined && (repair === undefined || absent.some(({ why }) => why === 'off'));
+    survivor !== undefined && (!hasSteps(repair) || absent.some(({ why }) => why === 'off'));
   const recovery = needsRecovery
     ? verifiedAdvice(record, [forceNewCluster(survivor, members)], goal)
     : undefined;
-  const advice = repair && recovery ? [...repair, ...recovery] : (repair ?? recovery);
+  const steps = [repair, recovery].filter(hasSteps).flat();
+  const advice = steps.length > 0 ? steps : (repair ?? recovery);
   return {
     line: msg('quorumLost', group.length, members.length, needed),
     rule: { text: msg('ruleQuorum'), tag: 'docs', reference: 'R-R29' },

@@ -6,12 +6,12 @@ import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
 import { behaviourOf, imageName } from '../../../simulation/model/images/image-behaviour.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
-import { edits } from '../../fixes/catalogue.ts';
+import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, withChangedSpec } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { sendLogin } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { fitLine } from '../phrases.ts';
@@ -56,11 +56,23 @@ export function explainPinnedDigest(
     containerOf(record.world, record.nodeName(nodeId), id)?.imageId !== imageIdOf(current);
   if (pinned === undefined && (isReplaced || !running.some(isOlder))) return undefined;
   const lacksLogin = needsLogin(behaviour, task.container.registryAuth);
-  const youCan = verifiedAdvice(
-    record,
-    [resolveAgain(record, service, current, lacksLogin)],
-    withChangedSpec(service),
+  // These lines need no change of a stack file, because the next deploy looks up the tag too.
+  // Without `--force`, a client that stores no digest leaves the spec as it is.
+  const updates = [`--image ${tagged}`, `--force --image ${tagged}`].map((flags) =>
+    lacksLogin
+      ? sendLogin(service, flags)
+      : { text: msg('resolveTagAgain'), command: `docker service update ${flags} ${name}` },
   );
+  const youCan = verifiedAdvice(record, updates, {
+    serviceId: service.id,
+    isMet: (world) =>
+      world
+        .hostNames()
+        .flatMap((host) => runningContainersOn(world, host))
+        .some(
+          ({ task, container }) => task.serviceId === service.id && container.imageId === imageIdOf(current),
+        ),
+  });
   if (pinned === undefined) {
     const stored = [msg('noDigestStored', name), ...(lacksLogin ? [msg('digestNeedsLogin')] : [])];
     return {
@@ -97,22 +109,6 @@ export function explainPinnedDigest(
     ifQuiet: msg('untilImageNamed'),
     ...(youCan !== undefined && { youCan }),
   };
-}
-
-function resolveAgain(
-  record: RunRecord,
-  service: Service,
-  digest: string,
-  lacksLogin: boolean,
-): Advice | undefined {
-  const tagged = imageName(service.spec.task.container.image);
-  const [resolved, typed] = [edits.image(`${tagged}@${digest}`), edits.image(tagged)];
-  if (!lacksLogin) return changeService(record, msg('resolveTagAgain'), service, resolved, typed);
-  const advice = changeService(record, msg('sendLogin'), service, (spec) =>
-    edits.registryLogin()(resolved(spec)),
-  );
-  const command = `docker service update --with-registry-auth --image ${tagged} ${service.spec.name}`;
-  return advice && { ...advice, fix: { text: advice.fix.text, command } };
 }
 
 function shortDigest(digest: string): string {

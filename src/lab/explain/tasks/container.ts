@@ -106,21 +106,12 @@ function whyNoRestart({ config: { restart }, phase, startError, manuallyStopped 
 }
 
 /** `docker start`, after the machine has been reconnected if it is cut off. */
-function startAdvice(record: RunRecord, { host, container }: StandaloneContainer): Advice {
-  const restore = restoreHosts(record, [host]);
-  const needsManagers = restore !== undefined && container.networks.some(({ scope }) => scope === 'swarm');
-  const start = msg('startContainer');
-  return {
-    fix: {
-      text: needsManagers ? msg('sentences', [restore.fix.text, start]) : start,
-      command: `docker start ${container.config.name}`,
-      host,
-    },
-    inputs: [
-      ...(needsManagers ? restore.inputs : []),
-      { kind: 'command', host, body: { kind: 'node.start-container', taskId: container.key } },
-    ],
-  };
+function startAdvice(record: RunRecord, { host, container }: StandaloneContainer): readonly Advice[] {
+  const needsManagers = container.networks.some(({ scope }) => scope === 'swarm');
+  return [
+    ...(needsManagers ? restoreHosts(record, [host]) : []),
+    { text: msg('startContainer'), command: `docker start ${container.config.name}`, host },
+  ];
 }
 
 /** A transition, preceded by what has caused it. */

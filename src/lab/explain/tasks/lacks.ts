@@ -1,9 +1,6 @@
 // Explains a task that fails for something that its machine lacks, with the same reasons as a report.
 
-import { withPushed } from '../../../simulation/agent/registry.ts';
-import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import { loginCommand } from '../../fixes/forms.ts';
 import { neededReservations } from '../../fixes/reservations.ts';
 import type { Loss } from '../../observe/cause/cause.ts';
@@ -12,8 +9,8 @@ import type { UnpushedImage } from '../../observe/unpushed.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { changeService, sendLogin } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { lackClause, lackDetails } from '../lack-text.ts';
 import { linkAt } from '../origins/links.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
@@ -48,37 +45,28 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
   if (lack.kind === 'image' && lack.unpushed)
     return pushAdvice(record, service, lack.unpushed) ?? [{ text: msg('pushElsewhere') }];
   if (lack.kind === 'credentials')
-    return verifiedAdvice(record, [sendLogin(record, service)], { serviceId: service.id });
+    return verifiedAdvice(record, [sendLogin(service)], { serviceId: service.id });
   if (lack.kind === 'path') return undefined;
   // Reservations protect a service that has stayed. Without room elsewhere, they leave one that has moved pending.
   if (lack.kind === 'image' || (lack.holders.length === 0 && lack.users[0]?.earlier !== undefined))
     return verifiedAdvice(record, nodeRepairs(record, service), { serviceId: service.id });
-  const steps = neededReservations(lack.users).map(({ serviceId, edit }) => {
+  const steps = neededReservations(lack.users).map(({ serviceId, edit }, i, all) => {
     const user = record.state()?.get('service', serviceId);
-    return user && changeService(record, msg('reserveMemory', user.spec.name), user, edit);
+    const step = user && changeService(record, msg('reserveMemory', user.spec.name), user, edit);
+    // A service may converge only once the others have their reservations too.
+    return step && i < all.length - 1 ? { ...step, command: `${step.command} --detach` } : step;
   });
   return verifiedAdvice(record, [steps], { serviceId: service.id });
-}
-
-function sendLogin(record: RunRecord, service: Service): Advice | undefined {
-  const { name, task } = service.spec;
-  const advice = changeService(record, msg('sendLogin'), service, edits.registryLogin());
-  const command = `${loginCommand(task.container.image)} && docker service update --with-registry-auth ${name}`;
-  return advice && { ...advice, fix: { text: advice.fix.text, command } };
 }
 
 /** Undefined for a name without a registry or a namespace, because nobody may push to Docker Hub's official images. */
 function pushAdvice(
   record: RunRecord,
   service: Service,
-  { name, machines: [host], content }: UnpushedImage,
+  { name, machines: [host] }: UnpushedImage,
 ): readonly Fix[] | undefined {
-  const registry = record.world.configOf(registryHost);
-  if (registry.role !== 'registry' || !name.includes('/')) return undefined;
-  const config = { ...registry, state: withPushed(registry.state, name, content) };
-  const push: Advice = {
-    fix: { text: msg('pushImage'), command: `docker push ${name}`, host },
-    inputs: [{ kind: 'fault', fault: { kind: 'configure', host: registryHost, config } }],
-  };
-  return verifiedAdvice(record, [push], { serviceId: service.id });
+  if (!name.includes('/')) return undefined;
+  const push = { text: msg('pushImage'), command: `docker push ${name}`, host };
+  const withLogin = { ...push, command: `${loginCommand(name)} && ${push.command}` };
+  return verifiedAdvice(record, [push, withLogin], { serviceId: service.id });
 }

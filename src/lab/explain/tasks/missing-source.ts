@@ -7,9 +7,8 @@ import { quoted } from '../../base/shell-words.ts';
 import { holdersOfPath } from '../../observe/cause/lacks.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
-import { providePath } from '../future/advice.ts';
 import { refillAdvice } from '../future/release-advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
@@ -27,7 +26,7 @@ export function missingSourceAdvice(
   const earlier = tasksThatRan(record, task.serviceId).at(-1);
   const holders = holdersOfPath(record.swarm, path).filter((name) => name !== host);
   const holder = holders.find((name) => name === (earlier && record.nodeName(earlier.nodeId))) ?? holders[0];
-  const provide = providePath(sourceFix(path, host, holder, mount, earlier), host, path);
+  const provide = providePath(path, host, holder, mount, earlier);
   if (isFinal) return refillAdvice(record, task, provide);
   const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
   const service = record.state()?.get('service', task.serviceId);
@@ -35,17 +34,19 @@ export function missingSourceAdvice(
   return verifiedAdvice(record, [...repairs, provide], { serviceId: task.serviceId });
 }
 
-function sourceFix(
+function providePath(
   path: string,
   host: string,
   holder: string | undefined,
   mount: Mount | undefined,
   earlier: Task | undefined,
-): Fix {
-  if (holder !== undefined) return { text: msg('copySource', path, holder, host) };
+): Advice {
+  const body = { kind: 'node.make-volume', name: path, options: [], labels: [] } as const;
+  const copy = { copies: path, inputs: [{ kind: 'command', host, body }] } as const;
+  if (holder !== undefined) return { ...copy, text: msg('copySource', path, holder, host) };
   const hadData = earlier?.spec.container.mounts.some(({ target }) => target === mount?.target);
   if (hadData || (mount !== undefined && needsContent(mount)))
-    return { text: msg('provideSource', path, host) };
+    return { ...copy, text: msg('provideSource', path, host) };
   return { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host };
 }
 

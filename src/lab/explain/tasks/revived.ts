@@ -1,11 +1,13 @@
 // Explains the container of an ended task that a user has started again, which the swarm no longer controls.
 
+import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal } from '../../../simulation/model/state.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { isContainerRunning } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -30,16 +32,14 @@ export function explainRevived(record: RunRecord, task: Task): Draft | undefined
   const [name, host] = [record.taskName(task), record.nodeName(task.nodeId)];
   const container = containerOf(record.world, host, task.id);
   if (start === undefined || container === undefined) return undefined;
-  const youCan = verifiedAdvice(
-    record,
-    [
-      {
-        fix: { text: msg('stopContainer'), command: `docker stop ${container.id.slice(0, 12)}`, host },
-        inputs: [{ kind: 'command', host, body: { kind: 'node.stop', taskId: task.id } }],
-      },
-    ],
-    { isMet: (world) => !runsOn(world, host, task.id) },
-  );
+  const stop = { text: msg('stopContainer'), command: `docker stop ${container.id.slice(0, 12)}`, host };
+  // The restart policy may have left the slot empty.
+  const service = record.state()?.get('service', task.serviceId);
+  const refill = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
+  const youCan = verifiedAdvice(record, [stop, [stop, refill]], {
+    serviceId: task.serviceId,
+    isMet: (world) => !runsOn(world, host, task.id),
+  });
   const command = start.body.kind === 'node.stop' ? 'docker restart' : 'docker start';
   return {
     subject: name,

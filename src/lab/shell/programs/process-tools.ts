@@ -5,9 +5,9 @@ import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { isSignal, parseSignal } from '../../../simulation/model/signal.ts';
 import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
 import { Matcher } from '../../../simulation/text/matcher/matcher.ts';
+import { daemonPid, signalDaemon } from '../../base/daemon.ts';
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
-import { daemonPid, signalDaemon } from './daemon.ts';
 
 const path = '/usr/bin/dockerd';
 /** moby: contrib/init/systemd/docker.service. */

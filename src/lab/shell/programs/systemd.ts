@@ -6,9 +6,16 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { hour, minute } from '../../../simulation/model/duration.ts';
 import { strftime } from '../../../simulation/text/calendar.ts';
 import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
+import {
+  controlDaemon,
+  daemonPid,
+  shutDownMachine,
+  signalDaemon,
+  unitState,
+  waitForUnit,
+} from '../../base/daemon.ts';
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
-import { controlDaemon, daemonPid, shutDownMachine, signalDaemon, unitState, waitForUnit } from './daemon.ts';
 import { signalNumber } from './process-tools.ts';
 import { listUnits } from './systemd-units.ts';
 

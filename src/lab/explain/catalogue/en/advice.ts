@@ -4,9 +4,9 @@ export const advice = {
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   restartEngine: (host: string) => `Restart Docker on ${host}`,
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
-  unlockHosts: (hosts: string) => `Enter the unlock key on ${hosts}, with docker swarm unlock.`,
+  unlockHost: (host: string) => `Enter the unlock key on ${host}`,
   repairNetwork: () => 'Repair the network.',
-  restoreRegistry: () => 'Bring the registry up',
+  restoreRegistry: () => 'Bring the registry up.',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
   joinAgain: () => 'Join the swarm again',
@@ -23,6 +23,7 @@ export const advice = {
   activateNode: () => 'Activate the node',
   labelNode: () => 'Label the node',
   removeConstraint: () => 'Remove the constraint',
+  requireCommonLabel: () => 'To allow either value, require one label that all those nodes have',
   sendLogin: () => 'Log in to the registry, and send that login to the agents',
   reserveMemory: (service: string) => `Reserve the memory that ${service} uses`,
   lowerReservation: () => 'Lower the reservation',
@@ -73,8 +74,9 @@ export const advice = {
   testedBriefly: (span: string) => `This swarm is so busy that the fix was tested for only ${span}.`,
   oldTaskStillRuns: (service: string, host: string) =>
     `an old task of ${service} runs on ${host}, which the managers cannot reach`,
-  warning: (harm: string) => `Warning: ${harm}.`,
+  remediesDoHarm: (harm: string) => `Each remedy found does harm: ${harm}.`,
   hasSurplusTasks: (service: string) => `${service} has extra or outdated tasks`,
-  addHealthCheck: (placeholder: string, port: number) =>
-    `Add a health check, so that the next update waits until the program listens${placeholder && `. For ${placeholder}, use a command of the image that tests port ${port}`}`,
+  addHealthCheck: () => 'Add a health check, so that the next update waits until the program listens',
+  addOwnHealthCheck: (port: number) =>
+    `Add a health check that tests port ${port}, so that the next update waits until the program listens.`,
 };

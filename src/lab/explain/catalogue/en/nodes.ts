@@ -116,7 +116,9 @@ export const nodes = {
     `${node} still runs ${containers}: a drain stops only the tasks of services.`,
   leftAndListed: (host: string) => `${host} has left the swarm, and stays listed until docker node rm.`,
   theAddressChange: () => 'the address change',
-  restoreAddress: (host: string) => `Give ${host} its address back`,
+  restoreAddress: (host: string, address: string) => `Give ${host} its address ${address} back.`,
+  oldManagerEntry: (host: string) =>
+    `${host} has joined again, but its old entry is still listed as a manager.`,
   notAtAddress: (manager: string, recorded: string, actual: string) =>
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
   ruleRecordedAddress: () =>

@@ -106,6 +106,8 @@ export const scheduler = {
   nodeNoLongerMatches: (node: string) => `${node} no longer matches`,
   unknownConstraintKey: (key: string) =>
     `The scheduler does not know the key ${key}. That of a node label starts with node.labels., as in node.labels.zone.`,
+  constraintsExclude: (constraints: string, count: number) =>
+    `The scheduler requires all constraints, but ${constraints} cannot ${count === 2 ? 'both' : 'all'} hold.`,
   constraintNearlyMet: (written: string, node: string, meant: string) =>
     `The scheduler matches ${written} on no node, but ${meant} would match ${node}.`,
   placedWithoutPreference: (task: string, node: string, written: string) =>

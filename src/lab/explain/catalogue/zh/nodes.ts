@@ -96,7 +96,8 @@ export const nodes: typeof english = {
   drainSparesContainers: (node, containers) => zh`${node} 仍在运行 ${containers}：排空只停止服务的任务。`,
   leftAndListed: (host) => zh`${host} 已离开集群，在运行 docker node rm 之前仍会被列出。`,
   theAddressChange: () => '地址变更',
-  restoreAddress: (host) => zh`恢复 ${host} 原来的地址`,
+  restoreAddress: (host, address) => zh`恢复 ${host} 原来的地址 ${address}。`,
+  oldManagerEntry: (host) => zh`${host} 已重新加入，但它的旧条目仍被列为管理节点。`,
   notAtAddress: (manager, recorded, actual) =>
     zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
   ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',

@@ -86,6 +86,7 @@ export const scheduler: typeof english = {
   nodeNoLongerMatches: (node) => zh`${node} 不再满足约束`,
   unknownConstraintKey: (key) =>
     zh`调度器不认识键 ${key}。节点标签的键以 node.labels. 开头，例如 node.labels.zone。`,
+  constraintsExclude: (constraints) => zh`调度器要求满足所有约束，但 ${constraints} 不可能同时成立。`,
   constraintNearlyMet: (written, node, meant) =>
     zh`调度器找不到满足 ${written} 的节点，但 ${node} 满足 ${meant}。`,
   placedWithoutPreference: (task, node, written) =>

@@ -1,10 +1,10 @@
 // Controls the Docker daemon and the power of a machine, for `systemctl`, `reboot`, `pkill` and the like.
 
-import { bootTimeOf, isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
-import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { Fiber } from '../../../simulation/engine/fiber.ts';
-import { parseSignal } from '../../../simulation/model/signal.ts';
-import { refusal } from '../../../simulation/text/failure.ts';
+import { bootTimeOf, isKilled } from '../../simulation/cluster/daemon/shutdown.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { parseSignal } from '../../simulation/model/signal.ts';
+import { refusal } from '../../simulation/text/failure.ts';
 
 /** The `ActiveState` of docker.service. */
 export type UnitState = 'active' | 'activating' | 'deactivating' | 'inactive';

@@ -1,0 +1,98 @@
+// Runs printed command lines in a copy of the world, with the docker client and the engines of a session.
+// It is not bash, which needs a session: it knows only the syntax and the programs that advice uses.
+
+import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
+import { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { docker } from '../../../simulation/docker/docker.ts';
+import { emptyConfig } from '../../../simulation/docker/process.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
+import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import { millisecond, second } from '../../../simulation/model/duration.ts';
+import { releaseOf } from '../../../simulation/model/engine-versions.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
+import { controlDaemon, waitForUnit } from '../../base/daemon.ts';
+import { splitCommandLine } from '../../base/shell-words.ts';
+import { standardEpoch } from '../../base/time.ts';
+
+/** The startup time of the docker client, as in a shell. */
+const clientStartupTime = 50 * millisecond;
+/** Above the IDs of the operator's commands, some of which may still wait for their answers. */
+const lastCommand = 2 ** 40;
+
+export class TrialConsole {
+  readonly swarm: Swarm;
+  /** A replay does not know the user's logins, so the client starts without any. */
+  readonly #config = emptyConfig();
+
+  constructor(world: SwarmWorld) {
+    const shape = world.hostNames().flatMap((name) => {
+      const config = world.configOf(name);
+      if (config.role !== 'node') return [];
+      return { name, role: 'worker', engineVersion: config.description.engineVersion } as const;
+    });
+    // A replay has no `Swarm`. An empty one lends the copy its machines and its command IDs.
+    const empty = Swarm.create(world.seed, { machines: [] }).save();
+    this.swarm = Swarm.load({ ...empty, shape, lastCommand }).at(world);
+  }
+
+  /**
+   * @param host default: the leader, or else any manager
+   * @returns whether the line has exited with 0
+   */
+  *run(line: string, host = this.swarm.leader() ?? this.swarm.managers()[0]?.[0]): Fiber<boolean> {
+    let words = splitCommandLine(line);
+    for (let end = words.indexOf('&&'); end >= 0; end = words.indexOf('&&')) {
+      if (!(yield* this.#program(words.slice(0, end), host))) return false;
+      words = words.slice(end + 1);
+    }
+    return yield* this.#program(words, host);
+  }
+
+  *#program([program, ...args]: readonly string[], host: string | undefined): Fiber<boolean> {
+    const { swarm } = this;
+    const [first, ...rest] = args;
+    if (program === 'ssh') return yield* this.run(rest.join(' '), first);
+    if (host === undefined || !swarm.world.isUp(host)) return false;
+    if (program === 'docker') return (yield* this.#docker(args, host)) === 0;
+    if (program === 'sleep') yield* sleepUntil(swarm.world.now + Number(first) * second);
+    else if (program === 'mkdir' && first === '-p')
+      for (const name of rest)
+        swarm.postCommand(host, { kind: 'node.make-volume', name, options: [], labels: [] });
+    else {
+      assert([program, ...args].join(' ') === 'systemctl restart docker', 'advice uses a known program');
+      controlDaemon(swarm, host, 'restart');
+      yield* waitForUnit(swarm, host);
+    }
+    return true;
+  }
+
+  *#docker(args: readonly string[], host: string): Fiber<number> {
+    const { swarm } = this;
+    const { world } = swarm;
+    // The user knows the unlock key. The registry accepts any user name and password.
+    function* ask(): Fiber<string> {
+      yield* sleepUntil(world.now);
+      return swarm.memoryOf(host)?.locked ?? 'operator';
+    }
+    yield* sleepUntil(world.now + clientStartupTime);
+    return yield* docker(args, {
+      release: releaseOf(engineVersionOf(swarm, host)),
+      endpoint: createEngine(swarm, host),
+      connect: () => undefined,
+      now: () => standardEpoch + world.now,
+      sleep: (microseconds, until) => sleepUntil(world.now + microseconds, until),
+      changes: () => swarm.changes,
+      stdin: () => '',
+      ask,
+      input: { isTerminal: true, read: ask },
+      readFile: () => '',
+      env: new Map(),
+      cwd: '/',
+      out: () => {},
+      err: () => {},
+      interrupted: () => false,
+      config: this.#config,
+    });
+  }
+}
