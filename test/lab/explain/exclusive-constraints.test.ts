@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exclusiveConstraints } from '../../../src/lab/observe/exclusive-constraints.ts';
 import { stateOf } from '../../../src/lab/explain/record.ts';
+import { exclusiveConstraints } from '../../../src/lab/observe/exclusive-constraints.ts';
 import { play } from './harness.ts';
 
 const nodes = stateOf(play({ managers: 1, workers: 0 }, () => {}).world)?.list('node') ?? [];

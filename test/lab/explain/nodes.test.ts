@@ -43,7 +43,9 @@ test('a lost quorum names the locked managers, and advises unlocking them', () =
   expect(sentences(explanation).at(-1)).toBe(
     'manager2 and manager3 have restarted with autolock on, and wait for the unlock key.',
   );
-  expect(explanation.youCan).toBe('Enter the unlock key on manager2: ssh manager2 docker swarm unlock. Enter the unlock key on manager3: ssh manager3 docker swarm unlock.');
+  expect(explanation.youCan).toBe(
+    'Enter the unlock key on manager2: ssh manager2 docker swarm unlock. Enter the unlock key on manager3: ssh manager3 docker swarm unlock.',
+  );
 });
 
 test('a machine that has not joined is explained by its last attempt', async () => {

@@ -46,7 +46,7 @@ test.each([
     'a container on a manager that has moved',
     'web',
     `${create} --mode global web; lab change-address manager2 192.168.99.200; sleep 90`,
-    /lab change-address manager2 192.168.99.101/,
+    /Give manager2 its address 192.168.99.101 back/,
     /force-new-cluster/,
   ],
   [
@@ -130,7 +130,7 @@ test.each([
     'a refused removal',
     'worker1',
     'docker node rm worker1; sleep 1',
-    /ssh worker1 docker swarm leave\n.*\n {2}docker node rm worker1$/,
+    /ssh worker1 docker swarm leave\n.*\n {2}sleep 30 && docker node rm worker1$/,
     /is not down.*is not down/s,
   ],
   [

@@ -20,26 +20,48 @@ const replicas = `docker service ls --format '{{.Replicas}}'`;
 const rejoin = (host: string, role: string) => `ssh ${host} docker swarm leave --force; sleep 30
   ssh ${host} docker swarm join --token "$(docker swarm join-token -q ${role})" manager1:2377; sleep 40`;
 
-test.each(['--replicas 1', '--mode global'])('a worker that has joined again is labelled by its ID: %s', async (mode) => {
-  const setup = `lab cluster --managers 1 --workers 1; docker node update --label-add disk=ssd worker1
+test.each(['--replicas 1', '--mode global'])(
+  'a worker that has joined again is labelled by its ID: %s',
+  async (mode) => {
+    const setup = `lab cluster --managers 1 --workers 1; docker node update --label-add disk=ssd worker1
     ${create} ${mode} --constraint node.role==worker --constraint node.labels.disk==ssd app; sleep 9
     ${rejoin('worker1', 'worker')}`;
-  const { explanation, result } = await afterAdvice(setup, 'web', 'ssh worker1 docker ps -q | wc -l');
-  expect(explanation).toMatch(/docker node update --label-add disk=ssd \w{25}\n/);
-  expect(result).toBe('1');
+    const { explanation, result } = await afterAdvice(setup, 'web', 'ssh worker1 docker ps -q | wc -l');
+    expect(explanation).toMatch(/docker node update --label-add disk=ssd \w{25}\n/);
+    expect(result).toBe('1');
+  },
+);
+
+test.each(['manager3', 'leader', "''"])(
+  'asked about %s, the advice removes the old entry of a manager',
+  async (subject) => {
+    const setup = `lab cluster --managers 3 --workers 0; ${rejoin('manager3', 'manager')}`;
+    const { result } = await afterAdvice(setup, subject, `docker node ls --format '{{.Status}}'`);
+    expect(result).toBe('Ready\nReady\nReady');
+  },
+);
+
+test('the advice for a lost quorum also removes the old entry of a manager', async () => {
+  const setup = `lab cluster --managers 3 --workers 0; ${rejoin('manager3', 'manager')}; lab crash manager2; sleep 60`;
+  const { all } = await runWith(`${setup}; lab explain leader`);
+  expect(all).toMatch(/Restart manager2\.\nDemote .*\n.* node demote \w{25}\n.*\n.* node rm \w{25}\n/);
 });
 
-test.each(['manager3', 'leader', "''"])('asked about %s, the advice removes the old entry of a manager', async (subject) => {
-  const setup = `lab cluster --managers 3 --workers 0; ${rejoin('manager3', 'manager')}`;
-  const { result } = await afterAdvice(setup, subject, `docker node ls --format '{{.Status}}'`);
+const locking = (hosts: string) => `lab cluster --managers 3 --workers 0; docker swarm update --autolock=true
+  docker swarm unlock-key -q > key; for each in ${hosts}; do lab reboot $each; done; sleep 120`;
+
+test('the advice unlocks the managers', async () => {
+  const check = `docker node ls --format '{{.Status}}'`;
+  const { explanation, result } = await afterAdvice(locking('manager2 manager3'), 'leader', check, 'key');
+  expect(explanation).not.toContain('another terminal');
   expect(result).toBe('Ready\nReady\nReady');
 });
 
-test.each(['manager2 manager3', 'manager1 manager2 manager3'])('the advice unlocks %s', async (hosts) => {
-  const setup = `lab cluster --managers 3 --workers 0; docker swarm update --autolock=true
-    docker swarm unlock-key -q > key; for each in ${hosts}; do lab reboot $each; done; sleep 120`;
-  const { result } = await afterAdvice(setup, 'leader', `docker node ls --format '{{.Status}}'`, 'key');
-  expect(result).toBe('Ready\nReady\nReady');
+test('the advice says which unlock waits for the next', async () => {
+  const { all } = await runWith(`${locking('manager1 manager2 manager3')}; lab explain leader`);
+  expect(all).toMatch(
+    /ssh manager1 docker swarm unlock\n.*another terminal.*\n.*\n.*manager2.*unlock\nEnter/,
+  );
 });
 
 test.each([
@@ -70,7 +92,8 @@ test.each([
 });
 
 const pools = 'lab cluster --managers 1 --workers 2 --label worker1:pool=a --label worker2:pool=b';
-const both = (key: string, first: string, second: string) => `--constraint ${key}${first} --constraint ${key}${second}`;
+const both = (key: string, first: string, second: string) =>
+  `--constraint ${key}${first} --constraint ${key}${second}`;
 
 test.each([
   [`--mode global ${both('node.labels.pool', '==a', '==b')} app`, 'worker1 worker2'],

@@ -104,10 +104,7 @@ test.each<[string, number, string, string]>([
 });
 
 test.each([
-  [
-    'lab change-address manager1 192.168.99.200',
-    /^Give manager1 its address 192\.168\.99\.100 back\.$/,
-  ],
+  ['lab change-address manager1 192.168.99.200', /^Give manager1 its address 192\.168\.99\.100 back\.$/],
   ['lab link worker1 manager1 --loss 100', /^Undo this fault: .*\(loss 100%\)\.$/],
   ['ssh worker1 docker swarm leave', /^Join the swarm again\. ssh worker1 docker swarm join \S+ \S+ \S+$/],
 ])('a pinned database is repaired, and not unpinned, after %s', async (fault, advice) => {
@@ -148,9 +145,14 @@ test('a fix that meets a race says what its harmful side leaves', () => {
 
 test.each<[string, readonly string[], boolean]>([
   ['that works', ['docker service scale web=1'], true],
+  ['that updates nothing', ['docker service update web', 'docker service scale web=1'], false],
   ['that Docker refuses', ['docker service scale web=1 missing=1'], false],
   ['whose first command fails', ['ssh manager1 docker start missing && docker service scale web=1'], false],
-  ['that changes nothing', ['docker node update --availability active manager1', 'docker service scale web=1'], false],
+  [
+    'that changes nothing',
+    ['docker node update --availability active manager1', 'docker service scale web=1'],
+    false,
+  ],
   [
     'that never returns, before another line',
     ['docker service update --replicas 2 --replicas-max-per-node 1 web', 'docker service scale web=1'],
@@ -162,7 +164,10 @@ test.each<[string, readonly string[], boolean]>([
   });
   const record = RunRecord.of(world);
   const steps = lines.map((command) => ({ text: msg('scaleUp'), command }));
-  const fixes = verifiedAdvice(record, [steps], { serviceId: record.state()?.list('service')[0]?.id, tasks: 1 });
+  const fixes = verifiedAdvice(record, [steps], {
+    serviceId: record.state()?.list('service')[0]?.id,
+    tasks: 1,
+  });
   expect(fixes).toEqual(isPrinted ? steps : undefined);
 });
 

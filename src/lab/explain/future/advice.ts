@@ -16,6 +16,7 @@ import type { Fix } from '../draft.ts';
 import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { list } from '../phrases.ts';
+import { managerReach } from '../raft/manager-reach.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { type Advice, type Goal, verifiedAdvice } from './trial.ts';
 
@@ -75,8 +76,17 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): reado
     ...closedPorts.map(({ host, port }) =>
       repair(msg('openPort', port, host), [{ kind: 'open', host, port }]),
     ),
-    ...locked.map((host) => ({ text: msg('unlockHost', host), command: 'docker swarm unlock', host })),
+    ...locked.map((host, i) => unlock(record, host, i)),
   ];
+}
+
+/** @param earlier how many managers are unlocked before this one */
+function unlock(record: RunRecord, host: string, earlier: number): Advice {
+  const { group, needed } = managerReach(record);
+  const step = { text: msg('unlockHost', host), command: 'docker swarm unlock', host };
+  return group.length + earlier + 1 < needed
+    ? { ...step, isConcurrent: true, note: msg('unlockWaits') }
+    : step;
 }
 
 /** A sentence that asks the user to undo injected faults. */
@@ -146,18 +156,26 @@ export function changeNode(
   return record.leader() && { text, command };
 }
 
+/** Starts a line that must not follow the previous step at once. */
+const pause = 'sleep 30 && ';
+
 /** The steps that `docker node rm` needs first, and the command itself. */
 export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
   const [host, argument] = [record.nodeName(node.id), nodeArgument(record, node)];
+  // Without a leader, the steps follow a repair, after which the managers need time for an election.
+  const demote = `${record.leader() ? '' : pause}docker node demote ${argument}`;
   const first: readonly Advice[] =
     node.spec.role === 'manager'
-      ? [{ text: msg('demoteNode'), command: `docker node demote ${argument}` }]
+      ? [{ text: msg('demoteNode'), command: demote }]
       : hasLeft(record.swarm, host, node.id)
         ? []
         : [{ text: msg('leaveSwarm'), command: 'docker swarm leave', host }];
   // Docker refuses the removal until the node is down, and no longer a member of Raft.
-  const pause = first.length > 0 || node.status.state !== 'down' ? 'sleep 30 && ' : '';
-  return [...first, { text: msg('removeNode'), command: `${pause}docker node rm ${argument}` }];
+  const isRemovable = first.length === 0 && node.status.state === 'down';
+  return [
+    ...first,
+    { text: msg('removeNode'), command: `${isRemovable ? '' : pause}docker node rm ${argument}` },
+  ];
 }
 
 /** The managers whose machine has left the swarm, and perhaps joined again as a new node. They still count in Raft. */

@@ -31,6 +31,8 @@ export type Advice = Fix & {
   readonly isLastResort?: true;
   /** The path whose content the user is told to provide. */
   readonly copies?: string;
+  /** Set if the user is told to take the next step while this command still waits. */
+  readonly isConcurrent?: true;
 } & (
     | { readonly command: string; readonly inputs?: never }
     | { readonly command?: never; readonly inputs: readonly Input<SwarmTypes>[] }
@@ -113,8 +115,8 @@ export function hasSteps(advice: readonly Fix[] | undefined): advice is readonly
   return advice !== undefined && advice[0]?.text.id !== 'remediesDoHarm';
 }
 
-function printedPart({ inputs: _, copies: __, isLastResort: ___, ...fix }: Advice): Fix {
-  return fix;
+function printedPart({ text, command, host, note }: Advice): Fix {
+  return { text, ...(command && { command }), ...(host && { host }), ...(note && { note }) };
 }
 
 function rankOf({ helps, remainder, harm }: Result): number {
@@ -175,7 +177,7 @@ function tryFix(
   const terminal = new TrialConsole(world);
   const fibers = new Fibers(terminal.swarm);
   const remaining = [...steps];
-  const user = fibers.start(takeSteps(terminal, remaining));
+  const user = fibers.start(takeSteps(terminal, fibers, remaining));
   const hasFailed = (): boolean => {
     if (user.end !== undefined && 'error' in user.end) throw user.end.error;
     return user.end?.result === false;
@@ -227,20 +229,25 @@ function tryFix(
  * @param remaining loses each step as it begins
  * @returns false if a line fails, or if a line for the managers changes no service and no node
  */
-function* takeSteps(terminal: TrialConsole, remaining: Advice[]): Fiber<boolean> {
+function* takeSteps(terminal: TrialConsole, fibers: Fibers, remaining: Advice[]): Fiber<boolean> {
   const { world } = terminal.swarm;
-  const specs = () =>
-    (['service', 'node'] as const).map((kind) =>
-      stateOf(world)
-        ?.list(kind)
-        .map(({ spec }) => spec),
-    );
+  // Any update of a node changes its `membership`.
+  const specs = () => [
+    stateOf(world)
+      ?.list('service')
+      .map(({ spec }) => spec),
+    stateOf(world)
+      ?.list('node')
+      .map(({ spec }) => [spec.role, spec.availability, spec.labels]),
+  ];
   for (let step = remaining.shift(); step !== undefined; step = remaining.shift()) {
     for (const input of step.inputs ?? []) world.inject(input);
     world.runUntil(world.now);
     const [line, before] = [pastedLine(step), specs()];
     if (line === undefined) continue;
-    if (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs()))) return false;
+    if (step.isConcurrent) fibers.start(terminal.run(line));
+    else if (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs())))
+      return false;
   }
   return true;
 }

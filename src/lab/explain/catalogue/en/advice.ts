@@ -5,6 +5,7 @@ export const advice = {
   restartEngine: (host: string) => `Restart Docker on ${host}`,
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
   unlockHost: (host: string) => `Enter the unlock key on ${host}`,
+  unlockWaits: () => 'That command waits for a quorum, so continue in another terminal.',
   repairNetwork: () => 'Repair the network.',
   restoreRegistry: () => 'Bring the registry up.',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,

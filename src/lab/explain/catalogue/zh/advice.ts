@@ -8,6 +8,7 @@ export const advice: typeof english = {
   restartEngine: (host) => zh`重启 ${host} 上的 Docker`,
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
   unlockHost: (host) => zh`在 ${host} 上输入解锁密钥`,
+  unlockWaits: () => '这条命令会一直等到形成法定人数，所以请在另一个终端继续。',
   repairNetwork: () => '修复网络。',
   restoreRegistry: () => '恢复镜像仓库。',
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
