@@ -17,6 +17,8 @@ import { standardEpoch } from '../../base/time.ts';
 
 /** The startup time of the docker client, as in a shell. */
 const clientStartupTime = 50 * millisecond;
+/** Each poll of a waiting command lists all tasks of its service, so the client polls less often than in a shell. */
+const shortestSleep = second;
 /** Above the IDs of the operator's commands, some of which may still wait for their answers. */
 const lastCommand = 2 ** 40;
 
@@ -81,7 +83,7 @@ export class TrialConsole {
       endpoint: createEngine(swarm, host),
       connect: () => undefined,
       now: () => standardEpoch + world.now,
-      sleep: (microseconds, until) => sleepUntil(world.now + microseconds, until),
+      sleep: (microseconds, until) => sleepUntil(world.now + Math.max(microseconds, shortestSleep), until),
       changes: () => swarm.changes,
       stdin: () => '',
       ask,
