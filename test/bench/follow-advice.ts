@@ -6,7 +6,7 @@ import type { Lab } from '../../src/index.ts';
 type Explanation = ReturnType<Lab['explain']>;
 type Suggestion = NonNullable<Explanation['suggestions']>[number];
 
-/** `stated`: something remains or was harmed, and the advice has said so. `manual`: it asks for files of the user. */
+/** `stated`: something remains, and the advice has said so. `manual`: it asks for files of the user. */
 export type Verdict = 'passes' | 'stated' | 'fails' | 'harms' | 'manual' | 'no advice';
 
 export function followAdvice(lab: Lab, subject: string, { suggestions = [] }: Explanation): Verdict {
@@ -38,15 +38,15 @@ export function followAdvice(lab: Lab, subject: string, { suggestions = [] }: Ex
     const hasLostData = now.length > 0 && home.length > 0 && !now.some((node) => home.includes(node));
     return hasLostData || (name !== subject && now.length < nodes.length) ? name : [];
   });
-  if (harmed.some((name) => !says(new RegExp(`^Warning:.* ${name}\\b`)))) return 'harms';
+  if (harmed.length > 0) return 'harms';
   const again = lab.explain(subject);
-  const hasProblem = again.suggestions?.some(({ text }) => !/^(Rebalance|Warning|To avoid)/.test(text));
+  const hasProblem = again.suggestions?.some(({ text }) => !/^(Rebalance|Each remedy|To avoid)/.test(text));
   const isWell = isService
     ? lab.converged(subject) && earlier !== '' && taskIds() === earlier
     : lab.leader() !== undefined &&
       lab.nodes().every(({ name, status }) => name !== subject || status === 'ready');
   if (!isWell || hasProblem) return says(/^(Even then|If the race)/) ? 'stated' : 'fails';
-  return harmed.length > 0 ? 'stated' : 'passes';
+  return 'passes';
 }
 
 function servicesOf(lab: Lab): readonly string[] {
@@ -71,20 +71,22 @@ function dataNodesOf(lab: Lab, service: string): readonly string[] {
 /** @returns whether the suggestion asks for an action */
 function paste(lab: Lab, { text, command, host }: Suggestion): boolean {
   if (command !== undefined) {
-    if (text.endsWith('once it is down')) lab.wait('30s');
-    const line = command.replace(/^docker /, '').replace(/^service \w+/, '$& -d');
-    lab.rejection(() => lab.at(host ?? lab.untilLeader()).docker(line));
+    for (const part of command.split(' && ')) {
+      const line = part.replace(/^docker /, '').replace(/^service \w+/, '$& -d');
+      const stdin = line === 'swarm unlock' ? lab.atLeader().docker('swarm unlock-key -q') : undefined;
+      if (part.startsWith('sleep ')) lab.wait('30s');
+      else lab.rejection(() => lab.at(host ?? lab.untilLeader()).docker(line, stdin ? { stdin } : {}));
+    }
     return true;
   }
-  const actions = [...text.matchAll(/(Restart|Resume|Repair|Open|Enter) ([^.]*)\./g)];
+  const actions = [...text.matchAll(/(Restart|Resume|Repair|Open) ([^.]*)\./g)];
   for (const [, verb, rest = ''] of actions) {
     const hosts = rest.match(/(manager|worker)\d/g) ?? [];
     if (verb === 'Repair') lab.heal();
     for (const machine of hosts) {
       if (verb === 'Restart') lab.restart(machine);
       else if (verb === 'Resume') lab.resume(machine);
-      else if (verb === 'Open') lab.openPort(machine, rest.split(' ')[0] ?? '');
-      else lab.at(machine).docker('swarm unlock', { stdin: lab.atLeader().docker('swarm unlock-key -q') });
+      else lab.openPort(machine, rest.split(' ')[0] ?? '');
     }
   }
   return actions.length > 0;

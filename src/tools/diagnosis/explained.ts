@@ -5,6 +5,7 @@ import { english } from '../../lab/explain/catalogue/english.ts';
 import { localize } from '../../lab/explain/draft.ts';
 import { draftExplanation } from '../../lab/explain/explain.ts';
 import { pastedLine, type Suggestion } from '../../lab/explain/explanation.ts';
+import { hasSteps } from '../../lab/explain/future/trial.ts';
 import { requestsOf } from '../../lab/explain/network/recorded-requests.ts';
 import { RunRecord, tooLongText } from '../../lab/explain/record.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
@@ -27,7 +28,8 @@ export function explained({ checked, failure }: CheckedFailure, service?: string
   const links = [...draft.chain, ...(draft.faults ?? [])];
   if (draft.isWell || links.some(({ root }) => root === 'fault')) return undefined;
   const { line, suggestions } = localize(draft, english);
-  return { explanation: line, advice: suggestions?.map(sentenceOf).join(' ') };
+  const sentences = suggestions?.map(sentenceOf).join(' ');
+  return { explanation: line, [hasSteps(draft.youCan) ? 'advice' : 'noFix']: sentences };
 }
 
 function sentenceOf(suggestion: Suggestion): string {

@@ -242,7 +242,16 @@ test.each([
   [
     'a tag that the client could not look up',
     newBuild(''),
-    /why web runs 1 of 1 tasks, but with an older build .* advice .*\(docker service update --with-registry-auth --image /,
+    /why web runs 1 of 1 tasks, but with an older build .* advice .*\(docker login \S+ && docker service update --with-registry-auth --image /,
+  ],
+  [
+    'two values of one label',
+    [
+      'lab cluster --managers 1 --workers 2 --label worker1:pool=spot --label worker2:pool=fixed',
+      `${create} web -d --replicas 2 --constraint node.labels.pool==spot --constraint node.labels.pool==fixed web:1`,
+      "lab property 'eventually web.running >= 2 within 1m'",
+    ],
+    /allows no machine\. advice .*To allow either value, require one label/,
   ],
   [
     'a label that has another value',

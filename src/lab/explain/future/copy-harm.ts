@@ -7,17 +7,17 @@ import type { DataWatcher } from './data-use.ts';
 import { type Aftermath, harmOf } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
 import { standingOf } from './standing.ts';
+import type { Advice } from './trial.ts';
 
-/**
- * One clause for each service that loses tasks or data.
- * @param copied the paths that the remedy tells the user to copy
- */
+/** One clause for each service that loses tasks or data. */
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
   fixed: { readonly world: SwarmWorld; readonly data: DataWatcher },
-  copied: readonly string[],
+  steps: readonly Advice[],
 ): readonly Message[] {
+  const copied = steps.flatMap(({ copies }) => copies ?? []);
+  const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataWatcher): Aftermath => ({
     data: uses.filter(({ source }) => !copied.includes(source)),
     services: (record.state()?.list('service') ?? []).flatMap(
@@ -27,7 +27,8 @@ export function harmInCopy(
   const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
   return harms.flatMap((harm) => {
     if (harm.kind === 'missing tasks') return msg('stopsTasks', harm.service, harm.missing, harm.of);
-    if (!('use' in harm)) return [];
+    // A machine that returns can start a task before its old one has stopped, but it has to return at some time.
+    if (!('use' in harm) || (isRepair && harm.kind === 'second writer')) return [];
     const { service, source, path } = harm.use;
     if (source === '') return msg('losesAnonymousVolume', service, path);
     return harm.kind === 'data left'

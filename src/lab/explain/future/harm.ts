@@ -61,12 +61,15 @@ function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | und
 }
 
 function missingTasks(before: Standing, after: Standing): Harm | undefined {
-  const { service, serving, wanted, unplaced, outlook } = after;
+  const { service, serving, containers, wanted, unplaced, outlook } = after;
   if (service.jobStatus !== undefined || outlook === 'settling') return undefined;
   // A global service wants fewer tasks when a change takes a node from it, and that is a loss too.
   const due = service.spec.mode.kind === 'global' ? Math.max(wanted, before.serving) : wanted;
   // A start-first update whose new task fits nowhere causes no outage, but never ends.
   const missing = Math.max(due - serving, unplaced);
-  const isWorse = missing > Math.max(0, before.wanted - before.serving, before.unplaced);
+  // The number of containers changes from moment to moment in a crash loop.
+  const hasFewer =
+    before.outlook !== 'failing' && Math.max(containers, serving) < Math.min(before.containers, wanted);
+  const isWorse = hasFewer || missing > Math.max(0, before.wanted - before.serving, before.unplaced);
   return isWorse ? { kind: 'missing tasks', service: service.spec.name, missing, of: due } : undefined;
 }

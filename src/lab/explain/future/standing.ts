@@ -29,7 +29,7 @@ import {
   shouldRun,
 } from '../../observe/converged.ts';
 import { hasStarted } from '../../observe/programs.ts';
-import { isHealthy } from '../../observe/running.ts';
+import { isHealthy, runningContainersOn } from '../../observe/running.ts';
 import { homeNodes } from '../placement/home-nodes.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -44,6 +44,8 @@ export interface Standing extends ServiceScope {
   readonly wanted: number;
   /** The number of slots whose task serves and is out of any crash loop, or has done its work. */
   readonly serving: number;
+  /** The number of its containers that run, even if their tasks have ended. */
+  readonly containers: number;
   /** The number of tasks that wait for a node or an address. */
   readonly unplaced: number;
   /** A container that still runs on a node that is down, although its task has been given up. */
@@ -113,7 +115,11 @@ export function standingOf(
           ({ id }) => !tasks.some((task) => task.nodeId === id && isYetToComplete(task)),
         )
       : [];
-  return { ...scope, wanted, serving, unplaced, leftover, lostNodes, outlook: outlook() };
+  const { length: containers } = world
+    .hostNames()
+    .flatMap((host) => runningContainersOn(world, host))
+    .filter(({ task }) => task.serviceId === serviceId);
+  return { ...scope, wanted, serving, containers, unplaced, leftover, lostNodes, outlook: outlook() };
 }
 
 export function runningTasks(scope: ServiceScope): readonly Task[] {

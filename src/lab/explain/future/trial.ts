@@ -11,7 +11,6 @@ import type { Input } from '../../../simulation/sim/event.ts';
 import { Fibers } from '../../base/fibers.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { machineOf } from '../../observe/cause/slots.ts';
-import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { pastedLine } from '../explanation.ts';
@@ -207,18 +206,12 @@ function tryFix(
   const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];
   const remainder = goal.remainder?.(world) ?? (after && remainderOf(after, goal));
   const hasImproved = after !== undefined && (remainder === undefined || isBetter(after, before));
-  const harm = harmOf(
-    record,
-    untouched,
-    world,
-    steps.flatMap(({ copies }) => copies ?? []),
-  );
   return {
     helps:
       hasRun &&
       (goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined),
     remainder,
-    harm: [...harm, ...(before && after ? lostContainers(before, after) : [])],
+    harm: harmInCopy(record, untouched, { world, data }, steps),
     races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),
     cutShortAt: length < horizon ? length : undefined,
   };
@@ -250,20 +243,6 @@ function* takeSteps(terminal: TrialConsole, fibers: Fibers, remaining: Advice[])
       return false;
   }
   return true;
-}
-
-/** A clause if the fix leaves the subject with too few containers. Those of ended tasks count too, because they serve. */
-function lostContainers(before: Standing, after: Standing): readonly Message[] {
-  // The number changes from moment to moment in a crash loop, and during an update.
-  if (before.outlook === 'failing' || after.outlook === 'settling') return [];
-  const count = ({ swarm: { world }, service }: Standing): number =>
-    world
-      .hostNames()
-      .flatMap((host) => runningContainersOn(world, host))
-      .filter(({ task }) => task.serviceId === service.id).length;
-  const due = Math.min(count(before), after.wanted);
-  const lost = due - Math.max(count(after), after.serving);
-  return lost > 0 ? [msg('stopsTasks', after.service.spec.name, lost, due)] : [];
 }
 
 /** More tasks serve, a task that had no node has got as far as its next problem, or a stopped update goes on. */
