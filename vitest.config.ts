@@ -30,6 +30,7 @@ export default defineConfig({
   resolve: {
     // As an installed package is imported, but from the sources.
     alias: {
+      'swarmlab/raft': `${sources}apps/library/raft.ts`,
       'swarmlab/server': `${sources}server.ts`,
       'swarmlab/testing': `${sources}testing.ts`,
       swarmlab: `${sources}index.ts`,
