@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers';
 import type { BenchRow } from './budget.ts';
 
 /** A base that moved with each release would hide how the regressions add up. */
-const commit = '1e61777c';
+const baseCommit = '1e61777c';
 
 /** @param share the current build's time, divided by that of the base */
 export function besideBase(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
@@ -17,8 +17,13 @@ export function besideBase(name: string, figure: string, share: number, atMost =
   return { name: `${name}, beside 1.0.0`, figure, ratio, value: share, kind: { atMost } };
 }
 
-/** Builds the base once, with the packages of its own lock file. */
-export function buildOfBase(): string {
+export const buildOfBase = (): string => buildOfCommit(baseCommit);
+
+/**
+ * Builds a commit once, with the packages of its own lock file, and returns its folder.
+ * @param commit a hash, because the folder has its name
+ */
+export function buildOfCommit(commit: string): string {
   const folder = resolve('build/releases', commit);
   const stamp = `${folder}/dist/complete`;
   if (existsSync(stamp)) return folder;

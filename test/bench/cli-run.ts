@@ -13,17 +13,23 @@ export interface Usage {
 const reporter = `import { writeSync } from 'node:fs';
 process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
+/** With these flags, Node.js writes its usage to file descriptor 3, for `parseUsage`. */
+export const usageFlags = ['--import', `data:text/javascript,${encodeURIComponent(reporter)}`];
+
+export function parseUsage(written: string): Usage {
+  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(written);
+  return { cpu: (userCPUTime + systemCPUTime) / 1e6, memory: (maxRSS * 1_024) / 1e6 };
+}
+
 /** @param cli the `dist/cli.js` of a build */
 export function measureCommand(cli: string, args: readonly string[]): Usage {
-  const preload = `data:text/javascript,${encodeURIComponent(reporter)}`;
-  const { status, stderr, output } = spawnSync(process.execPath, ['--import', preload, cli, ...args], {
+  const { status, stderr, output } = spawnSync(process.execPath, [...usageFlags, cli, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     env: { ...process.env, NODE_OPTIONS: '' },
   });
   if (status !== 0) throw new Error(`${cli} ${args.join(' ')} failed: ${stderr}`);
-  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(output[3] ?? '');
-  return { cpu: (userCPUTime + systemCPUTime) / 1e6, memory: (maxRSS * 1_024) / 1e6 };
+  return parseUsage(output[3] ?? '');
 }
 
 export function usageText({ cpu, memory }: Usage): string {

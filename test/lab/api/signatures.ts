@@ -1,6 +1,4 @@
-// Valid arguments for each public function, from which wrong-arguments.slow.test.ts derives invalid ones.
-
-import { plans } from 'swarmlab/testing';
+// Valid arguments for each public function, from which wrong-calls.ts derives invalid ones.
 
 /** A parameter that takes values of several types. The first is used while another argument is wrong. */
 export class Either {
@@ -20,13 +18,12 @@ export const strangers = [undefined, null, 42, 'not so', true, () => true, [null
 const ownSettings = strangers[7];
 const anything = either(...strangers);
 const [host, service, limit, settings] = ['worker1', 'web', optional('1m'), optional({})];
-const cluster = { managers: 1, workers: 1 };
+export const cluster = { managers: 1, workers: 1 };
 const scenario = { title: 'Idle', cluster, script: () => {} };
 const property = { name: 'true', when: 'always', holds: () => true };
 const target = either(scenario, 'web.sh', () => {});
-const somePlans = plans({ cluster });
 
-type Signatures = Readonly<Record<string, readonly unknown[]>>;
+export type Signatures = Readonly<Record<string, readonly unknown[]>>;
 
 const each = (names: string, args: readonly unknown[]): Signatures =>
   Object.fromEntries(names.split(' ').map((name) => [name, args]));
@@ -104,7 +101,7 @@ export const lab: Signatures = {
   measure: [either('has quorum', () => true)],
   invariant: ['true', () => true],
   ...each('rejection refusal', [() => {}]),
-  image: ['nginx', { healthyAfter: '1s' }, settings],
+  image: ['nginx', { pull: '1s' }, settings],
   program: [service, {}],
   traffic: [{ to: 'worker1:80' }],
   request: ['worker1:80', settings],
@@ -126,11 +123,9 @@ export const raftHarness: Signatures = {
 
 export const volume: Signatures = { write: ['key', 'value'], read: ['key'] };
 
-export const predicate: Signatures = each('assert assertEveryRequest', [
-  somePlans,
+export const predicate = (plans: object): Signatures =>
   // The parameters of fast-check differ between its versions, so unknown keys pass.
-  optional({}, strangers.at(-1)),
-]);
+  each('assert assertEveryRequest', [plans, optional({}, strangers.at(-1))]);
 
 export const server: Signatures = {
   ...each('host address', [optional(host)]),

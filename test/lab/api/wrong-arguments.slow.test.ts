@@ -7,6 +7,7 @@ import * as testing from 'swarmlab/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { isRecord } from '../../../src/simulation/model/is-record.ts';
 import * as signatures from './signatures.ts';
+import { invoke, wrongCalls } from './wrong-calls.ts';
 
 /** The paths of the methods of an object, and of its groups of methods, such as `service.create`. */
 function methodsOf(object: object, isGroup = false): readonly string[] {
@@ -26,29 +27,12 @@ function methodsOf(object: object, isGroup = false): readonly string[] {
   });
 }
 
-const typeOf = (value: unknown): string =>
-  value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
-
-/** The valid arguments, with one of them replaced by each wrong value. */
-function wrongCalls(parameters: readonly unknown[]): readonly (readonly unknown[])[] {
-  const choices = parameters.map((each) => (each instanceof signatures.Either ? each.values : [each]));
-  const valid = choices.map(([first]) => first);
-  return choices.flatMap((values, i) =>
-    signatures.strangers
-      .filter((wrong) => !values.includes(wrong))
-      .filter((wrong) => typeof wrong === 'object' || !values.map(typeOf).includes(typeOf(wrong)))
-      .map((wrong) => valid.with(i, wrong)),
-  );
-}
-
 /** @returns what is wrong with the way in which the call ends */
 async function faultOf(root: object, path: string, args: readonly unknown[]): Promise<string | undefined> {
-  const [name = '', group] = path.split('.').reverse();
-  const owner = group === undefined ? root : Reflect.get(root, group);
   try {
-    const result: unknown = await Reflect.apply(owner[name], owner, args);
+    const result = await invoke(root, path, args);
     // `runScenario` returns its errors.
-    if (name !== 'runScenario' || !isRecord(result) || result.passed) return 'is accepted';
+    if (path !== 'runScenario' || !isRecord(result) || result.passed) return 'is accepted';
     throw new main.ScenarioFailure(String(result.failure));
   } catch (error) {
     if (!(error instanceof main.ScenarioFailure)) return `throws ${error}`;
@@ -60,7 +44,7 @@ async function faultOf(root: object, path: string, args: readonly unknown[]): Pr
 }
 
 /** @param open returns the object, and a function that describes the state of its swarm */
-async function expectRefusals(table: typeof signatures.lab, open: () => readonly [object, () => unknown]) {
+async function expectRefusals(table: signatures.Signatures, open: () => readonly [object, () => unknown]) {
   let [root, state] = open();
   expect(new Set(methodsOf(root))).toEqual(new Set(Object.keys(table)));
   const faults: string[] = [];
@@ -117,7 +101,8 @@ test('a served swarm', async () => {
 
 test('the predicate of holds', async () => {
   const { assert, assertEveryRequest } = testing.holds('has quorum');
-  await expectRefusals(signatures.predicate, () => [{ assert, assertEveryRequest }, () => {}]);
+  const somePlans = testing.plans({ cluster: signatures.cluster });
+  await expectRefusals(signatures.predicate(somePlans), () => [{ assert, assertEveryRequest }, () => {}]);
   const predicate = testing.holds('has quorum');
   await expectRefusals({ predicate: [{}] }, () => [{ predicate }, () => {}]);
 });
