@@ -1,0 +1,53 @@
+// `npm run last-release -- [--old COMMIT] [--new COMMIT] [PART...]`: compares the build of the checkout with the last
+// release, or two commits with each other. FIRST_SEED moves the sample of workloads, and CASES sets its size.
+
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { buildOfCommit } from '../bench/base-release.ts';
+import { compareCalls } from './calls.ts';
+import { compareCosts } from './costs.ts';
+import { changedVerdicts, lastRelease, refusedCalls } from './known-differences.ts';
+import { compareVerdicts } from './verdicts.ts';
+
+const parts = [
+  { name: 'verdicts', compare: compareVerdicts, known: changedVerdicts },
+  { name: 'calls', compare: compareCalls, known: refusedCalls },
+  { name: 'costs', compare: compareCosts, known: [] },
+];
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+function buildOf(revision: string): string {
+  const args = ['rev-parse', '--verify', '--short=8', `${revision}^{commit}`];
+  return buildOfCommit(execFileSync('git', args, { encoding: 'utf8' }).trim());
+}
+
+const { values, positionals } = parseArgs({
+  options: { old: { type: 'string' }, new: { type: 'string' } },
+  allowPositionals: true,
+});
+const names = parts.map(({ name }) => name);
+if (!positionals.every((name) => names.includes(name))) throw new Error(`choose from ${names.join(', ')}`);
+
+const builds = {
+  old: buildOf(values.old ?? lastRelease),
+  next: values.new === undefined ? resolve('.') : buildOf(values.new),
+};
+print(`old: ${builds.old}\nnew: ${builds.next}`);
+for (const { name, compare, known } of parts) {
+  if (positionals.length > 0 && !positionals.includes(name)) continue;
+  // The files stay, so that a difference can be repeated.
+  const folder = resolve('build/last-release', name);
+  rmSync(folder, { recursive: true, force: true });
+  const { summary, differences } = await compare(builds, folder);
+  print(`\n${name}, in ${folder}:`);
+  for (const line of summary) print(`  ${line}`);
+  for (const { text, input = '' } of differences) {
+    const reason = known.find(({ pattern }) => pattern.test(`${text}\n${input}`))?.reason;
+    print(reason === undefined ? `  FAILED ${text}` : `  known: ${text} (${reason})`);
+    if (reason === undefined) process.exitCode = 1;
+  }
+}
+if (process.exitCode === 1) print('\nList an intended difference in test/last-release/known-differences.ts.');
