@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Lab } from 'swarmlab';
+import type { ServedSwarm } from 'swarmlab/server';
 import { isRecord } from '../../src/simulation/model/is-record.ts';
 import { argumentsFor, durable, env } from '../apps/library/raft-signatures.ts';
 import * as signatures from '../lab/api/signatures.ts';
@@ -69,13 +70,10 @@ const report = await testing.tolerance(scenario, {
   spare: ['manager1'],
   properties: [running],
 });
-const plans = new Fixture('plans', () =>
-  testing.plans({
-    cluster,
-    setup: script,
-    client: (swarm) => fetch(`${swarm.host().replace('tcp', 'http')}/services`),
-  }),
-);
+// `assertEveryRequest` needs a request, and makes it fail.
+const client = (swarm: ServedSwarm) =>
+  fetch(`${swarm.host().replace('tcp', 'http')}/services`).catch(() => {});
+const plans = new Fixture('plans', () => testing.plans({ cluster, setup: script, client }));
 
 const realSwarm = new URL('../released/0.8.0/swarm.json', import.meta.url);
 
