@@ -40,6 +40,9 @@ jobs:
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The benchmarks and the step last-release build earlier commits.
+          fetch-depth: 0
       - name: Install the docker client that the conformance suite compares with
         shell: bash
         run: |

@@ -8,8 +8,13 @@ export interface KnownDifference {
   readonly reason: string;
 }
 
-/** The input is the plan of the workload. The reason names the correction, as docs/upgrading.md lists it. */
-export const changedVerdicts: readonly KnownDifference[] = [];
+/** The input is what the new build has printed on stderr, and the plan of the workload. The reason names the correction, as docs/upgrading.md lists it. */
+export const changedVerdicts: readonly KnownDifference[] = [
+  {
+    pattern: /fails in swarmlab 1\.2 and passes in 1\.3, and does not say which has exported it/,
+    reason: 'both releases export this text, and a failure that 1.2.0 has exported must not pass',
+  },
+];
 
 /** The reason says which wrong result the call gave, or that docs/upgrading.md lists the call. */
 export const refusedCalls: readonly KnownDifference[] = [];

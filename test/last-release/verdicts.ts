@@ -18,6 +18,7 @@ interface Verdict {
   readonly passed: boolean | undefined;
   /** The exit code, and the verdict of each property. */
   readonly parts: readonly string[];
+  readonly err: string;
 }
 
 interface Result {
@@ -60,10 +61,10 @@ async function saveSession(build: string, folder: string, plan: Plan): Promise<v
 async function verdictOf(build: string, folder: string, file: string): Promise<Verdict> {
   const { code, out, err } = await swarmlab(build, folder, ['run', file, ...quietly, '--json']);
   const line = out.trim().split('\n').at(-1) ?? '';
-  if (!line.startsWith('{')) return { passed: undefined, parts: [`exit code ${code}: ${err.trim()}`] };
+  if (!line.startsWith('{')) return { passed: undefined, parts: [`exit code ${code}: ${err.trim()}`], err };
   const { passed, properties = [] }: Result = JSON.parse(line);
   const verdicts = properties.map(({ property, verdict }) => `"${property}" ${verdict}`);
-  return { passed, parts: [`exit code ${code}`, ...verdicts] };
+  return { passed, parts: [`exit code ${code}`, ...verdicts], err };
 }
 
 /** The parts of a verdict that the other one lacks. */
@@ -109,7 +110,7 @@ export async function compareVerdicts({ old, next }: Builds, root: string): Prom
     )
     .map(({ path, plan, before, after }) => ({
       text: `${path}\n    old: ${onlyIn(before, after)}\n    new: ${onlyIn(after, before)}`,
-      input: plan,
+      input: `${after.err}\n${plan}`,
     }))
     .toSorted((a, b) => a.text.localeCompare(b.text));
   return { summary, differences };
