@@ -14,13 +14,7 @@ import {
 import { blockingTaskError, convergenceBlocker } from '../observe/cause/convergence.ts';
 import { namesRead } from '../observe/cause/reads.ts';
 import { Inspector, isListedAsRunning } from '../observe/inspector.ts';
-import {
-  noRestart,
-  type PendingRestart,
-  restartOfNode,
-  restartUnder,
-  returnOfReplaced,
-} from '../observe/restarts.ts';
+import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
 import { noteStaleRead, type Read, silentMachines, withWatchedStatus } from '../observe/stale-records.ts';
@@ -251,15 +245,14 @@ export class Waiter extends Inspector {
   }
 
   /**
-   * Waits until a service, or every service, has converged ({@link Lab.converged}), and none of its
-   * containers is stopping and none of its machines is restarting or reconnecting.
+   * Waits until a service, or every service, has converged ({@link Lab.converged}), none of its
+   * containers is stopping, none of its machines is restarting or reconnecting, and no election is in progress.
    */
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     if (service !== undefined) text('the name of a service', service);
     const isConverged = () => this.converged(service);
-    const [restart, surplus] = [restartUnder(this.#swarm, service), returnOfReplaced(this.#swarm, service)];
     this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
-      restart: () => restart() ?? surplus(),
+      restart: restartUnder(this.#swarm, service),
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });

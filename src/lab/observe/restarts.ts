@@ -1,15 +1,16 @@
-// The reboots, engine restarts and stops that a wait has to sit out. The managers notice them late or never, so by
-// their records a node is ready, and a service has converged, while its machine is going down.
+// The reboots, engine restarts, stops and elections that a wait has to sit out. The managers notice them late or
+// never, so by their records a node is ready, and a service has converged, while its machine is going down.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
-import type { TaskSpec } from '../../simulation/model/spec.ts';
+import type { ServiceSpec, TaskSpec } from '../../simulation/model/spec.ts';
 import { type NodeState, TaskState } from '../../simulation/model/state.ts';
 import { cachedUntilChange, reachesManager } from './blockers.ts';
 import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './converged.ts';
 import { runsOn } from './running.ts';
+import { pendingElection, strayManager } from './stable-leader.ts';
 
 /** Says which restart is still in progress; undefined if none is. Call it after every event of one wait. */
 export type PendingRestart = () => string | undefined;
@@ -36,49 +37,92 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
     (machine) => service === undefined || shouldRunOn(swarm, service, machine),
   );
   const cache = new ConvergenceCache();
+  const converged = cachedUntilChange(swarm, () => convergedTasks(swarm, service, cache));
   const stop = cachedUntilChange(swarm, () => {
-    const task = convergedTasks(swarm, service, cache).find(
-      (each) => isBeingStopped(swarm, each) || isBeingEvicted(swarm, each),
-    );
+    const task = converged()?.find((each) => isBeingStopped(swarm, each) || isBeingEvicted(swarm, each));
     return task && `a container of ${task.serviceAnnotations.name} is still stopping`;
   });
-  return () => restart() ?? stop();
+  const [reconnection, unrest] = [reconnectionUnder(swarm, service), unrestUnder(swarm, converged)];
+  return () => restart() ?? stop() ?? reconnection() ?? unrest();
 }
 
-/** A node that can reach the leader, and is still down after this time, is kept out by something else. */
+/** A node that can reach the leader, and has not reconnected after this time, is kept out by something else. */
 const reconnectTime = 2 * minute;
 
 /**
- * For a wait after a cut or a freeze has ended. The node is still marked down, and runs containers whose tasks have
- * been replaced. It stops them once it has reconnected.
+ * For a wait whose condition is true by the managers' records, which an election or a broken connection can outdate.
+ * @param tasksInQuestion undefined while the condition is false, which saves the look at managers and machines
  */
-export function returnOfReplaced(swarm: Swarm, service: string | undefined): PendingRestart {
+export function unrestUnder(
+  swarm: Swarm,
+  tasksInQuestion: () => readonly Task[] | undefined,
+): PendingRestart {
+  const deadline = swarm.world.now + reconnectTime;
+  const unrest = (): string | undefined => {
+    const tasks = tasksInQuestion();
+    if (tasks === undefined) return undefined;
+    const election = pendingElection(swarm);
+    if (election !== undefined || swarm.world.now >= deadline) return election;
+    const machine = strayManager(swarm) ?? machineWithoutSession(swarm, tasks);
+    return machine && `${machine} has yet to reconnect`;
+  };
+  const atLastChange = cachedUntilChange(swarm, unrest);
+  // A connection can recover without a change.
+  return () => atLastChange() && unrest();
+}
+
+/** If it reconnects too late, the leader marks it down and replaces its tasks. */
+function machineWithoutSession(swarm: Swarm, tasks: readonly Task[]): string | undefined {
+  const [state, leader] = [swarm.state(), swarm.leader()];
+  if (state === undefined || leader === undefined) return undefined;
+  for (const id of new Set(tasks.filter(shouldRun).map(({ nodeId }) => nodeId))) {
+    const machine = state.get('node', id)?.description?.hostname;
+    if (machine && swarm.memoryOf(machine)?.agent?.sessionError && canReconnect(swarm, machine, id, leader))
+      return machine;
+  }
+  return undefined;
+}
+
+/**
+ * For a wait after a repair, while the node is still marked down. Once it has reconnected, it stops the containers
+ * whose tasks have been replaced, and gets the tasks of global services.
+ */
+export function reconnectionUnder(swarm: Swarm, service: string | undefined): PendingRestart {
   const { world } = swarm;
   const deadline = world.now + reconnectTime;
   let nodes: readonly Node[] = [];
   let absent: readonly Node[] = [];
-  const surplus = cachedUntilChange(swarm, () => {
+  const reconnection = cachedUntilChange(swarm, () => {
     const [state, leader] = [swarm.state(), swarm.leader()];
     if (state === undefined || leader === undefined) return undefined;
+    const isConcerned = (name: string): boolean => (service ?? name) === name;
     const isReplaced = (task: Task, machine: string): boolean =>
-      (service ?? task.serviceAnnotations.name) === task.serviceAnnotations.name &&
-      !shouldRun(task) &&
-      runsOn(world, machine, task.id);
+      isConcerned(task.serviceAnnotations.name) && !shouldRun(task) && runsOn(world, machine, task.id);
     // Most changes concern tasks, and must not cost a look at thousands of nodes.
     if (nodes !== state.list('node')) {
       nodes = state.list('node');
       absent = nodes.filter(({ status }) => status.state !== 'ready');
     }
-    for (const { id, description } of absent) {
-      const machine = description?.hostname;
-      if (machine === undefined) continue;
-      if (!state.tasksOfNode(id).some((task) => isReplaced(task, machine))) continue;
-      if (!world.isPaused(machine) && !world.isCut(leader, machine) && reachesManager(swarm, machine, leader))
+    for (const node of absent) {
+      const machine = node.description?.hostname;
+      if (machine === undefined || !canReconnect(swarm, machine, node.id, leader)) continue;
+      if (state.tasksOfNode(node.id).some((task) => isReplaced(task, machine)))
         return `${machine} has yet to reconnect, and still runs a container that was replaced`;
+      const global = state
+        .list('service')
+        .find(({ spec }) => isConcerned(spec.name) && isGlobalOn(spec, node));
+      if (global !== undefined) return `${machine} has yet to reconnect, and to run ${global.spec.name}`;
     }
     return undefined;
   });
-  return () => (world.now < deadline ? surplus() : undefined);
+  return () => (world.now < deadline ? reconnection() : undefined);
+}
+
+/** A machine that has left the swarm, or has lost its disk, is no longer this node. */
+function canReconnect(swarm: Swarm, machine: string, nodeId: string, leader: string): boolean {
+  const { world } = swarm;
+  if (swarm.memoryOf(machine)?.identity?.nodeId !== nodeId || world.isPaused(machine)) return false;
+  return !world.isCut(leader, machine) && reachesManager(swarm, machine, leader);
 }
 
 /**
@@ -93,13 +137,19 @@ function isBeingEvicted(swarm: Swarm, task: Task): boolean {
   return swarm.leader() !== undefined && !isAllowed(task.spec) && !isAllowed(service.spec.task);
 }
 
-/** None before the convergence, so that a large deployment is not scanned after every change. */
-function convergedTasks(swarm: Swarm, name: string | undefined, cache: ConvergenceCache): readonly Task[] {
+/** Undefined before the convergence, so that a large deployment is not scanned after every change. */
+function convergedTasks(
+  swarm: Swarm,
+  name: string | undefined,
+  cache: ConvergenceCache,
+): readonly Task[] | undefined {
   const state = swarm.state();
-  if (state === undefined) return [];
-  if (name === undefined) return areAllConverged(swarm.world, state, cache) ? state.list('task') : [];
+  if (state === undefined) return undefined;
+  if (name === undefined) return areAllConverged(swarm.world, state, cache) ? state.list('task') : undefined;
   const service = state.findByName('service', name);
-  return service && isConverged(swarm.world, state, service, cache) ? state.tasksOfService(service.id) : [];
+  return service && isConverged(swarm.world, state, service, cache)
+    ? state.tasksOfService(service.id)
+    : undefined;
 }
 
 /** As after a scale-down or a drain. A machine that is out of the leader's reach may never get the order. */
@@ -175,10 +225,13 @@ function shouldRunOn(swarm: Swarm, name: string, machine: string): boolean {
   const state = swarm.state();
   const service = state?.findByName('service', name);
   if (state === undefined || service === undefined) return false;
-  const { mode, task } = service.spec;
   return nodesOn(swarm, machine).some((node) => {
-    if (mode.kind === 'global')
-      return node.spec.availability === 'active' && meetsConstraints(task.placement.constraints, node);
+    if (service.spec.mode.kind === 'global') return isGlobalOn(service.spec, node);
     return state.tasksOfService(service.id).some((each) => each.nodeId === node.id && shouldRun(each));
   });
+}
+
+function isGlobalOn({ mode, task }: ServiceSpec, node: Node): boolean {
+  if (mode.kind !== 'global' || node.spec.availability !== 'active') return false;
+  return meetsConstraints(task.placement.constraints, node);
 }

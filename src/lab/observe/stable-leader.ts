@@ -2,8 +2,9 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon, isRestarting } from '../../simulation/faults/actions.ts';
-import { isMemberReachable } from '../../simulation/manager/peers.ts';
-import { hasPendingRole, reachedMembers } from './blockers.ts';
+import { isConnected, isMemberReachable } from '../../simulation/manager/peers.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
+import { countReachedMembers, hasPendingRole, reachedMembers, whyNoQuorum } from './blockers.ts';
 
 /**
  * The leader, if it has a quorum and knows the state of every node, every manager in its reach follows it, and none
@@ -34,4 +35,31 @@ export function stableLeader(swarm: Swarm): string | undefined {
     );
   });
   return allFollow && inReach.length > members.length / 2 && !hasPendingRole(swarm) ? name : undefined;
+}
+
+/**
+ * Why no leader acts yet. Undefined if one does, and also if no majority of the managers is in touch, because waiting
+ * then brings no leader.
+ */
+export function pendingElection(swarm: Swarm): string | undefined {
+  const noQuorum = whyNoQuorum(swarm);
+  if (noQuorum === undefined)
+    return swarm.leadership()?.reactors?.dispatcher.running
+      ? undefined
+      : 'the new leader is still taking over';
+  const canElect = swarm
+    .managers()
+    .some(([host, { members }]) => countReachedMembers(swarm, host) >= majority(members.size));
+  return canElect ? noQuorum : undefined;
+}
+
+/** A manager in the leader's reach that does not hear it. It raises its term, and then deposes the leader. */
+export function strayManager(swarm: Swarm): string | undefined {
+  const name = swarm.leader();
+  const leader = name === undefined ? undefined : swarm.managerOf(name);
+  if (name === undefined || leader === undefined) return undefined;
+  return reachedMembers(swarm, name).find(
+    ({ host, raftId }) =>
+      (swarm.managerOf(host)?.raft.term ?? 0) > leader.raft.term || !isConnected(leader, raftId),
+  )?.host;
 }

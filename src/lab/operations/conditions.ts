@@ -20,6 +20,7 @@ import {
   restartOfNode,
   restartOfTasks,
   restartUnder,
+  unrestUnder,
 } from '../observe/restarts.ts';
 import { noteStaleRead } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
@@ -178,6 +179,8 @@ function restartBefore(condition: Condition, { swarm }: Session): PendingRestart
       return restartUnder(swarm, condition.service);
     case 'all converged':
       return restartUnder(swarm, undefined);
+    case 'all settled':
+      return unrestUnder(swarm, () => []);
     default:
       return noRestart;
   }

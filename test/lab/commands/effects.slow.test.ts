@@ -403,6 +403,7 @@ describe('time', () => {
   test('wait returns as soon as the condition is true', () => {
     quietly('crash manager1', 'wait leader');
     expect(new Lab(stage.session).leader()).toMatch(/^manager[23]$/);
+    quietly('wait converged', 'wait node worker1 ready');
     const begun = time();
     quietly('wait leader', 'wait converged', 'wait node worker1 ready');
     expect(time()).toBe(begun);

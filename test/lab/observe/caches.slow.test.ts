@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { ManagerChanges } from '../../../src/lab/observe/manager-changes.ts';
 import { sharedWaitsOf } from '../../../src/lab/observe/outages/wait-watcher.ts';
 import { waitsOf } from '../../../src/lab/observe/outages/waits.ts';
-import { returnOfReplaced } from '../../../src/lab/observe/restarts.ts';
+import { reconnectionUnder } from '../../../src/lab/observe/restarts.ts';
 import { isBackgroundTraffic } from '../../../src/lab/observe/running.ts';
 import { classesOf } from '../../../src/lab/properties/placement.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
@@ -27,9 +27,9 @@ function uncached(swarm: Swarm): Swarm {
 /** Each returns a function that gives the cached answer and a new one. It is in use for one step of a history. */
 const caches: Readonly<Record<string, (swarm: Swarm) => () => readonly [unknown, unknown]>> = {
   classesOf: (swarm) => () => [classesOf(swarm, 'web'), classesOf(uncached(swarm), 'web')],
-  returnOfReplaced: (swarm) => {
-    const cached = returnOfReplaced(swarm, undefined);
-    return () => [cached(), returnOfReplaced(swarm, undefined)()];
+  reconnectionUnder: (swarm) => {
+    const cached = reconnectionUnder(swarm, undefined);
+    return () => [cached(), reconnectionUnder(swarm, undefined)()];
   },
   sharedWaitsOf: (swarm) => () => {
     const questions = [{ service: 'web' }, { service: 'db' }, { service: 'web', about: 'surplus' } as const];
@@ -50,7 +50,7 @@ const caches: Readonly<Record<string, (swarm: Swarm) => () => readonly [unknown,
   },
 };
 
-/** Each takes less time than `returnOfReplaced` waits. */
+/** Each takes less time than `reconnectionUnder` waits. */
 const steps: readonly ((worker: string, leader: string) => readonly string[])[] = [
   (worker) => [`lab isolate ${worker}`, 'lab wait 30s', 'lab repair'],
   (worker) => [`lab pause ${worker}`, 'lab wait 30s', 'lab repair'],
