@@ -4,6 +4,7 @@ import { copyFirstTasks } from '../observe/first-tasks.ts';
 import { copyFailedTasks } from '../observe/forgotten-failures.ts';
 import type { Session } from '../session/session.ts';
 import { copyRestarts } from './idle-faults.ts';
+import { addLateImage } from './late-images.ts';
 
 /**
  * What a clone and a fork of a search both copy. Fibers cannot be copied, and the caller copies properties and faults.
@@ -17,6 +18,7 @@ export function copySession(original: Session, copy: Session): void {
   for (const [name, world] of original.forks) copy.forks.set(name, world);
   for (const [name, seed] of original.forkSeeds) copy.forkSeeds.set(name, seed);
   for (const image of original.describedImages) copy.describedImages.add(image);
+  for (const [image, describedAt] of original.lateImages) addLateImage(copy, image, describedAt);
   copy.unchecked = original.unchecked;
 }
 

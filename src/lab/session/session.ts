@@ -116,6 +116,8 @@ export class Session implements PropertyHost {
   readonly notSimulated = new NotSimulatedList();
   /** The images that `lab image` has described since this world was created or loaded. */
   readonly describedImages = new Set<string>();
+  /** Those that no container has used since, although older ones exist, each with the time of its description. */
+  readonly lateImages = new Map<string, number>();
   /** The machines on which Docker was last stopped without `docker.socket`. */
   readonly openSockets = new Set<string>();
 
@@ -523,6 +525,7 @@ export class Session implements PropertyHost {
   #enter(swarm: Swarm): void {
     this.#fibers.abortAll();
     this.describedImages.clear();
+    this.lateImages.clear();
     this.#racesOfEarlierWorlds = this.metRaces;
     this.#swarm = swarm;
     this.#story.placeEarlierLines();

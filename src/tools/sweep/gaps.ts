@@ -5,6 +5,7 @@ import type { PropertyEvidence } from './evidence.ts';
 import { rounded } from './evidence-text.ts';
 import { hasFailed, type RunOutcome } from './outcome.ts';
 import { readRunName } from './run-name.ts';
+import { unusedSettingIds } from './unused-settings.ts';
 
 /** Something that a sweep has not shown. */
 export interface Gap {
@@ -31,8 +32,11 @@ export function ownCaveats(
   const ofWorkload = outcomes
     .flatMap((each) => (hasFailed(each) ? [] : (each.workloadCaveats ?? [])))
     .map((caveat) => ({ subject: 'the workload', ...caveat, affects: [] }));
-  return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).map((alike) => {
+  // A workload that has lost its own machine has no caveats.
+  const { length: complete } = outcomes.filter(({ lostOwnMachine }) => lostOwnMachine === undefined);
+  return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).flatMap((alike) => {
     const [{ id, subject, text, remedy }] = alike;
+    if (unusedSettingIds.includes(id) && alike.length < complete) return [];
     const affected = alike.flatMap(({ affects }) => affects);
     return { id, subject, message: text, remedy, ...(affected.length > 0 && { properties: affected }) };
   });

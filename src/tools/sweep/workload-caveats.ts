@@ -15,6 +15,7 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
 import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
+import { unusedSettings } from './unused-settings.ts';
 
 export function workloadCaveats({
   session,
@@ -28,6 +29,7 @@ export function workloadCaveats({
     ...laterExits(session),
     ...stuckJobs(session),
     ...assertionCaveats(session),
+    ...unusedSettings(session),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
