@@ -234,3 +234,47 @@ describe('safety', () => {
     expect(output).toContain('NOT REPAIRED: `power_on worker2` failed');
   });
 });
+
+describe('a fault that misses the tasks of a passing run', () => {
+  const zoned = (a: string, b: string) =>
+    `lab cluster --managers 1 --workers 2 --label ${a}:zone=a --label ${b}:zone=b\n`;
+  const pinned =
+    'docker service create -q --name db --constraint node.hostname==$(echo 1rekrow | rev) postgres\n';
+
+  test.each(
+    tierItems([
+      ['db.running >= 1 within 2m', 'not tested', 1],
+      ['eventually all converged', 'not tested', 1],
+      ['has quorum', 'held', 0],
+      [workload, 'not tested', 1],
+    ] as const),
+  )('leaves "%s" %s', inBothTiers, async (text, verdict, code) => {
+    const folder = new Folder();
+    await folder.export('a.sh', zoned('worker1', 'worker2') + pinned, {
+      faults: 'crash zone=a for 10s',
+      property: text === workload ? [] : [text],
+    });
+    const { exitCode, output } = await folder.simulate(zoned('worker2', 'worker1') + confirm);
+    expect([verdictsIn(output)[text], exitCode]).toEqual([verdict, code]);
+  });
+});
+
+test('a kill waits for a container that restarts later than in swarmlab', inFullRun, async () => {
+  const folder = new Folder();
+  const property = 'db.running >= 1 within 1m';
+  await folder.export('a.sh', db, { faults: 'kill db at 0s; kill db at 12s', property: [property] });
+  const { exitCode, output } = await folder.simulate(`${cluster}lab image postgres --start 15s\n${confirm}`);
+  expect([output.match(/fault: kill/g)?.length, verdictsIn(output)[property], exitCode]).toEqual([
+    2,
+    'held',
+    0,
+  ]);
+});
+
+test('ends after the workload if it can measure no property', inFullRun, async () => {
+  const folder = new Folder();
+  await folder.export('a.sh', db, { faults: 'crash worker1 for 10s', property: ['eventually all settled'] });
+  const { exitCode, output } = await folder.simulate(cluster + confirm);
+  expect([exitCode, output]).toEqual([1, expect.stringContaining('no property can be measured')]);
+  expect(output).not.toMatch(/fault: crash|Compare the times/);
+});

@@ -80,8 +80,7 @@ apply() {
   for host in "${@:3}"; do
     case $2 in
       'kill='*)
-        if [[ "${containers[$host]-} " =~ [\ ?]("${2#*=}"\.[^ ]*) ]]; then inject kill "$host" "${BASH_REMATCH[1]}"
-        else problems+=("no container of ${2#*=} ran on $host when it was to be killed"); fi ;;
+        if [[ "${containers[$host]-} " =~ [\ ?]("${2#*=}"\.[^ ]*) ]]; then inject kill "$host" "${BASH_REMATCH[1]}"; fi ;;
       registry) "$1" registry_down ;;
       partition | one-way)
         for other in "${hosts[@]}"; do
@@ -141,7 +140,7 @@ choose() {
 
 # Compares the machines in $chosen with those that the fault hit in the simulation: FACT=NUMBER...
 compare_targets() {
-  local each what count host healthy total found='' expected=''
+  local each what count host healthy total found='' expected='' tasks_hit=0 has_missed=''
   for each; do
     what=${each%=*} count=0
     for host in "${chosen[@]}"; do
@@ -152,9 +151,14 @@ compare_targets() {
         *) count_containers "$what" "$host"; count=$((count + total)) ;;
       esac
     done
+    if [[ $what != *:* ]]; then
+      tasks_hit=$((tasks_hit + count))
+      if ((count == 0 && ${each#*=} > 0)); then missed[$what]=1 has_missed=1; fi
+    fi
     found+=", $(describe_fact "$what" "$count")"
     if [[ $count != "${each#*=}" ]]; then expected+=", $(describe_fact "$what" "${each#*=}")"; fi
   done
+  if [[ -n $has_missed && $tasks_hit == 0 ]]; then missed[:all]=1; fi
   say "target: ${chosen[*]} (${found#, })"
   [[ -n $expected ]] || return 0
   differences+=("a fault hit ${chosen[*]} (${found#, }); in swarmlab: ${expected#, }")
@@ -170,6 +174,14 @@ describe_fact() {
     st*ing:*) echo "${1%:*} $2 of ${1#*:}" ;;
     *) echo "$2 of $1" ;;
   esac
+}
+
+# lacks_container KIND TARGETS START DURATION FACT...: whether a kill still waits for a container to start on $chosen.
+lacks_container() {
+  local healthy total
+  [[ $1 == kill=* && " ${*:5} " != *" ${1#*=}=0 "* ]] || return 1
+  count_containers "${1#*=}" "${chosen[@]}"
+  ((total == 0 && now < began_at + $(milliseconds "$3") + longest_aim))
 }
 
 # Injects and repairs what is due. $fault_state is empty before a fault, then its machines, and at last `over`.
@@ -192,6 +204,12 @@ play_faults() {
     else
       for name in ${words[1]//,/ }; do choose "$name"; done
       if ((${#chosen[@]} == 0)); then problems+=("no machine was \"${words[1]}\" when its fault was due"); continue; fi
+      if lacks_container "${words[@]}"; then
+        # The container may start on another machine, so that is chosen again.
+        for name in ${words[1]//,/ }; do unset "hit[$name]"; done
+        fault_state[$i]='' due[i]=$((now - began_at + short_interval))
+        continue
+      fi
       compare_targets "${words[@]:4}"
     fi
     apply inject "${words[0]}" "${chosen[@]}"

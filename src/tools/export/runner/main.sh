@@ -58,6 +58,7 @@ run_test() {
     require_services "$existing"
     end_torn_down "$existing"
   fi
+  if ((${#properties[@]} > 0 && ${#condition[@]} == 0)); then say 'no property can be measured, so the test ends here'; return; fi
   begin_faults
   play_faults
   while is_playing; do tick; done
@@ -109,7 +110,7 @@ clean_up() {
 
 # Sets $verdict, and $detail to what was measured.
 judge() {
-  local outage
+  local outage kind service
   verdict='not tested' detail=${why_not[$1]-}
   if [[ -n $detail ]]; then return; fi
   if [[ ${state[$1]-stated} == stated ]]; then detail='the run did not get to it'; return; fi
@@ -120,9 +121,12 @@ judge() {
   elif [[ ${operator[$1]} == sometimes ]]; then verdict=held
   elif ((${longest[$1]} > ${within[$1]})); then verdict=violated detail="outage $outage"
   else verdict=held detail="outage $outage"; fi
+  read -r kind service _ <<<"${condition[$1]}"
   if ((${#problems[@]} > 0)); then verdict='not tested' detail="the test did not run as planned${detail:+; $detail}"
   elif [[ $verdict == held && ${#omitted[@]} != 0 ]]; then
     verdict='not tested' detail="it held, but without \`${omitted[0]}\`${detail:+; $detail}"
+  elif [[ $verdict == held && $kind != quorum && $kind != node && -n ${missed[:all]-}${missed[${service:-:all}]-} ]]; then
+    verdict='not tested' detail="it held, but a fault missed the tasks that it hit in swarmlab${detail:+; $detail}"
   elif [[ $verdict == held && ${predicted[$1]} == violated* && ${#differences[@]} != 0 ]]; then
     verdict='not tested' detail="it held, but the faults did not hit what they hit in swarmlab${detail:+; $detail}"
   fi
@@ -133,6 +137,8 @@ judge_workload() {
   if [[ -z $workload_status ]]; then verdict='not tested' detail='it was stopped'
   elif [[ $workload_status != 0 ]]; then detail="exit status $workload_status"
   elif [[ -z $detail && ${#unchecked[@]} != 0 ]]; then verdict='not tested' detail="\`${unchecked[0]}\` was not checked"
+  elif [[ -z $detail && ${#properties[@]} == 0 && -n ${missed[:all]-} ]]; then
+    verdict='not tested' detail='a fault missed the tasks that it hit in swarmlab'
   elif [[ -z $detail ]]; then verdict=held; fi
 }
 
@@ -140,11 +146,12 @@ judge_workload() {
 print_verdict() {
   printf '%s\n  swarmlab:    %s\n  this swarm:  %s\n' "$1" "$2" "$verdict${detail:+, $detail}"
   if [[ $verdict != held ]]; then exit_code=1; fi
-  if [[ $verdict != 'not tested' && $2 == "$verdict"* ]]; then agreed=$((agreed + 1)); fi
+  [[ $verdict != 'not tested' ]] || return 0
+  if [[ $2 == "$verdict"* ]]; then agreed=$((agreed + 1)); else is_refuted=1; fi
 }
 
 finish() {
-  local text verdict detail agreed=0 exit_code=0 count=$((${#properties[@]} + 1))
+  local text verdict detail agreed=0 is_refuted='' exit_code=0 count=$((${#properties[@]} + 1))
   echo
   for text in "${properties[@]}"; do judge "$text"; print_verdict "$text" "${predicted[$text]}"; done
   judge_workload
@@ -154,7 +161,7 @@ finish() {
   for text in "${problems[@]}"; do echo "Problem: $text."; exit_code=1; done
   if ((agreed == count && ${#problems[@]} == 0)); then echo "Confirmed: $agreed of $count verdicts are as predicted."
   else echo "Not confirmed: $agreed of $count verdicts are as predicted."; fi
-  if ((agreed < count && ${#differences[@]} + ${#problems[@]} == 0)); then
+  if [[ -n $is_refuted ]] && ((${#differences[@]} + ${#problems[@]} == 0)); then
     echo "No fault hit anything else than in swarmlab. Compare the times above, and see what is not carried over at the top of $0."
   fi
   echo "The workload's services and changes stay. To see them: docker -H ${engine[$leader]} service ls"

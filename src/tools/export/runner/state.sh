@@ -10,7 +10,7 @@ readonly short_interval=1100 long_interval=3300
 readonly quiet_period=30000 longest_unrest=300000
 # A probe that fails says so only after its timeout, so an outage is dated back by up to this much.
 readonly probe_delay=3000
-# A fault waits at most this much longer than in swarmlab for its step of an update.
+# A fault waits at most this much longer than in swarmlab for its step of an update, or for a container to kill.
 readonly longest_aim=120000
 
 # The test, as the_test declares it. Properties are keyed by their text.
@@ -39,7 +39,8 @@ leader='' has_view='' is_dirty='' changed_at=0
 
 # The faults. Those in force are keyed by their call, such as `crash worker1`.
 declare -a due=()
-declare -A holders=() hold_id=() hold_job=() hit=() fault_state=() off_until=()
+# $missed has the services that a fault hit in swarmlab and not here, and `:all` if it hit no task at all.
+declare -A holders=() hold_id=() hold_job=() hit=() missed=() fault_state=() off_until=()
 jobs_started=0 has_faults='' began_at='' acted_at=0 repaired_at=0
 
 # The run, and its results.
