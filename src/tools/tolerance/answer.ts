@@ -16,7 +16,7 @@ import { readRunName } from '../sweep/run-name.ts';
 import { compareSets, type PropertyPlan, type SearchPlan, workloadProperty } from './plan.ts';
 import { propertyAnswer, replayLine, sentence } from './property-answer.ts';
 import { withRaceRepeats } from './race-repeats.ts';
-import type { Answer, FileTolerance, ToleranceReport } from './result.ts';
+import type { Answer, FailureSet, FileTolerance, ToleranceReport } from './result.ts';
 import { isSkipped, judgeRuns } from './set-judgement.ts';
 import { bailNote } from './text.ts';
 
@@ -85,7 +85,12 @@ export function answerOf(
   const neededSets = allSets.filter(({ set }) =>
     properties.some((each) => !isSkipped(set, each.minimalFailures)),
   );
-  const untried = neededSets.flatMap(({ set, runs }) => (runs.every(({ outcome }) => outcome) ? [] : [set]));
+  // One run settles a set that fails, even if `--bail` has cancelled its other runs.
+  const hasFailed = (set: FailureSet): boolean =>
+    properties.some(({ minimalFailures }) => minimalFailures.some((each) => each.join() === set.join()));
+  const untried = neededSets.flatMap(({ set, runs }) =>
+    runs.every(({ outcome }) => outcome) || hasFailed(set) ? [] : [set],
+  );
   const nearMissSets = answers.flatMap((each) => each.nearMisses);
   const runs = [
     ...neededSets.flatMap((each) => each.runs),

@@ -1,16 +1,22 @@
 // The steps of a run. generated-steps.slow.test.ts and included.slow.test.ts check their facts.
 
 import { assert, expect, test } from 'vitest';
+import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import type { WorldSource } from '../../../src/apps/web/protocol.ts';
 import { Branches } from '../../../src/apps/web/worker/branches.ts';
 import { stepsOfShown } from '../../../src/apps/web/worker/steps.ts';
 import { openWorld, runOf } from '../../../src/apps/web/worker/worlds.ts';
 import { subjectLine } from '../../../src/lab/observe/view-model/subject.ts';
+import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { chapterTexts } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
 import { stepTexts } from '../../../src/tools/chapters/catalogue/en/steps.ts';
 import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
-import { machinesOf, type Step } from '../../../src/tools/chapters/steps/step.ts';
+import { machinesOf, printedBy, type Step } from '../../../src/tools/chapters/steps/step.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { temporaryFolder } from '../tolerance/files.ts';
 import { storyOf } from './story.ts';
+
+const { write } = temporaryFolder();
 
 async function stepsIn(
   source: Exclude<WorldSource, { kind: 'live' }>,
@@ -223,4 +229,22 @@ test('failed commands and results have no password that a report would hide', as
   expect(steps.filter(({ event }) => event.what === 'result').length).toBeGreaterThanOrEqual(3);
   expect(shown).toContain('"output":"DB_PASSWORD=redacted');
   expect(shown).not.toMatch(/Vt4gH2jKl6Qz|Qz7Lm2Xc9Rt4|Hs8Kd3Wq7Zp1Vb5n/);
+});
+
+test('the last step of a scenario that throws says that it has failed, and why', async () => {
+  const file = write(
+    'a.mjs',
+    "export default { title: 't', cluster: { managers: 1 }, script() { throw new Error('no such thing'); } };",
+  );
+  let text = '';
+  await captured(async () => {
+    ({ text } = await recordFile(file));
+    return 0;
+  });
+  const end = (await stepsIn({ kind: 'plan', plan: readPlan(text) })).at(-1);
+  assert(end !== undefined);
+  expect(sentenceOf(end, { ...stepTexts, chapters: chapterTexts })).toBe(
+    'The run has failed, and ends here.',
+  );
+  expect(printedBy(end.event)).toContain('no such thing');
 });

@@ -146,6 +146,14 @@ test('a tolerance search claims nothing for other properties and later files', a
   );
 });
 
+test('a set that has failed is not listed as untried, although it lacks its other seeds', async () => {
+  const { out } = await swarmlab(`tolerance pinned.sh ${search.replace('--seeds 1', '--seeds 1..3')}`);
+  const [{ minimalFailures, notes }] = JSON.parse(out).files;
+  expect(minimalFailures).toEqual([['worker2']]);
+  expect(notes[0]).toMatch(/^Not tried: /);
+  expect(notes[0]).not.toMatch(/[( ]worker2[,)]/);
+});
+
 test('a set that is larger than --require does not stop the search', async () => {
   const { code, out } = await swarmlab(`tolerance two.sh ${search} --require 1`);
   expect([code, JSON.parse(out)]).toMatchObject([0, { tolerates: 1, complete: true }]);

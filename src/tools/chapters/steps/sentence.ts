@@ -91,8 +91,9 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'violated':
       return t.violated(event.property);
     case 'start':
+      return t.start;
     case 'end':
-      return t[event.what];
+      return event.failures.length === 0 ? t.end : t.failedEnd;
     default:
       return timelineSentences(event, machines, t);
   }

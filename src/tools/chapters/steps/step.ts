@@ -155,7 +155,9 @@ type NarrationEvent =
       | /** An `opening` is the caption at the start of its chapter, before what it describes has happened. */
       ({ readonly what: 'opening' | 'caption' } & Pick<Caption, 'text' | 'zh'>)
       | { readonly what: 'violated'; readonly property: string }
-      | { readonly what: 'start' | 'end' }
+      | { readonly what: 'start' }
+      /** `failures` says why the run has failed, if it has. */
+      | { readonly what: 'end'; readonly failures: readonly string[] }
     ));
 
 export type TaskEvent = ServiceEvent & TaskChange;
@@ -180,6 +182,7 @@ const maxNote = 200;
 /** The text that an event shows in place of a picture. */
 export function printedBy(event: StepEvent): string | undefined {
   if (event.what === 'result') return `$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`;
+  if (event.what === 'end' && event.failures.length > 0) return event.failures.join('\n');
   return event.what === 'note' && event.text.length > maxNote ? event.text : undefined;
 }
 

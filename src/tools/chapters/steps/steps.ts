@@ -37,11 +37,12 @@ export function stepsOf(
     .filter(({ length }) => length > 0);
   const parts = [...told, ...untold];
   if (chapters.length === 0) parts[0] = [single({ what: 'start', at: from }, []), ...(parts[0] ?? [])];
+  const failures = chapters.flatMap(({ checks }) => checks.flatMap(({ text, held }) => (held ? [] : text)));
   const all = [
     ...parts.flatMap((steps, chapter) =>
       steps.map((step) => ({ ...step, chapter, subjects: existingSubjects(step, events) })),
     ),
-    { ...single({ what: 'end', at: to }, []), chapter: parts.length - 1 },
+    { ...single({ what: 'end', at: to, failures }, []), chapter: parts.length - 1 },
   ];
   return withCommands(all, events, writes);
 }

@@ -28,7 +28,8 @@ const maxManagers = 7;
 export function Picture(props: PictureProps): JSX.Element {
   const { event } = props.step;
   const printed = printedBy(event);
-  const look = `printed ${event.what === 'result' && event.hasFailed ? 'failed' : ''}`;
+  // The last step prints something only if the run has failed.
+  const look = `printed ${event.what === 'end' || (event.what === 'result' && event.hasFailed) ? 'failed' : ''}`;
   // A table is set small enough that its rows do not wrap.
   const widths = event.what === 'result' ? event.output.split('\n').map((row) => row.trimEnd().length) : [];
   const style = { '--letters': Math.max(100, ...widths) };

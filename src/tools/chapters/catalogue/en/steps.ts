@@ -73,6 +73,7 @@ export const stepTexts = {
     [...sentences, ...(others > 0 ? [`(And ${count(others, 'more event')}.)`] : [])].join(' '),
   start: 'This is the swarm at the start.',
   end: 'The run ends here. What if something else had happened?',
+  failedEnd: 'The run has failed, and ends here.',
   violated: (property: string) => `The property “${property}” is violated.`,
   result: (hasFailed: boolean, machine = ''): string =>
     hasFailed ? `This command fails${machine && ` on ${machine}`}.` : 'A command prints its result.',

@@ -54,6 +54,7 @@ export const stepTexts: StepTexts = {
   sentences: (sentences, others) => sentences.join('') + (others > 0 ? `（另有 ${others} 个事件。）` : ''),
   start: '这是开始时的集群。',
   end: '运行到此结束。如果当时发生了别的事呢？',
+  failedEnd: '运行失败，到此结束。',
   violated: (property) => `性质“${property}”被违反。`,
   result: (hasFailed, machine = '') =>
     hasFailed ? `这条命令${machine && `在 ${machine} 上`}失败了。` : '一条命令输出了结果。',
