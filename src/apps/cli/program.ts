@@ -530,6 +530,9 @@ export async function runProgram(given: readonly string[], steps: StepOptions = 
 async function runCommandLine(): Promise<number> {
   try {
     const lang = (['en', 'zh'] as const).find((each) => args.join('=') === `--lang=${each}`);
+    const [file, extension] = /^[^-].*\.(\w+)$/.exec(args[0] ?? '') ?? [];
+    const command = extension === 'yml' || extension === 'yaml' ? 'check' : 'run';
+    if (file !== undefined) program.showHelpAfterError(`(did you mean \`swarmlab ${command} ${file}\`?)`);
     if (args.length === 0 || lang) {
       allowClosedOutput();
       exitCode = await (await import('./tour.ts')).tourCommand({ ...(lang && { lang }) });

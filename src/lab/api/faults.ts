@@ -24,6 +24,10 @@ export class LabFaults extends Waiter {
 
   /** Powers machines on after a boot time: `lab.boot('40s', 'worker1')`. Returns without advancing time. */
   boot<T extends string>(time: Duration<T>, ...hosts: string[]): void {
+    if (this.driver.session.swarm.machines.some(({ name }) => name === time))
+      throw new ScenarioFailure(
+        `lab.boot takes a boot time first: to turn ${time} on now, write lab.restart('${time}')`,
+      );
     if (time !== undefined) duration('the boot time', time);
     this.driver.call(machine.restart, hosts, time);
   }

@@ -206,6 +206,17 @@ export function nearestWord(typed: string, known: readonly string[]): string | u
   return near[0]?.word;
 }
 
+/** What users guess for the commands that turn machines on and off. */
+const guessedCommands = { restart: /^(?:start|boot|power-?on)$/i, crash: /^(?:stop|power-?off)$/i };
+
+/** The `lab` command or method that a user has probably meant. */
+export function meantCommand(typed: string, known: readonly string[]): string | undefined {
+  return (
+    Object.entries(guessedCommands).find(([, guesses]) => guesses.test(typed))?.[0] ??
+    nearestWord(typed, known)
+  );
+}
+
 /** The edit distance, in which swapping two neighbouring letters counts as one edit. */
 export function editDistance(from: string, to: string): number {
   let before: readonly number[] = [];

@@ -9,7 +9,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { MalformedCondition, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
-import { nearestWord } from '../base/validate.ts';
+import { meantCommand, nearestWord } from '../base/validate.ts';
 import { alignedLines } from '../base/wrap.ts';
 import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
@@ -86,11 +86,16 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     if (word === 'help' && more.length > 0)
       return yield* lab([...words.slice(0, -rest.length), ...more, '--help'], session, terminal);
     const wantsHelp = word === '' || word === '--help' || word === 'help' || word === '-h';
+    const names = labCommands.map(({ name }) => name);
+    const meant =
+      command === undefined
+        ? (nearestWord(word, [expect.name, property.name]) ?? meantCommand(word, names))
+        : undefined;
+    const advice = meant === undefined ? `run '${path} --help' for a list` : `did you mean "lab ${meant}"?`;
     if (wantsHelp) terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
-    else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
+    else terminal.err(`lab: unknown command: ${path} ${word}; ${advice}\n`);
     // A check that never ran must not let the run pass.
-    const meant = command === undefined ? nearestWord(word, [expect.name, property.name]) : undefined;
-    if (meant !== undefined) {
+    if (meant === expect.name || meant === property.name) {
       const problem = `"lab ${word}" is no command; did you mean "lab ${meant}"?`;
       terminal.onLabError?.(new MalformedCondition(problem));
       if (terminal.rejectWrite === undefined)
@@ -175,7 +180,19 @@ function parseWithAliases(words: readonly string[], flags: readonly LabFlag[], h
     const name = flags.find(({ aliases }) => aliases?.includes(written))?.name ?? written;
     given.set(name, [...(given.get(name) ?? []), ...values]);
   }
-  return { ...parsed, given };
+  return { ...parsed, given, failure: parsed.failure && parsed.failure + flagAdvice(parsed.failure, flags) };
+}
+
+/** @param failure the error of Docker's flag parser */
+function flagAdvice(failure: string, flags: readonly LabFlag[]): string {
+  const [, typed] = /^unknown flag: --(.+)/.exec(failure) ?? [];
+  const meant =
+    typed &&
+    nearestWord(
+      typed,
+      flags.map(({ name }) => name),
+    );
+  return meant ? ` (did you mean --${meant}?)` : '';
 }
 
 /** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */

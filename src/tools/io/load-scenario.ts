@@ -16,7 +16,9 @@ export function loadScenarios(file: string): readonly Scenario[] {
     throw new ScenarioFailure(`${file}: there is no such file`);
   }
   if (!/\.[cm]?[jt]s$/.test(path)) {
-    const remedy = /\.[cm]?[jt]s$/i.test(path) ? ': write the extension in lower case' : '';
+    const remedy = /\.[cm]?[jt]s$/i.test(path)
+      ? ': write the extension in lower case'
+      : ', and a bash script ends in .sh or starts with #!/bin/bash';
     throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module${remedy}`);
   }
   let module: unknown;
@@ -26,7 +28,7 @@ export function loadScenarios(file: string): readonly Scenario[] {
     Error.stackTraceLimit = Math.max(stackTraceLimit, 50);
     module = load(path);
   } catch (error) {
-    throw new ScenarioFailure(loadFailure(file, path, error));
+    throw new ScenarioFailure(testFileProblem(file, path) ?? loadFailure(file, path, error));
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
   }
@@ -39,6 +41,12 @@ export function loadScenarios(file: string): readonly Scenario[] {
   throw new ScenarioFailure(
     `${file}: does not export a scenario: its default export must be an object with title (text), cluster (object) and script (function), or an array of them`,
   );
+}
+
+/** vitest cannot be imported outside its own runner, and its error is about module formats. */
+function testFileProblem(file: string, path: string): string | undefined {
+  if (!/^[^/*\n]*\bfrom ['"]vitest['"]/m.test(readFileSync(path, 'utf8'))) return undefined;
+  return `${file}: it imports vitest, so it is a test and not a scenario: run it with \`npx vitest run ${file}\``;
 }
 
 /** Checks for a byte order mark. */

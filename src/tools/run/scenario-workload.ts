@@ -8,6 +8,7 @@ import { isError } from '../../lab/base/is-error.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import {
   discardIfPromise,
+  meantCommand,
   nonNegativeDuration,
   nonNegativeNumber,
   options,
@@ -90,7 +91,7 @@ function runScript(
     const location = locate(isError(cause) ? cause.stack : undefined);
     return {
       exitCode: 1,
-      message: failureText(cause, session.swarm.world),
+      message: failureText(cause, session.swarm.world) + methodAdvice(cause, lab),
       location,
       wasStopped: true,
       cause,
@@ -100,6 +101,15 @@ function runScript(
     Error.stackTraceLimit = stackTraceLimit;
     isRunning = false;
   }
+}
+
+/** Reads the error of JavaScript, because a lab that had the guessed methods would mislead feature detection. */
+function methodAdvice(error: unknown, lab: object): string {
+  const [, typed] = (isError(error) && /^lab\.(\w+) is not a function/.exec(error.message)) || [];
+  const namesOf = (part: object | null): readonly string[] =>
+    part === null ? [] : [...Object.getOwnPropertyNames(part), ...namesOf(Object.getPrototypeOf(part))];
+  const meant = typed && !(typed in lab) && meantCommand(typed, namesOf(lab));
+  return meant ? `; did you mean lab.${meant}?` : '';
 }
 
 /** Rejects a return value which shows that the script has not done what its author meant. */

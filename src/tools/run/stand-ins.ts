@@ -11,6 +11,7 @@ import type { Place } from '../../lab/bash/status-causes.ts';
 import { AbsentKeyboard, Printer, TextInput } from '../../lab/bash/streams.ts';
 import { parseScript } from '../../lab/bash/syntax.ts';
 import type { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
+import { lacksLab } from '../../lab/shell/programs/out-of-scope.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { splitPair } from '../../simulation/model/labels.ts';
 import type { Omission } from '../../simulation/model/not-simulated.ts';
@@ -191,6 +192,7 @@ function matches({ program, args }: StandIn, [name = '', ...given]: readonly str
 
 /** The stand-in to suggest. For docker, openssl and curl it is narrow, so their other uses keep working. */
 function advisedFor([name, ...args]: readonly string[], { subject = '' }: Omission): string | undefined {
+  if (lacksLab(subject)) return undefined;
   if (name === 'which') return args.at(-1);
   if (name !== undefined && httpClients.includes(name))
     return [name, ...args.flatMap((arg) => hostOf(arg) ?? (isUrlOf(subject, arg, name) ? subject : []))].join(

@@ -92,7 +92,11 @@ const failures: readonly (readonly [name: string, text: string, message: string]
     ': does not export a scenario: its default export must be an object with title (text), cluster (object) and script (function), or an array of them',
   ],
   ['upper.TS', '', ': a scenario is a .ts or .js module: write the extension in lower case'],
-  ['text.md', '# no module\n', ': a scenario is a .ts or .js module'],
+  [
+    'text.md',
+    '# no module\n',
+    ': a scenario is a .ts or .js module, and a bash script ends in .sh or starts with #!/bin/bash',
+  ],
 ];
 
 // In a separate process, because vitest rewrites stack traces.

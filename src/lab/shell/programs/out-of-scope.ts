@@ -2,6 +2,7 @@
 
 import type { Omission } from '../../../simulation/model/not-simulated.ts';
 import type { ShellProgram } from '../../bash/shell.ts';
+import { labCommands } from '../../commands/lab.ts';
 import type { ProgramContext } from '../program-context.ts';
 
 /** For a program that has no remedy of its own. */
@@ -80,7 +81,16 @@ const remedies: readonly (readonly [names: string, reason: Omission])[] = [
 
 /** Explains a command that is not installed. It is not in `/usr/bin`, so that `command -v git` stays false. */
 export function whyNotInstalled(name: string): Omission | undefined {
+  if (lacksLab(name)) return { what: 'command not found', remedy: `write \`lab ${name}\`` };
   return remedies.find(([names]) => names.split(' ').includes(name))?.[1];
+}
+
+/** Whether a missing program is a `lab` command without the word `lab`. `node` is more likely Node.js. */
+export function lacksLab(program: string): boolean {
+  return (
+    program !== 'node' &&
+    labCommands.some(({ name, aliases }) => name === program || aliases?.includes(program))
+  );
 }
 
 /** They fail where a user types. In a script they succeed, because provisioning scripts rely on that. */
