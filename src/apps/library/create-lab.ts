@@ -31,6 +31,7 @@ import { reviewSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { type CallHooks, withBoundary } from './boundary.ts';
 import { LabErrors } from './errors.ts';
+import { type OpenLab, watchFinish } from './forgotten-finish.ts';
 import { printNewCaveats } from './review-text.ts';
 import { watchVerdicts } from './unfinished.ts';
 
@@ -122,11 +123,23 @@ export function startLab(
   Error.captureStackTrace?.(creation, entry);
   // The passwords of one lab must not mask the text of another.
   const withOwnValues = separateValues(/* isClone */ original !== undefined);
-  const { lab, clone, ...hooks } = withOwnValues(() => assembleLab(given, creation, readProject, original));
+  const noteOpenLab = watchFinish(creation);
+  const assembled = withOwnValues(() => assembleLab(given, readProject, original));
+  const { lab, clone, onError } = assembled;
+  const noteVerdicts = watchVerdicts(assembled.properties, creation);
+  const open: OpenLab = {
+    finishCopy: () => withOwnValues(assembled.finishCopy),
+    finishItself: () => withOwnValues(assembled.finishItself),
+  };
+  const onEnd = (): void => {
+    const isOpen = noteVerdicts(assembled.owesVerdicts());
+    noteOpenLab(isOpen && original === undefined && !assembled.hasJustThrown() ? open : undefined);
+  };
+  withOwnValues(onEnd);
   const whole: CreatedLab = Object.assign(lab, {
     clone: (cloneOptions: CloneOptions = {}) => clone(cloneOptions, created.clone),
   });
-  const created: CreatedLab = withBoundary(whole, { ...hooks, around: withOwnValues, onInnerCall });
+  const created: CreatedLab = withBoundary(whole, { onError, onEnd, around: withOwnValues, onInnerCall });
   const { finish } = lab;
   lab.finish = () => {
     const outcome = finish();
@@ -155,14 +168,17 @@ interface Original {
   readonly copyInto: (session: Session, lab: Lab) => void;
 }
 
-interface AssembledLab extends Pick<CallHooks, 'onError' | 'onEnd'> {
+interface AssembledLab extends OpenLab, Pick<CallHooks, 'onError'> {
   readonly lab: Lab & Pick<CreatedLab, 'finish'>;
   readonly clone: (given: CloneOptions, entry: () => CreatedLab) => CreatedLab;
+  readonly properties: Session['properties'];
+  readonly owesVerdicts: () => boolean;
+  /** Whether nothing has happened since a call threw. A test that expects the error may never reach its `finish`. */
+  readonly hasJustThrown: () => boolean;
 }
 
 function assembleLab(
   given: LabOptions,
-  creation: Error,
   readProject: ProjectReader | undefined,
   original: Original | undefined,
 ): AssembledLab {
@@ -226,27 +242,40 @@ function assembleLab(
   // A lab that does nothing after it was cloned has left the verdicts to its clone.
   const progress = (): string => `${session.swarm.world.digest} ${session.properties.results.length}`;
   let clonedAt: string | undefined;
+  let thrownAt: string | undefined;
+  // The first world of the clone is replaced at once, so it is as small as possible.
+  const settings = { managers: 1, invariants, accept, ...(limits && { limits }) };
+  const sameProject = project && (() => ({ ...project, enter: () => guesses ?? [] }));
+  const asOriginal = (newSeed?: Seed): Original => ({
+    errors,
+    copyInto: (newSession, newLab) => {
+      cloneSession(session, newSession, newSeed?.toString());
+      Lab.continueFrom(lab, newLab);
+    },
+  });
   const clone: AssembledLab['clone'] = (cloneOptions, entry) => {
     checkClone('clone', cloneOptions);
     requireRunning();
-    const copyInto: Original['copyInto'] = (newSession, newLab) => {
-      cloneSession(session, newSession, cloneOptions.seed?.toString());
-      Lab.continueFrom(lab, newLab);
-    };
-    // The first world of the clone is replaced at once, so it is as small as possible.
-    const settings = { managers: 1, invariants, accept, ...(limits && { limits }) };
-    const sameProject = project && (() => ({ ...project, enter: () => guesses ?? [] }));
-    const cloned = startLab(settings, entry, sameProject, { errors, copyInto });
+    const cloned = startLab(settings, entry, sameProject, asOriginal(cloneOptions.seed));
     clonedAt = progress();
     return cloned;
   };
-  const noteVerdicts = watchVerdicts(session.properties, creation);
-  const onEnd = (): void => noteVerdicts(isRunning && (clonedAt === undefined || clonedAt !== progress()));
-  onEnd();
   return {
     lab: Object.assign(lab, { finish }),
     clone,
-    onError: (error) => errors.complete(error),
-    onEnd,
+    properties: session.properties,
+    owesVerdicts: () => isRunning && (clonedAt === undefined || clonedAt !== progress()),
+    hasJustThrown: () => thrownAt !== undefined && thrownAt === progress(),
+    finishCopy: () => assembleLab(settings, sameProject, asOriginal()).finishItself(),
+    // The lab stays usable, because the teardown of a fixture may come later.
+    finishItself: () => {
+      endRun();
+      const isViolated = session.properties.failures.some(({ verdict }) => verdict !== 'not tested');
+      return isViolated ? errors.ofRun().message : undefined;
+    },
+    onError: (error) => {
+      thrownAt = progress();
+      errors.complete(error);
+    },
   };
 }

@@ -16,15 +16,15 @@ const maxWarnings = 10;
 
 /**
  * @param creation an error whose first frame is the call of `createLab` or `clone`
- * @returns a function to call whenever the properties may have changed
+ * @returns a function to call whenever the properties may have changed. It returns whether one is open
  */
-export function watchVerdicts(properties: Properties, creation: Error): (isRunning: boolean) => void {
+export function watchVerdicts(properties: Properties, creation: Error): (isRunning: boolean) => boolean {
   let openCount = 0;
   let warning: string | undefined;
   return (isRunning) => {
     const open =
       isRunning && !properties.hasFailed ? properties.results.filter(({ isJudged }) => !isJudged) : [];
-    if (open.length === openCount) return;
+    if (open.length === openCount) return openCount > 0;
     openCount = open.length;
     if (warning !== undefined) count(warning, -1);
     warning =
@@ -35,11 +35,17 @@ export function watchVerdicts(properties: Properties, creation: Error): (isRunni
             creation,
           );
     if (warning !== undefined) count(warning, 1);
+    return openCount > 0;
   };
 }
 
-function warningOf(properties: readonly string[], { stack = '' }: Error): string {
-  const place = /^\s+at (?:.*? \()?(.*?)\)?$/m.exec(stack)?.[1] ?? 'createLab';
+/** The file, line and column of a frame of an error's stack. */
+export function placeOf({ stack = '' }: Error, frame = 0): string {
+  return [...stack.matchAll(/^\s+at (?:.*? \()?(.*?)\)?$/gm)][frame]?.[1] ?? 'swarmlab';
+}
+
+function warningOf(properties: readonly string[], creation: Error): string {
+  const place = placeOf(creation);
   return masked(`${place}: ${listOf(properties, maxNamed)} got no verdict: end the test with lab.finish()`);
 }
 

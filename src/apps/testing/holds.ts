@@ -132,9 +132,13 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     (plan: TestPlan) => awaitedTest('holds(...)', () => tests.assertOne(plan)),
     {
       assert: (...args: Parameters<PlanTests['assert']>) =>
-        awaitedTest('holds(...).assert', () => tests.assert(...args)),
+        awaitedTest('holds(...).assert', () => tests.assert(...args), args[1]?.signal),
       assertEveryRequest: (...args: Parameters<PlanTests['assertEveryRequest']>) =>
-        awaitedTest('holds(...).assertEveryRequest', () => tests.assertEveryRequest(...args)),
+        awaitedTest(
+          'holds(...).assertEveryRequest',
+          () => tests.assertEveryRequest(...args),
+          args[1]?.signal,
+        ),
     },
   );
   const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
