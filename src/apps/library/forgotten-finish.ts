@@ -18,7 +18,7 @@ export interface OpenLab {
 /** The labs with open properties that are still in memory, the least recently used first. */
 const kept = new Map<symbol, OpenLab>();
 /** So that a loop in one test does not fill the memory. */
-const maxKept = 8;
+const maxKept = 4;
 /** The lab whose invariants and listeners run after its test. */
 let finishing: symbol | undefined;
 

@@ -52,7 +52,7 @@ function testRunner(): TestRunner | undefined {
 }
 
 interface VitestTask {
-  readonly file: object;
+  readonly file: { readonly filepath: string };
   readonly result?: { readonly state: string };
   readonly context?: { onTestFinished(listener: () => void, timeout: number): void };
 }
@@ -62,22 +62,35 @@ interface VitestWorker {
   readonly config: { readonly sequence: { readonly hooks: string } };
 }
 
+type HooksOf = (file: VitestTask['file']) => { readonly afterAll: (() => void)[] } | undefined;
+
 interface VitestExports {
-  readonly TestRunner?: { getSuiteHooks(file: object): { readonly afterAll: (() => void)[] } | undefined };
+  readonly TestRunner?: { readonly getSuiteHooks: HooksOf };
   readonly beforeAll: (listener: () => void) => void;
 }
+
+/** Before version 4.1, Vitest exports this function from another entry point. */
+const oldHooksOf: HooksOf = (file) => {
+  try {
+    return process
+      .getBuiltinModule('node:module')
+      .createRequire(file.filepath)('vitest/suite')
+      .getHooks(file);
+  } catch {
+    return undefined;
+  }
+};
 
 function vitest(): TestRunner | undefined {
   const worker: VitestWorker | undefined = Reflect.get(globalThis, '__vitest_worker__');
   const api: VitestExports | undefined = Reflect.get(globalThis, '__vitest_index__');
   const task = worker?.current;
-  if (task === undefined) return undefined;
+  if (task === undefined || api === undefined) return undefined;
+  const hooksOf = api.TestRunner?.getSuiteHooks ?? oldHooksOf;
   const atFileEnd: TestRunner['atFileEnd'] = (listener) => {
-    const hooks = api?.TestRunner?.getSuiteHooks(task.file)?.afterAll;
-    // Before version 4.1, Vitest does not export `TestRunner`, but reports an error of a worker's cleanup.
-    if (api?.TestRunner === undefined) atProgramEnd(listener);
+    const hooks = hooksOf(task.file)?.afterAll;
     // A file has no hooks while its tests are collected.
-    else if (hooks === undefined) api.beforeAll(() => atFileEnd(listener));
+    if (hooks === undefined) api.beforeAll(() => atFileEnd(listener));
     // The user's hooks may finish a lab, so this one must be the last. By default, they run in reverse order.
     else if (worker?.config.sequence.hooks === 'stack') hooks.unshift(listener);
     else hooks.push(() => void hooks.push(listener));

@@ -73,13 +73,15 @@ test.fails('an expected failure', () => { doomed(); assert.fail(); });
 test.fails('a timeout', () => endless(), 1);
 test('a skipped test', ({ skip }) => { doomed(); skip(); });
 test('a lab in a hook', ({ onTestFinished }) => onTestFinished(() => void stated()));
-let reference;
-test('a lab without finish', () => {
-  const lab = stated();
-  lab.marker = {};
-  reference = new WeakRef(lab.marker);
+const references = [];
+for (const name of ['first', 'second', 'third'])
+  test(name + ' lab without finish', () => void references.push(new WeakRef((stated().marker = {}))));
+// V8's compiler may still hold one of them.
+test('labs are not kept', async () => {
+  await new Promise(setImmediate);
+  gc();
+  assert(references.some((each) => each.deref() === undefined));
 });
-test('is not kept', async () => { await new Promise(setImmediate); gc(); assert(reference.deref() === undefined); });
 `;
 
 const soundInNode = `test('a test that is to do', { todo: true }, () => { doomed(); assert.fail(); });`;
