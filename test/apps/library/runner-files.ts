@@ -87,7 +87,7 @@ test('labs are not kept', async () => {
 const soundInNode = `test('a test that is to do', { todo: true }, () => { doomed(); assert.fail(); });`;
 
 const lacksFinish = /\.mjs:\d+:\d+: the test lacks lab\.finish\(\), which would have thrown:\s.*is violated/;
-const lacksAwait = /\.mjs:\d+:\d+: the test file has ended before the verdict of .*: add await/;
+const lacksAwait = /\.m?js:\d+:\d+: the test file has ended before the verdict of .*: add await/;
 
 interface UserFile {
   readonly code: string;
@@ -112,7 +112,7 @@ const labFiles: Record<string, UserFile> = {
     error: lacksFinish,
   },
   sync: {
-    code: "test('it', () => fc.assert(fc.property(swarms, holds(property))));",
+    code: "test('it', () => fc.assert(fc.property(swarms, holds(property)), { includeErrorInReport: true }));",
     error: /fc\.property cannot wait for holds\(\.\.\.\): use fc\.asyncProperty/,
   },
 };
