@@ -8,11 +8,14 @@ import { argumentsFor, durable, env } from './raft-signatures.ts';
 
 const functions = Object.entries(raft).filter(([, value]) => typeof value === 'function');
 
+/** Their last argument may be anything: the context of a read, and a truth value. */
+const lenient = ['readIndex', 'reportSnapshot'];
+
 test.each(functions.map(([name]) => name))('%s refuses a wrong argument, and changes nothing', (name) => {
   const node = raft.restart<string, string>(durable, env);
   const [before, valid] = [structuredClone(node), argumentsFor(node)[name]];
   expect(valid).toBeDefined();
-  for (const [i, right] of valid?.entries() ?? [])
+  for (const [i, right] of valid?.slice(0, lenient.includes(name) ? -1 : undefined).entries() ?? [])
     for (const wrong of strangers.filter(
       (each) => typeof each === 'object' || typeof each !== typeof right,
     )) {
