@@ -5,11 +5,13 @@ import { type DataTest, DataWatcher } from '../../lab/explain/future/data-use.ts
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { runAhead } from '../../lab/explain/future/look-ahead.ts';
 import { longestTrial, standingOf } from '../../lab/explain/future/standing.ts';
-import { Quiescence } from '../../lab/observe/quiescence.ts';
+import { causeOf } from '../../lab/observe/cause/cause-of.ts';
+import { isUpdating, Quiescence } from '../../lab/observe/quiescence.ts';
 import { copySession } from '../../lab/operations/clone.ts';
 import { expectCondition } from '../../lab/operations/conditions.ts';
 import { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { profileOf } from '../project/services/images.ts';
 import { storageOf } from '../project/services/storage.ts';
 import type { CheckedRun } from '../run/check-test.ts';
@@ -18,9 +20,13 @@ import { repairAll } from './follower.ts';
 
 interface Observation {
   data: DataWatcher;
+  /** The services whose update has found no room for a new task, although no machine was missing. */
+  readonly stalled: Set<string>;
   /** Repeats the failed check in a copy of its moment, once that has settled. */
   holdsLater?: () => boolean;
 }
+
+const updateInterval = 5 * second;
 
 const observations = new WeakMap<Session, Observation>();
 
@@ -32,10 +38,15 @@ const holdsData: DataTest = ({ task }, mount) => {
 
 /** @param check the place of the check that has failed without a change */
 export function observe(session: Session, check: string | undefined): void {
-  const observation: Observation = { data: new DataWatcher(session.swarm.world, holdsData) };
+  const observation: Observation = {
+    data: new DataWatcher(session.swarm.world, holdsData),
+    stalled: new Set(),
+  };
   observations.set(session, observation);
+  watchUpdates(session.swarm, observation.stalled);
   session.onWorldReplaced(() => {
     observation.data = new DataWatcher(session.swarm.world, holdsData);
+    watchUpdates(session.swarm, observation.stalled);
   });
   if (check === undefined) return;
   beforeCheckAt(check, session, 'last', (words, isNegated) => {
@@ -52,6 +63,23 @@ export function observe(session: Session, check: string | undefined): void {
       }
     };
     return undefined;
+  });
+}
+
+/** A later rollback would hide such an update from the end of the run. */
+function watchUpdates(swarm: Swarm, stalled: Set<string>): void {
+  let readAt = 0;
+  swarm.watch({
+    handled: () => {
+      if (swarm.world.now < readAt + updateInterval) return;
+      readAt = swarm.world.now;
+      for (const { spec } of swarm.state()?.list('service').filter(isUpdating) ?? []) {
+        const cause = causeOf(swarm, { service: spec.name, about: 'update' });
+        const obstacle = cause?.kind === 'shortfall' ? cause.obstacle : undefined;
+        if (obstacle?.kind === 'no node' && obstacle.isBesideOldTask && obstacle.outages.length === 0)
+          stalled.add(spec.name);
+      }
+    },
   });
 }
 
@@ -75,6 +103,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
       ...checked.failed.map(({ location, line }) => location ?? line),
       // A script may have handled the timeout.
       ...waits.map(({ place }) => `${place?.file}: wait in line ${place?.line}`),
+      ...(observations.get(session)?.stalled ?? []),
     ],
     hasPassingCheck: observations.get(session)?.holdsLater?.() === false,
   };

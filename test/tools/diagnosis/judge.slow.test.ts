@@ -129,3 +129,15 @@ test('data is also judged in the runs of a test that have not failed', async () 
   expect(await verdictOn(lines, changes)).toBe('remedy');
   expect(await verdictOn(lines, changes, ['1', '2'])).toBe('data left');
 });
+
+test('an update finds no room, although a rollback ends it before the end of the test', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 1; lab image web:2 --start 30s',
+    `${create} web --replicas 2 --rollback-order start-first web:1`,
+    "lab property 'web.running >= 2 within 10s'",
+    'docker service update -d --image web:2 web; sleep 20; docker service rollback -d web; sleep 60',
+  ];
+  const startFirst = edits.update({ order: 'start-first' });
+  expect(await verdictOn(lines, edit('web', startFirst, edits.replicasPerNode(1)))).toBe('failed command');
+  expect(await verdictOn(lines, edit('web', startFirst))).toBe('remedy');
+});

@@ -9,7 +9,7 @@ export interface Aftermath {
   readonly data: readonly DataUse[];
   /** The services, once the swarm has had the time to settle. */
   readonly services?: readonly Standing[];
-  /** The places of the commands that have failed, and of the waits that have timed out. */
+  /** The places of the commands that have failed and of the waits that have timed out, and the updates without room. */
   readonly failures?: readonly string[];
   /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
   readonly hasPassingCheck?: boolean;
