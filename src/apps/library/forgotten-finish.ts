@@ -5,7 +5,7 @@
 // A lab that cannot be copied, because it has an invariant for example, is itself finished when the file ends.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { atTestEnd, checkAtFileEnd, withdrawCheck } from './test-runner.ts';
+import { atTestEnd, checkAtFileEnd, withdrawCheck } from '../../tools/io/test-runner.ts';
 import { placeOf } from './unfinished.ts';
 
 /** Both functions return the report of a violation, if there is one. */

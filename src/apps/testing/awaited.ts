@@ -2,7 +2,7 @@
 
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
 import { printError } from '../../tools/io/output.ts';
-import { atTestEnd, checkAtFileEnd, withdrawCheck } from '../library/test-runner.ts';
+import { atTestEnd, checkAtFileEnd, withdrawCheck } from '../../tools/io/test-runner.ts';
 import { placeOf } from '../library/unfinished.ts';
 import { throwMasked } from './error-text.ts';
 

@@ -12,7 +12,7 @@ export function dataObstacle(harms: readonly Harm[]): string | undefined {
   if (harm === undefined) return undefined;
   const { service, source, path } = harm.use;
   if (source === '')
-    return `${service} keeps ${path} in its container, so another task would start without that data. Give it a volume.`;
+    return `${service} keeps ${path} in no named volume, so another task would start without that data. Copy the data to a volume, and mount that.`;
   const obstacle =
     harm.kind === 'second writer'
       ? `${service} keeps its data in ${source}, and a further task there would be a second writer`

@@ -96,15 +96,16 @@ export async function findFix(
     else if (result.harm !== undefined) harms.push(result.harm);
   }
   const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
-  const obstacle = (firstCause && machines.obstacle(firstCause)) ?? dataObstacle(harms);
+  const obstacle = firstCause && machines.obstacle(firstCause);
   if (obstacle !== undefined) return { noFix: obstacle };
   const advice = firstCause && adviceFor(firstCause, first.run.session.swarm);
   if (advice !== undefined) return { advice };
   const name = ownService?.spec.name ?? service;
   // The row of a race says how to avoid it.
-  return (
-    (name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name)) ?? {}
-  );
+  const told =
+    name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
+  const noFix = dataObstacle(harms);
+  return told?.advice === undefined && noFix !== undefined ? { noFix } : (told ?? {});
 }
 
 /**

@@ -45,6 +45,13 @@ test('a task starts without its data', async () => {
   expect(await verdictOn(pinned('nginx'), edit('db', unpin))).toBe('remedy');
 });
 
+test('a task leaves the machine of its anonymous volume, where a restart would have stayed', async () => {
+  const lines = [...pinned('-e POSTGRES_PASSWORD=x postgres:17'), 'lab repair; sleep 60'];
+  lines.splice(2, 0, 'docker node update --availability active worker2');
+  lines.splice(1, 0, 'docker node update --availability pause worker2');
+  expect(await verdictOn(lines, edit('db', unpin))).toBe('data left');
+});
+
 test('a service is placed away from its data from the start, so that the fault misses it', async () => {
   const lines = pinned(rows).with(3, 'lab crash worker1; sleep 120');
   const elsewhere = edit('db', unpin, edits.addConstraints('node.hostname==worker2'));

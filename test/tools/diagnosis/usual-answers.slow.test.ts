@@ -125,3 +125,31 @@ test('--bail keeps a fault as long as other seeds need it', async () => {
   // The fault that was found lasts 90 s. With seed 1 alone, 30 s would be enough.
   expect(text).toContain("--faults 'crash manager1 at 0s for 1m30s'");
 });
+
+const database = (flags: string) =>
+  `docker service create -d --name db ${flags} -e POSTGRES_PASSWORD=x postgres:17; sleep 20`;
+const [workers, pin] = ['lab cluster --managers 1 --workers 2', '--constraint node.hostname==worker1'];
+const volume = '--mount source=pg,target=/var/lib/postgresql/data';
+const runs = "lab property 'db.running >= 1 within 30s'";
+const conflict = 'docker service update -d --constraint-add node.hostname==worker2 db; sleep 20';
+
+test('a database without a named volume is not moved, although a restart leaves its data too', async () => {
+  const report = await reportOf([workers, database(pin), runs], { faults: 'crash worker1 at 0s for 2m' });
+  expect(report).toMatch(/no fix db keeps \S+ in no named volume.*Copy the data/);
+});
+
+test.each([
+  ['a rollback', [database(`${pin} ${volume}`), runs, conflict], 'docker service rollback db'],
+  [
+    'the constraint of its machine',
+    [database(`${pin} ${volume}`), conflict, 'docker service update -d --env-add A=1 db; sleep 20', runs],
+    '--constraint-rm node.hostname==worker2 db',
+  ],
+  [
+    'no label for all machines',
+    [database(`--constraint node.role==worker --constraint node.role==manager ${volume}`), runs],
+    '--constraint-rm node.role==manager db',
+  ],
+])('a database whose constraints exclude each other gets %s', async (_, lines, advice) => {
+  expect(await reportOf([workers, ...lines])).toContain(advice);
+});

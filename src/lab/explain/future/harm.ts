@@ -52,11 +52,14 @@ function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | und
   if (use.writers > Math.max(1, before.writers)) return { kind: 'second writer', use };
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
   // A task that was elsewhere without the change has met other faults, so its move says nothing about the change.
-  const [move] = [...use.moves].filter(([from]) => before.machines.has(from) && !before.moves.has(from));
+  // An anonymous volume that a restart has left behind is at least on the machine of the new task.
+  const isNew = (from: string, to: string): boolean =>
+    !before.moves.has(from) || (before.moves.get(from) === from && to !== from);
+  const [move] = [...use.moves].filter(([from, to]) => before.machines.has(from) && isNew(from, to));
   if (move !== undefined) return { kind: 'data left', use, from: move[0], to: move[1] };
   const [from] = [...before.machines].filter((machine) => !use.machines.has(machine));
   const [to] = [...use.machines].filter((machine) => !before.machines.has(machine));
-  const hasMoved = isSubject && use.source !== '' && from !== undefined && to !== undefined;
+  const hasMoved = isSubject && from !== undefined && to !== undefined;
   return hasMoved ? { kind: 'data left', use, from, to } : undefined;
 }
 

@@ -37,7 +37,11 @@ export function conflictOf(record: RunRecord, service: Service): NearMiss | unde
   const added = exclusive.filter(
     (each) => service.previousSpec?.task.placement.constraints.includes(each) === false,
   );
-  const meant = added.length === 1 ? added : met;
+  // A service with mounts stays where it has run, because several nodes need not have the same files.
+  const hasMounts = service.spec.task.container.mounts.length > 0;
+  const used = (record.state()?.tasksOfService(service.id) ?? []).map(({ nodeId }) => nodeId);
+  const atHome = met.filter((each) => nodesOf(each).some(({ id }) => used.includes(id)));
+  const meant = added.length === 1 ? added : hasMounts ? [...atHome, ...met].slice(0, 1) : met;
   if (meant.length < 2 || usableConstraints(meant).some(({ operator }) => operator === '!=')) {
     const edit = edits.removeConstraints(...exclusive.filter((each) => each !== (meant[0] ?? written)));
     return { ...found, correction: changeService(record, msg('removeConstraint'), service, edit) };

@@ -1,8 +1,7 @@
 // Fails a test file of Vitest, Jest or `node:test` when it ends. Their hooks need an import, or must be added before
 // the tests start. So this file finds the runner through its global state, and does nothing if it finds none.
 
-import { atProgramEnd } from '../../tools/io/program-end.ts';
-import { atMost } from '../../tools/report/report.ts';
+import { atProgramEnd } from './program-end.ts';
 
 type TestListener = (hasPassed: boolean) => void;
 
@@ -44,7 +43,7 @@ export function atTestEnd(listener: TestListener): void {
 function runChecks(): void {
   const problems = [...checks.values()].flatMap((check) => check() ?? []);
   checks.clear();
-  if (problems.length > 0) throw new Error(atMost(maxProblems, problems).join('\n'));
+  if (problems.length > 0) throw new Error(problems.slice(0, maxProblems).join('\n'));
 }
 
 function testRunner(): TestRunner | undefined {
