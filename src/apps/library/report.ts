@@ -9,9 +9,9 @@ import { causeText } from '../../lab/explain/cause-text.ts';
 import { stillInForce } from '../../lab/explain/origins/faults-in-force.ts';
 import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
 import { replayPhases } from '../../lab/explain/replay.ts';
-import type { Cause, Outage } from '../../lab/observe/cause/cause.ts';
+import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
-import { outagesOf } from '../../lab/observe/cause/outages.ts';
+import { withPastLoss } from '../../lab/observe/cause/outages.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import type { OutagePhases } from '../../lab/observe/outages/phases.ts';
@@ -133,16 +133,6 @@ function causeOfReads(swarm: Swarm, names: readonly string[]): Cause | undefined
   const cause = causeAmong(swarm, names);
   if (cause?.kind !== 'updating' || cause.running <= cause.wanted) return cause;
   return causeOf(swarm, { service: cause.service.spec.name, about: 'surplus' });
-}
-
-/** The error lists the faults that are in force now, so a machine that is back is named in the past tense. */
-function withPastLoss(swarm: Swarm, cause: Cause): Cause {
-  if (cause.kind !== 'shortfall' || cause.loss?.kind !== 'machine') return cause;
-  const present = outagesOf(swarm, swarm.state()?.list('node') ?? []);
-  const lasts = ({ state, machines }: Outage): boolean =>
-    present.some((each) => each.state === state && machines.every((name) => each.machines.includes(name)));
-  const outages = cause.loss.outages.map((each): Outage => (lasts(each) ? each : { ...each, isOver: true }));
-  return { ...cause, loss: { ...cause.loss, outages } };
 }
 
 function sentencesOf(cause: Cause, hasPhases = false): string {

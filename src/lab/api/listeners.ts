@@ -3,7 +3,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { WaitFailure } from '../base/failure.ts';
 import { callback, duration, oneOf } from '../base/validate.ts';
-import { namesRead } from '../observe/cause/reads.ts';
+import { forgetReads } from '../observe/cause/reads.ts';
 import {
   type AnyEventKind,
   eventKinds,
@@ -67,7 +67,7 @@ export class LabListeners extends LabRaft {
       return found;
     }
     // An event has no subject, so a report must not blame what was read before the wait.
-    namesRead(this.driver.session.swarm.world, () => {});
+    forgetReads(this.driver.session.swarm.world);
     throw new WaitFailure(this.time, what, timeout, undefined);
   }
 }

@@ -18,6 +18,7 @@ import type {
   NoNode,
   Outage,
   QuorumCause,
+  Rollout,
   ServiceCause,
   ServiceCount,
   Shortfall,
@@ -145,6 +146,15 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
           ? [msg('updateIsPausedToo')]
           : []),
         ...otherLossDetails(cause, ofLosses !== undefined),
+        ...(cause.lost
+          ? [
+              msg(
+                'updaterAwaitedLost',
+                cause.lost.task,
+                list(cause.lost.outages.flatMap(({ machines }) => machines)),
+              ),
+            ]
+          : []),
         ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
       ];
     }
@@ -181,12 +191,13 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
           msg('updateAwaitsLost', cause.lost.task, outagesClause(cause.lost.outages)),
           msg('updaterKeepsWaiting'),
         ];
-      const { delay = 0, parallelism = 0 } = spec[rolloutOf(cause.service)] ?? {};
+      const name = rolloutOf(cause.service);
+      const { delay = 0, parallelism = 0 } = spec[name] ?? {};
       const pace =
         delay > 0 && parallelism > 0
           ? [msg('updatePace', quantity(parallelism, 'task'), formatDuration(delay))]
           : [];
-      return [msg('updateInProgress', rolloutOf(cause.service)), ...pace, ...updateDetails(cause)];
+      return [msg('updateInProgress', name), ...pace, ...updateDetails({ name, config: spec[name] }, cause)];
     }
     case 'update stopped': {
       const what = msg('updateHasStopped', updateStatus?.state ?? 'paused');
@@ -240,9 +251,9 @@ function titleClause(loss: Loss, names: readonly string[], cause: Shortfall & Se
   if (loss.kind === 'machine' && cause.crowding?.places[1]?.tasks === 0)
     return msg('ranAllReplicas', lossClause(loss, ''));
   if (loss.kind !== 'update') return lossClause(loss, names[0] ?? '');
-  const rollout = rolloutOf(cause.service);
-  const { order, parallelism = 1 } = cause.service.spec[rollout] ?? {};
   const clause = lossClause(loss, list(names, 3));
+  if (loss.by === undefined) return clause;
+  const { name: rollout, config: { order, parallelism = 1 } = {} } = loss.by;
   if (order === 'start-first')
     return cause.hasHealthCheck ? clause : msg('uncheckedUpdateStops', list(names, 3));
   const isBatch = parallelism !== 1 && cause.wanted > 1;
@@ -325,7 +336,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
         obstacle.command === '' ? '' : quote(obstacle.command),
         obstacle.isFailing && loss?.kind !== 'update',
       );
-      if (loss?.kind === 'update') return [clause, ...updateDetails(cause)];
+      if (loss?.kind === 'update') return [clause, ...lossDetails(loss, cause)];
       if (loss?.kind === 'new leader') return lossFirst(clause);
       // A failing check is the whole cause. Lead with a pending check, unless the loss has repeated.
       return obstacle.isFailing
@@ -496,22 +507,27 @@ function limitOf({ task }: Loss): string {
 }
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
-  if (loss.kind === 'update') return updateDetails(cause);
+  if (loss.kind === 'update') return loss.by ? updateDetails(loss.by, cause) : [];
   if (loss.kind === 'new leader') return [msg('keepsOnlyNewTask')];
   if (loss.kind === 'lack') return lackDetails(loss.lack, loss.task);
   if (loss.kind === 'unhealthy') return unhealthyDetails(loss);
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];
 }
 
-function unhealthyDetails({ mistake, shortStartPeriod }: Loss & { kind: 'unhealthy' }): readonly Message[] {
+function unhealthyDetails({
+  mistake,
+  shortStartPeriod,
+  lacks,
+}: Loss & { kind: 'unhealthy' }): readonly Message[] {
   if (mistake) return [msg('testForms')];
+  if (lacks !== undefined) return [msg('stillWaiting', lacks), msg('unhealthyIsStopped')];
   const early =
     shortStartPeriod === undefined ? [] : [msg('stillStarting', formatDuration(shortStartPeriod))];
   return [...early, msg('unhealthyIsStopped')];
 }
 
-function updateDetails({ service, hasHealthCheck, wanted }: ServiceCount): readonly Message[] {
-  const { parallelism = 1, order } = service.spec[rolloutOf(service)] ?? {};
+function updateDetails({ config }: Rollout, { hasHealthCheck, wanted }: ServiceCount): readonly Message[] {
+  const { parallelism = 1, order } = config ?? {};
   const batch = Math.min(parallelism || wanted, wanted);
   if (order !== 'start-first')
     return [msg('stopsBeforeStart'), ...(batch > 1 ? [msg('stopsAtOnce', parallelism, batch)] : [])];

@@ -40,7 +40,6 @@ export class Inspector {
   /** @throws ScenarioFailure if a machine does not exist */
   protected check(hosts: readonly string[]): void {
     this.#countQuery();
-    noteRead(this.#source.swarm.world, hosts);
     const known = this.#source.swarm.world.hostNames();
     for (const host of hosts) {
       if (known.includes(host)) continue;
@@ -66,6 +65,7 @@ export class Inspector {
   /** The name of the leader; undefined if there is none. A frozen leader counts until it has had a successor. */
   leader(): string | undefined {
     this.#countQuery();
+    noteRead(this.#source.swarm.world, ['leader']);
     return this.#source.swarm.leader();
   }
 
@@ -210,6 +210,7 @@ export class Inspector {
 
   /** Whether a service, or every service, runs the containers of all its tasks with no update in progress. */
   converged(service?: string): boolean {
+    noteRead(this.#source.swarm.world, ['converged']);
     const state = this.#stateIfManaged();
     if (state === undefined) return false;
     const { world } = this.#source.swarm;

@@ -58,7 +58,7 @@ export function expectInstantly(session: Session, text: string, isNegated: boole
   if (isAboutRequests(condition))
     throw new NotReadOnly(`"${text}" sends requests, which takes time: state it with lab.property`);
   const probe = commandProbe([text], session);
-  noteRead(session.swarm.world, [serviceOf(condition) ?? []].flat());
+  noteRead(session.swarm.world, [serviceOf(condition) ?? text.split(' ')].flat());
   const unavailable = probe.unavailable?.();
   if (unavailable !== undefined) throw new NotTested(unavailable);
   if (probe.holds() === isNegated)

@@ -2,6 +2,7 @@
 
 import type { UpdateState } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { forgetReads } from '../observe/cause/reads.ts';
 import { runsOn } from '../observe/running.ts';
 import type { NodeView } from '../observe/views.ts';
 import type { Session } from '../session/session.ts';
@@ -37,7 +38,7 @@ export function statusOf(session: Session): Status {
   const { inspector, swarm } = session;
   const { world } = swarm;
   const nodes = swarm.state() === undefined ? [] : inspector.nodes();
-  return {
+  const status: Status = {
     leader: inspector.leader(),
     machines: swarm.machines.map(({ name }) => ({
       name,
@@ -53,6 +54,9 @@ export function statusOf(session: Session): Status {
       update: updateStatus?.state,
     })),
   };
+  // An overview does not tell which service a check is about.
+  forgetReads(world);
+  return status;
 }
 
 /** The subject of an explanation of why a task or service is not on a node, or on any. */

@@ -85,7 +85,9 @@ export function wouldHavePassed({
   behaviour: { health, serves },
   startedAt,
   finishedAt,
+  lacks,
 }: Container): boolean {
+  if (lacks !== undefined) return false;
   const readyAfter =
     health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
   return readyAfter !== undefined && finishedAt > startedAt && readyAfter > finishedAt - startedAt;

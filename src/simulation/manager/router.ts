@@ -9,6 +9,7 @@ import type {
   ManagerReply,
   Member,
 } from '../model/calls.ts';
+import { noLeader } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { agentCallTimeout, type CallError, type CallMessage } from '../model/messages.ts';
 import { assert } from '../sim/assert.ts';
@@ -30,10 +31,6 @@ const retryInterval = second;
 const callTimeout = 20 * second;
 /** After more consecutive ticks than this without a leader, calls fail at once (R-R29). */
 const leaderlessTicks = 10;
-
-/** R-R212. */
-export const noLeader =
-  "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
 /** Handles a call from this host or over the network. */
 export function routeCall(

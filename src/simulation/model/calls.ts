@@ -216,3 +216,7 @@ export type ControlReply =
 
 /** Any reply to a `ManagerCall`. */
 export type ManagerReply = ControlReply | LinesReply | DispatcherReply;
+
+/** R-R212. */
+export const noLeader =
+  "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";

@@ -3,9 +3,11 @@
 // the test passes.
 
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
+import { isError } from '../../lab/base/is-error.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
+import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
@@ -120,34 +122,50 @@ export async function withAdvice(
 }
 
 /** Whether the failure is that of `lab load`, whose message only counts the failed requests. */
-function isOfLoad({ checked, failure: { location } }: CheckedFailure): boolean {
-  const command = location && checked.failed.findLast((each) => each.location?.endsWith(location));
-  return typeof command === 'object' && command.words[0] === 'lab' && command.words[1] === 'load';
+function isOfLoad(found: CheckedFailure): boolean {
+  const [program, command] = failedCommandOf(found)?.words ?? [];
+  return program === 'lab' && command === 'load';
 }
 
 /**
  * A violated property has the cause of its outage. If the workload itself failed, the cause is looked for among
- * the services that a command still waits for, and those that the failed command or check named.
+ * the services that a command still waits for, and those that the failed check named.
  */
-export function causeOfFailure({ checked, failure, outage }: RunFailure): Cause | undefined {
+export function causeOfFailure(found: RunFailure): Cause | undefined {
+  const { checked, failure, outage } = found;
   if (checked === undefined) return undefined;
-  const { causes, failed, run } = checked;
-  const { location } = failure;
-  if (location === undefined) return outage?.cause ?? causes.of(failure);
-  const error = run.failure?.cause;
-  // These errors are the whole reason: a wrong argument, or a command on a machine that is down.
-  if (error instanceof InvalidArgument || (error instanceof Rejection && error.remedy !== undefined))
-    return undefined;
+  const { causes, run } = checked;
+  if (failure.location === undefined) return outage?.cause ?? causes.of(failure);
+  if (isWholeReason(run.failure?.cause)) return undefined;
   const { swarm, commands } = run.session;
-  // Compare only the ends, because the location of an assertion names its script without the folder.
-  const command = failed.findLast((each) => each.location?.endsWith(location));
+  const command = failedCommandOf(found);
   const awaited = commands.waiting.map(({ service }) => service);
+  const named = command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world);
+  // The state of a service does not make the managers refuse a command.
   return causes.attempt(() =>
-    causeAmong(swarm, [
-      ...awaited,
-      ...(command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world)),
-    ]),
+    refusalOf(found) === undefined ? causeAmong(swarm, [...awaited, ...named]) : quorumCause(swarm),
   );
+}
+
+/** Whether an error needs no diagnosis: a mistake in the user's code, or a command on a machine that is down. */
+export function isWholeReason(error: unknown): boolean {
+  if (error instanceof Rejection) return error.remedy !== undefined;
+  const mistakes = ['TypeError', 'ReferenceError', 'SyntaxError', 'RangeError'];
+  return error instanceof InvalidArgument || (isError(error) && mistakes.includes(error.name));
+}
+
+/** Docker's message, if the workload has failed because the managers did not accept a command. */
+export function refusalOf(found: RunFailure): string | undefined {
+  const error = found.checked?.run.failure?.cause;
+  const message = error instanceof Rejection ? error.message : failedCommandOf(found)?.message;
+  return message?.includes('rpc error: code = ') ? message : undefined;
+}
+
+function failedCommandOf({ checked, failure: { location } }: RunFailure): CommandError | undefined {
+  // Compare only the ends, because the location of an assertion names its script without the folder.
+  return location === undefined
+    ? undefined
+    : checked?.failed.findLast((each) => each.location?.endsWith(location));
 }
 
 /** The cause that a report names. `causeOfFailure` may be one that only a run without the repairs comes to. */

@@ -12,6 +12,7 @@ import { hasFailed } from '../../lab/explain/network/request.ts';
 import { RunRecord } from '../../lab/explain/record.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
+import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Language, SourceLine } from './lesson.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -25,7 +26,7 @@ export type Reason =
 
 /**
  * Explains the last request that a condition sends. If it sends none, finds a lost quorum, or an unhealthy service
- * that its commands name directly or through a machine. Undefined if there is nothing to explain.
+ * that its commands name. Undefined if there is nothing to explain.
  * @param present the learner's swarm. A cause is read from it, because the sandbox's copy may be in the future
  */
 export function reasonFor(condition: string, sandbox: Sandbox, present: Swarm): Reason | undefined {
@@ -36,10 +37,8 @@ export function reasonFor(condition: string, sandbox: Sandbox, present: Swarm): 
     const subject = hasFailed(record, request) ? 'request' : 'request route';
     return { kind: 'request', explanation: draftExplanation(record, subject) };
   }
-  const cause = causeAmong(
-    present,
-    words.flatMap((word) => word.split(/[ .:]/)),
-  );
+  const names = words.flatMap((word) => word.split(/[ .:]/));
+  const cause = causeAmong(present, names) ?? quorumCause(present);
   return cause && { kind: 'cause', cause };
 }
 

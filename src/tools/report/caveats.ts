@@ -1,6 +1,8 @@
 // The caveats of a report. The short level shows the most important caveats and counts all. The full level
 // lists all.
 
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { causeOfFailure, type RunFailure } from '../diagnosis/diagnose.ts';
 import { caveatCount, caveatHeadings, caveatTexts } from '../sweep/caveat-text.ts';
 import type { Caveat } from '../sweep/caveats.ts';
 import { atMost, listed, listRows, type Row, type Section } from './report.ts';
@@ -21,6 +23,24 @@ export function caveatRows(caveats: readonly Caveat[], hasFailed: boolean): read
     ...listRows('not tested', atMost(maxOfKind, caveatTexts(caveats, 'not tested'))),
     ...listRows('not simulated', atMost(maxOfKind, caveatTexts(caveats, 'not simulated'))),
   ];
+}
+
+/** The guesses about programs on which these failures rest. */
+export function guessRows(caveats: readonly Caveat[], failures: readonly RunFailure[]): readonly Row[] {
+  const ids = failures.map((found) => guessBehind(causeOfFailure(found)));
+  return listRows(
+    'assumed',
+    caveatTexts(
+      caveats.filter(({ id }) => ids.includes(id)),
+      'guess',
+    ),
+  );
+}
+
+function guessBehind(cause: Cause | undefined): string | undefined {
+  const loss = cause && 'loss' in cause ? cause.loss : undefined;
+  if (loss?.kind === 'exit' && loss.code === 0) return 'job-succeeds';
+  return loss?.kind === 'out of memory' ? 'heap-in-use' : undefined;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Builds the report entry for a failed run: what failed, under which faults, why, and how to fix and repeat
 // it.
 
+import { Rejection } from '../../lab/base/failure.ts';
 import { formatTime, timeText } from '../../lab/base/time.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
@@ -8,6 +9,8 @@ import { msg, render } from '../../lab/explain/catalogue/message.ts';
 import { causeText } from '../../lab/explain/cause-text.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeKeyOf } from '../../lab/observe/cause/outage-causes.ts';
+import { withPastLoss } from '../../lab/observe/cause/outages.ts';
+import { knownMembers, votesOf } from '../../lab/observe/cause/votes.ts';
 import { serviceNames } from '../../lab/observe/views.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
@@ -15,8 +18,11 @@ import type { FaultSchedule, ScheduledFault } from '../../lab/session/faults/sch
 import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
-import { causeInRun, type RunFailure } from '../diagnosis/diagnose.ts';
+import { noLeader } from '../../simulation/model/calls.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { causeInRun, isWholeReason, type RunFailure, refusalOf } from '../diagnosis/diagnose.ts';
 import { isSameCause } from '../diagnosis/outage.ts';
+import { lastingRaces } from '../diagnosis/races.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
 import { hiddenPhaseText, oddsRows, outageRows } from './outage-rows.ts';
@@ -27,7 +33,7 @@ import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './
 /** Each text consists of whole sentences. */
 interface Diagnosis {
   readonly title: string;
-  readonly why?: string;
+  readonly why?: string | undefined;
   readonly isUnknown?: true;
   /** Equal for failures with the same cause. Default: the title. */
   readonly key?: string;
@@ -82,7 +88,13 @@ function openingRows(found: RunFailure, observed: readonly Row[]): readonly Row[
 /** Returns a key that is equal for failures that the same change would fix. */
 export function causeKey(found: RunFailure): string {
   const { key, title } = diagnosisOf(found);
-  return found.culprit?.location ?? key ?? title;
+  const races = lastingRaces(found.races).map(({ name }) => name);
+  return [found.culprit?.location ?? key ?? title, ...races].join(' ');
+}
+
+/** Whether the state of the swarm says why a command or an assertion has failed. */
+export function hasReason(found: RunFailure): boolean {
+  return diagnosisOf(found).why !== undefined;
 }
 
 export function propertyRows(found: RunFailure): readonly Row[] {
@@ -112,12 +124,24 @@ function diagnosisOf(found: RunFailure): Diagnosis {
     return { title, why: `Its commands go to ${ownMachine}, which the fault made unreachable.` };
   const cause = causeInRun(found);
   if (checked === undefined) return { title };
+  if (cause === undefined && location !== undefined && refusalOf(found)?.includes(noLeader))
+    return { title, why: minorityText(checked) };
   if (cause === undefined || cause.kind === 'unknown') return { title, isUnknown: true };
   return checked.causes.attempt(() => diagnosisOfCause(cause, title, found)) ?? { title };
 }
 
-function diagnosisOfCause(cause: Cause, title: string, { failure, outage }: RunFailure): Diagnosis {
-  const { line, details } = causeText(cause, outage !== undefined);
+/** Why a manager has no leader, although the swarm has a quorum. */
+function minorityText({ run: { session, failure } }: CheckedRun): string | undefined {
+  const { absent } = votesOf(session.swarm, knownMembers(session.swarm));
+  const hosts = absent.flatMap(({ host, why }) => (why === 'cut off' || why === 'firewalled' ? host : []));
+  if (hosts.length === 0) return undefined;
+  const hint = failure?.cause instanceof Rejection ? ' To expect that refusal, use lab.rejection.' : '';
+  return `${listOf(hosts)} cannot reach a majority of the managers, and so cannot pass a command to the leader.${hint}`;
+}
+
+function diagnosisOfCause(cause: Cause, title: string, found: RunFailure): Diagnosis {
+  const { failure, outage } = found;
+  const { line, details } = causeText(atViolation(cause, found), outage !== undefined);
   if (failure.location !== undefined)
     return { title, why: render(msg('sentences', [line, ...details]), english) };
   return {
@@ -125,6 +149,15 @@ function diagnosisOfCause(cause: Cause, title: string, { failure, outage }: RunF
     why: render(msg('sentences', details), english),
     key: causeKeyOf(outage?.cause ?? cause),
   };
+}
+
+/** The cause of an outage is read at several moments. Its present tense must be true at the violation. */
+function atViolation(cause: Cause, { checked, failure }: RunFailure): Cause {
+  const then = checked?.causes.of(failure);
+  const noRollback = then && 'service' in then ? then.noRollback : undefined;
+  const known = 'service' in cause && noRollback ? { ...cause, noRollback } : cause;
+  const swarm = checked?.run.session.swarm;
+  return swarm && swarm.world.now - failure.at < second ? withPastLoss(swarm, known) : known;
 }
 
 /** Says that the cause is not known, and shows the tasks of the services that the property is about. */
@@ -193,11 +226,12 @@ function commandRows(label: string, text: string, { location, line, message }: C
 }
 
 function faultRowsOf(
-  { run: { session }, faults, hits }: CheckedRun,
+  { run: { session, failure: ofWorkload }, faults, hits }: CheckedRun,
   failure: PropertyFailure,
 ): readonly Row[] {
   const scheduled = faultRows(session.faults.schedule, session.faults.zones, hits.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
+  if (failure.location !== undefined && isWholeReason(ofWorkload?.cause)) return [];
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule.
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);

@@ -158,7 +158,7 @@ export async function checkTest(
   });
   await confirmRefusals(test, run.session, options);
   const { failures, results, endOfRun } = run.session.properties;
-  const ofWorkload = workloadFailureOf(run);
+  const ofWorkload = workloadFailureOf(run, counter.counts);
   return {
     run,
     failed,
@@ -222,14 +222,10 @@ export function stopRun(): never {
 }
 
 /** The first problem outside the monitored properties. Its `subject` for `lab explain` is always `last`. */
-function workloadFailureOf({
-  session,
-  failure,
-  error,
-  location,
-  workloadEnd,
-  strictProblem,
-}: TestRun): PropertyFailure | undefined {
+function workloadFailureOf(
+  { session, failure, error, location, workloadEnd, strictProblem }: TestRun,
+  faults: FaultCounts,
+): PropertyFailure | undefined {
   const { now } = session.swarm.world;
   if (error !== undefined) return failureOfError(error, now);
   const violated = { verdict: 'violated', at: workloadEnd, subject: 'last' } as const;
@@ -247,11 +243,13 @@ function workloadFailureOf({
   const ownMachine = isFailedCommand(failure)
     ? unreachableOwnMachine(session, failure.at ?? workloadEnd)
     : undefined;
-  const cause = session.faults.hasInjected ? 'because of a fault' : 'without an injected fault';
+  // Whether a fault of the workload itself is to blame has not been tested.
+  const withoutSchedule = faults.total === 0 ? ' without an injected fault' : '';
+  const cause = session.faults.hasInjected ? ' because of a fault' : withoutSchedule;
   return {
     property: workloadSucceeds,
     ...violated,
-    found: `${location} fails ${cause}: ${failure.message}`,
+    found: `${location} fails${cause}: ${failure.message}`,
     location,
     ...(ownMachine !== undefined && { ownMachine }),
   };

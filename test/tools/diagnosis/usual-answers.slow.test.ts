@@ -28,6 +28,12 @@ test('a check that comes too early gets a wait, which works as it is printed', a
   expect(text).toContain(time);
 });
 
+test('a single run gives that wait also before the service has a task, and no entry for a wrong check', async () => {
+  const lines = ['lab cluster --managers 1 --workers 1', 'docker service create -d --name web nginx'];
+  expect(await reportOf([...lines, "lab expect 'web.running = 1'"])).toContain('fix Wait before the check');
+  expect(await reportOf([...lines, 'sleep 20', "lab expect 'web.running = 0'"])).not.toContain('1 cause');
+});
+
 test('in a scenario the wait is a method, and an assertion of its own gets no more replicas', async () => {
   const failure = (check: (lab: Lab) => void) =>
     assertScenario({

@@ -6,9 +6,21 @@ import { fromSchedule } from '../../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
 import { WorldError } from '../../../simulation/sim/world.ts';
-import { diagnose, type RunFailure } from '../../../tools/diagnosis/diagnose.ts';
+import {
+  type CheckedFailure,
+  causeOfFailure,
+  diagnose,
+  type RunFailure,
+} from '../../../tools/diagnosis/diagnose.ts';
+import { racesBehind } from '../../../tools/diagnosis/races.ts';
 import { givenRuns } from '../../../tools/diagnosis/user-test.ts';
-import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
+import { causeKey } from '../../../tools/report/failure-entry.ts';
+import {
+  type CheckedRun,
+  type CheckOptions,
+  checkTest,
+  type TestDefinition,
+} from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { type Reading, readingsOf } from '../../../tools/run/measuring.ts';
 import { stepOptionsOf } from '../../../tools/run/report-steps.ts';
@@ -79,10 +91,26 @@ export async function diagnoseRun(
   seeds: readonly string[],
   { checked, failure }: { readonly checked: CheckedRun; readonly failure: PropertyFailure },
 ): Promise<RunFailure> {
-  const subject = { ...program.test(), ...settingsOf(flags), ...stepOptionsOf(flags) };
+  const subject = subjectOf(program, flags);
   const caveats = flags.failOn === undefined ? {} : await caveatOptionsOf(file, flags);
   const test = givenRuns(subject, seeds, scheduleOf(flags), caveats);
   return await diagnose(subject, checked, failure, { ...test, mayContinue: mayDiagnose });
+}
+
+/** Equal for the runs that have failed with the same cause. */
+export async function causeKeyOfRun(
+  { program }: RunRequest,
+  flags: RunFlags,
+  found: CheckedFailure,
+): Promise<string> {
+  return causeKey({
+    ...found,
+    races: await racesBehind(subjectOf(program, flags), found, causeOfFailure(found)),
+  });
+}
+
+function subjectOf(program: Runnable, flags: RunFlags): TestDefinition {
+  return { ...program.test(), ...settingsOf(flags), ...stepOptionsOf(flags) };
 }
 
 /** The command that repeats a run exactly. */

@@ -3,8 +3,9 @@
 import process from 'node:process';
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { causeOfFailure } from '../../../tools/diagnosis/diagnose.ts';
-import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
+import type { RunFailure } from '../../../tools/diagnosis/diagnose.ts';
+import { checkOf } from '../../../tools/diagnosis/early-check.ts';
+import { causeKey, failureEntry, hasReason } from '../../../tools/report/failure-entry.ts';
 import { heldRows, propertySection } from '../../../tools/report/properties.ts';
 import { namedTogether } from '../../../tools/report/property-names.ts';
 import { atMost, type Entry, numbered, row, verdictTags } from '../../../tools/report/report.ts';
@@ -53,14 +54,13 @@ async function causesOf(
   checked: CheckedRun,
 ): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
-  const failures = [...properties.failures];
-  // A failed command or assertion gets an entry only after a fault, or if the swarm shows a cause for it.
   const { workloadFailure } = checked;
-  const hasCauseInSwarm =
-    workloadFailure?.location !== undefined &&
-    causeOfFailure({ checked, failure: workloadFailure }) !== undefined;
-  if (workloadFailure !== undefined && (faults.hasInjected || hasCauseInSwarm))
-    failures.push(workloadFailure);
+  // A failed command or assertion gets an entry only after a fault of a schedule, or with a cause or a fix.
+  const isWorthAnEntry = (found: RunFailure): boolean =>
+    properties.failures.includes(found.failure) ||
+    faults.hasInjected ||
+    (found.failure.location !== undefined && hasReason(found));
+  const failures = [...properties.failures, workloadFailure ?? []].flat();
   const found = failures.flatMap((failure) => (failure.verdict === 'not tested' ? [] : { failure, checked }));
   const entries: Entry[] = [];
   for (const alike of groupsOf(found, causeKey)) {
@@ -70,13 +70,10 @@ async function causesOf(
       maxProperties,
       names.map(({ name }) => name),
     ).join('; ');
-    entries.push(
-      failureEntry(
-        await diagnoseRun(request, flags, [request.seed], alike[0]),
-        undefined,
-        row('property', text),
-      ),
-    );
+    if (!isWorthAnEntry(alike[0]) && checkOf(alike[0]) === undefined) continue;
+    const diagnosed = await diagnoseRun(request, flags, [request.seed], alike[0]);
+    if (isWorthAnEntry(alike[0]) || diagnosed.fix !== undefined)
+      entries.push(failureEntry(diagnosed, undefined, row('property', text)));
   }
   return entries;
 }

@@ -12,7 +12,7 @@ import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { EarlyLines } from '../../../tools/report/early-lines.ts';
-import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
+import { failureEntry } from '../../../tools/report/failure-entry.ts';
 import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
 import { repeatRow } from '../../../tools/report/repeat.ts';
 import { type Entry, lastOf, listRows, numbered, row, verdictTags } from '../../../tools/report/report.ts';
@@ -28,6 +28,7 @@ import { painted, runSweep } from '../run-sweep.ts';
 import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
 import {
+  causeKeyOfRun,
   diagnoseRun,
   judgeRuns,
   measuredRun,
@@ -194,7 +195,8 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
           checked.run.session,
         )
       : undefined;
-  const cause = checked?.broken && causeKey({ failure: checked.broken, checked });
+  const cause =
+    checked?.broken && (await causeKeyOfRun(request, flags, { failure: checked.broken, checked }));
   return { ...outcome, cause, request, outages, output: hasFailed(outcome) ? output : '' };
 }
 

@@ -79,26 +79,24 @@ export function causeOf(swarm: SwarmState, question: Question): Cause | undefine
   return quorum?.kind === 'election' && ofService?.kind === 'shortfall' ? ofService : (quorum ?? ofService);
 }
 
+/** The words with which a check or a query is about the managers. */
+const aboutManagers: readonly string[] = ['leader', 'quorum', 'converged'];
+
 /**
- * Finds a cause for a check or command that does not state its subject. Examines the services named in
- * `words` or, if there are none, the services with tasks on the machines named there. Returns the first
- * problem, or else a lost quorum, or else undefined.
+ * Finds a cause for a check or command that does not state its subject: the first problem of a service that `words`
+ * name, or else a lost quorum if they are about the managers. Any other problem of the swarm explains nothing.
  */
 export function causeAmong(swarm: SwarmState, words: readonly string[]): Cause | undefined {
-  const state = swarm.state();
-  const names = words.map((word) => word.replace(/=.*/, ''));
-  const nodes =
-    state?.list('node').filter(({ description }) => names.includes(description?.hostname ?? '')) ?? [];
-  const hosted = nodes
-    .flatMap(({ id }) => state?.tasksOfNode(id) ?? [])
-    .map(({ serviceAnnotations }) => serviceAnnotations.name);
-  const named = names.filter((name) => state?.findByName('service', name) !== undefined);
-  const causes = [...new Set(named.length > 0 ? named : hosted)].flatMap(
-    (service) => causeOf(swarm, { service }) ?? [],
+  const names = new Set(words.map((word) => word.replace(/=.*/, '')));
+  const causes = [...names].flatMap((service) =>
+    swarm.state()?.findByName('service', service) ? (causeOf(swarm, { service }) ?? []) : [],
   );
   const isTrouble = (cause: Cause) =>
     cause.kind === 'replaced' ? cause.loss.times > 1 : cause.kind !== 'unknown';
-  return causes.find(isTrouble) ?? quorumCause(swarm);
+  // While no manager runs, no name is known to be that of a service.
+  const needsManagers =
+    swarm.state() === undefined ? names.size > 0 : aboutManagers.some((word) => names.has(word));
+  return causes.find(isTrouble) ?? (needsManagers ? quorumCause(swarm) : undefined);
 }
 
 /** Returns the first cause that applies to a service, or `unknown`. It does not consider the quorum. */
@@ -128,7 +126,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
   if (about === 'surplus') return { ...count, ...(surplus ?? { kind: 'unknown' }) };
   const shortfall = shortfallOf(scope, slots);
   const stopped = stoppedUpdate(scope, slots);
-  if (stopped && about === 'update') return { ...count, ...stopped };
+  if (stopped && about === 'update' && (stopped.loss || !shortfall)) return { ...count, ...stopped };
   const how = about === 'requests' ? whyNotServing(scope, running) : undefined;
   // While other tasks serve, a slot that stays empty fails no request.
   if (
@@ -143,6 +141,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
   if (shortfall && (about !== 'update' || isBlocked(shortfall) || !isUpdating(service)))
     return {
       ...count,
+      ...lostSuccessor(scope),
       ...(silenceBehind(scope, slots, shortfall) ?? withCrowding(scope, slots, shortfall, atLeast)),
     };
   const stuck = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
@@ -363,9 +362,9 @@ function stoppedUpdate(scope: ServiceScope, slots: readonly Slot[]): StoppedUpda
   if (state === undefined || state === 'updating' || state === 'completed') return undefined;
   const verdict = updateVerdictOf(scope.swarm, scope.service.id);
   const failure = verdict?.kind === 'exceeded' ? verdict : undefined;
-  // A rollback that the user has requested is an update like any other.
-  if (state === 'rollback_started' && (failure === undefined || verdict?.action !== 'rollback'))
-    return undefined;
+  // Only the updater knows why it has rolled back. A rollback that the user has requested is an update like any other.
+  if (state !== 'paused' && state !== 'rollback_paused' && (!failure || verdict?.action !== 'rollback'))
+    return state === 'rollback_started' ? undefined : { kind: 'update stopped' };
   const isOfUpdate = (task: Task): boolean => task.meta.createdAt >= startedAt;
   const counted = slots.flat().find((task) => task.id === failure?.taskId && isOfUpdate(task));
   const fault = counted && (machineLoss(scope, counted) ?? faultLoss(scope, counted));

@@ -7,6 +7,7 @@ import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { TestMistake } from '../../../simulation/model/health-test.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
+import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
 import type { Lack } from './lacks.ts';
 import type { AbsentMember } from './votes.ts';
@@ -48,7 +49,6 @@ export type ServiceCause = ServiceCount &
     /** `lost` is a new task for which the updater waits, although its machine is unavailable. */
     | {
         readonly kind: 'updating';
-        readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
       }
     | StoppedUpdate
     /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
@@ -73,6 +73,12 @@ export interface StoppedUpdate {
   readonly failure?: CountedFailure;
 }
 
+/** An update or a rollback, with its settings. */
+export interface Rollout {
+  readonly name: 'update' | 'rollback';
+  readonly config: UpdateConfig | undefined;
+}
+
 /** The facts that every cause about a service includes. */
 export interface ServiceCount {
   readonly service: Service;
@@ -85,6 +91,8 @@ export interface ServiceCount {
   readonly hasWindow?: true;
   /** The updater's verdict, if tasks of the last update fail and Swarm does not roll it back. */
   readonly noRollback?: UpdateVerdict | undefined;
+  /** The task on a lost machine that the updater waits for. */
+  readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
 }
 
 /** Slots in which no task serves. `loss` is why the last task ended, `obstacle` what holds up the next. */
@@ -145,7 +153,9 @@ export interface UnreportedTask extends Silence {
 export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
   /** `out of memory`: by itself, as at its own limit. A full machine is a `lack`. */
-  | { readonly kind: 'node left' | 'update' | 'out of memory' | 'killed' }
+  | { readonly kind: 'node left' | 'out of memory' | 'killed' }
+  /** `by` is absent if the update that has stopped the task is being rolled back, and so its settings are gone. */
+  | { readonly kind: 'update'; readonly by?: Rollout }
   /** Its machine lacks the image, and the registry is down. `before`: the loss of the last task that had an image. */
   | { readonly kind: 'registry'; readonly before: Loss | undefined }
   | { readonly kind: 'exit'; readonly code: number }
@@ -161,6 +171,8 @@ export type Loss = { readonly task: Task; readonly times: number } & (
       readonly mistake?: TestMistake;
       /** Set if the check would have passed with more time. */
       readonly shortStartPeriod?: number;
+      /** The address that its program was waiting for. */
+      readonly lacks?: string | undefined;
     }
   | { readonly kind: 'removed file'; readonly file: 'secret' | 'config'; readonly name: string }
   | { readonly kind: 'lack'; readonly lack: Lack }

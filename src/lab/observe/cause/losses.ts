@@ -12,6 +12,7 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { shouldRun } from '../converged.ts';
+import { rolloutOf } from '../quiescence.ts';
 import type { Loss } from './cause.ts';
 import { lackOf } from './lacks.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
@@ -37,12 +38,11 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   if (!hasEnded) {
     const reason = stopReasonOf(scope.swarm, task.id);
     if (reason === 'new leader') return { ...base, kind: reason, leader: scope.swarm.leader() ?? '' };
-    if (reason === 'update') return { ...base, kind: reason };
+    if (reason === 'update') return updateLoss(scope, task);
     const loss = machineLoss(scope, task) ?? faultLoss(scope, task);
     if (loss !== undefined) return loss;
     // The leader that knew the reason is gone.
-    if (!shouldRun(task) && !equalData(task.spec, scope.service.spec.task))
-      return { ...base, kind: 'update' };
+    if (!shouldRun(task) && !equalData(task.spec, scope.service.spec.task)) return updateLoss(scope, task);
     if (!shouldRun(task) || container === undefined)
       return { ...base, kind: 'given up', machine: machineOf(scope, task) };
   }
@@ -52,7 +52,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   if (container?.health.status === 'unhealthy') {
     const check = wouldHavePassed(container) ? container.healthCheck : undefined;
     const early = check && { shortStartPeriod: check.startPeriod };
-    return { ...base, kind: 'unhealthy', ...healthTestOf(task, container), ...early };
+    return { ...base, kind: 'unhealthy', ...healthTestOf(task, container), ...early, lacks: container.lacks };
   }
   const lack = lackOf(scope, task);
   if (container?.outOfMemory)
@@ -73,6 +73,18 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   return hasEnded && err !== ''
     ? { ...base, kind: 'error', error: err }
     : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };
+}
+
+function updateLoss({ service }: ServiceScope, task: Task): Loss {
+  const name = rolloutOf(service);
+  // A rollback does not stop the tasks of the spec to which it returns.
+  const isOfEarlierUpdate = name === 'rollback' && equalData(task.spec, service.spec.task);
+  return {
+    kind: 'update',
+    task,
+    times: 1,
+    ...(!isOfEarlierUpdate && { by: { name, config: service.spec[name] } }),
+  };
 }
 
 /** False if the task has ended because of its image or its settings, or through an update. */

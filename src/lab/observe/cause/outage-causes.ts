@@ -44,7 +44,8 @@ export function longestCause(given: readonly Reading[], all = given): Cause | un
   const other = [update, first?.other, worst.other].find(
     (each) => each && loss && !isSameEvent(each.loss, loss),
   );
-  return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }), other };
+  const lost = earlier.find((each) => each.lost !== undefined)?.lost;
+  return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }), ...(lost && { lost }), other };
 }
 
 /**

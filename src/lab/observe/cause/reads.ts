@@ -1,4 +1,4 @@
-// Records which services and machines a scenario has queried since time last passed. A condition written
+// Records which services a scenario has queried since time last passed, and whether it has asked for the leader. A condition written
 // in TypeScript does not name its subject, so a failure report looks for the cause among the recorded names.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -14,12 +14,17 @@ export function noteRead(world: SwarmWorld, names: readonly string[]): void {
   for (const name of names) current.names.add(name);
 }
 
+export function forgetReads(world: SwarmWorld): void {
+  reads.delete(world);
+}
+
 /**
- * Returns the names of the last instant at which any was queried, in reverse order of their first query.
+ * Returns the names that were queried at this instant, in reverse order of their first query.
  * @param read if given, it is called, and only the names that it queries are returned
  */
 export function namesRead(world: SwarmWorld, read?: () => unknown): readonly string[] {
-  if (read !== undefined) reads.delete(world);
+  if (read !== undefined) forgetReads(world);
   read?.();
-  return [...(reads.get(world)?.names ?? [])].reverse();
+  const current = reads.get(world);
+  return current?.now === world.now ? [...current.names].reverse() : [];
 }

@@ -176,7 +176,13 @@ export function phasesOf(
   // The condition was true while such a task had no node, so it has not begun the outage.
   const isSpare = ({ wait }: Span): boolean => !isLoop(wait) && (wait.since ?? from) < from;
   const spans = log.spans.filter(({ wait }) => !isLoop(wait));
-  const candidates = spans.filter((each) => !(isOver && isSpare(each) && each.to > to));
+  // A condition on requests notices the end of a wait only with its next request.
+  const hasJustEnded = (span: Span): boolean => span.to > to - requestLag && span.to <= to;
+  const isBypassed = (span: Span): boolean =>
+    goesOn(span, to) && spans.some((each) => each.wait.kind === 'program start' && hasJustEnded(each));
+  const candidates = spans.filter(
+    (each) => !(isOver && ((isSpare(each) && each.to > to) || isBypassed(each))),
+  );
   // In a loop that is slower than the outage, the single waits have decided the length.
   const loops = log.spans.filter(({ wait }) => isLoop(wait) && (wait.lastFailure ?? from) >= from);
   const path: Phase[] = [];
@@ -217,6 +223,8 @@ export function phasesOf(
   const otherSlot = lastOfSlot && otherSlotOf(spans, lastOfSlot.wait.slot, path, from, to);
   return last && otherSlot ? path.with(-1, { ...last, otherSlot }) : path;
 }
+
+const requestLag = 2 * second;
 
 /** Whether a wait has lasted beyond `end`. The routing of requests has no end of its own. */
 function goesOn(span: Span | undefined, end: number): boolean {

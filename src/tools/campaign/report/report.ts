@@ -6,7 +6,7 @@ import { count, listOf } from '../../../lab/base/wording.ts';
 import { isSameFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import type { RunFailure } from '../../diagnosis/diagnose.ts';
-import { caveatRows, footerOf } from '../../report/caveats.ts';
+import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
 import { causeKey, failureEntry, faultRows, propertyRows } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { heldRows } from '../../report/properties.ts';
@@ -100,6 +100,7 @@ export function campaignReport(
       ...row('note', !hasFailed && ownMachineText(outcomes)),
       ...listRows('note', addresses?.notes ?? []),
       ...caveatRows(caveats, hasFailed),
+      ...guessRows(caveats, failures),
     ],
     footer: footerOf(tried, caveats, '--verbose, --html FILE'),
     facts: [withCaveatCount(costText(summary, wall), caveats), ...summary.facts, ...facts],

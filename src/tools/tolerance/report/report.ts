@@ -4,7 +4,7 @@ import type { Group } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { causeOfFailure, type RunFailure } from '../../diagnosis/diagnose.ts';
-import { caveatRows, footerOf } from '../../report/caveats.ts';
+import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
 import { failureEntry, faultRows, openingEntry } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { namedTogether } from '../../report/property-names.ts';
@@ -91,6 +91,9 @@ function fileReport(
   const causes = causesOf(file);
   const notes = notesOf(file);
   const more = notes.length > 0 && complete ? `--verbose (${count(notes.length, 'note')})` : '--verbose';
+  const failures = properties
+    .flatMap((each) => each.counterexamples)
+    .flatMap((each) => context.failures?.get(each) ?? []);
   const withRuns = properties.filter((each) => each.counterexamples.length > 0 || each.slowestRecovery);
   return {
     verdict: tagOf({ ...file, files: [file] }, context),
@@ -103,6 +106,7 @@ function fileReport(
       ...(complete ? [] : codeRow('incomplete', atMost(maxListed, notes).join('\n'))),
       ...listRows('note', addresses?.notes ?? []),
       ...caveatRows(caveats, tolerates < 1 && causes.length > 0),
+      ...guessRows(caveats, failures),
     ],
     footer: footerOf(scopeText(search).slice(0, -1), caveats, context.more ?? `${more}, --html FILE`),
     facts: [

@@ -135,6 +135,7 @@ export const reasons = {
     })[mistake],
   ruleHealthTest: () => 'A task with a health test is starting until the test has passed.',
   testForms: () => 'Start the test with CMD and a program, or with CMD-SHELL and a command line.',
+  stillWaiting: (address: string) => `The check gives up while the program waits for ${address}.`,
   stillStarting: (period: string) =>
     `The check gives up while the program is still starting (--health-start-period ${period}).`,
   unhealthyIsStopped: () =>
@@ -195,6 +196,8 @@ export const reasons = {
   stopsBeforeStart: () => 'A stop-first update stops each task before its replacement is ready.',
   updateAwaitsLost: (task: string, outage: string) =>
     `its update waits for a lost ${task}, because ${outage}`,
+  updaterAwaitedLost: (task: string, machines: string) =>
+    `The updater waited for ${task} on ${machines}. It neither goes on nor rolls back until that machine reports.`,
   updaterKeepsWaiting: () =>
     'The updater waits until that machine reports the task, although it has been replaced.',
   updateInProgress: (rollout: 'update' | 'rollback') => `its ${rollout} is still in progress`,

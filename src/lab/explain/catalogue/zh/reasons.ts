@@ -113,6 +113,7 @@ export const reasons: typeof english = {
     })[mistake],
   ruleHealthTest: () => '有健康检查的任务在检查通过之前一直处于启动状态。',
   testForms: () => '检查要以 CMD 加程序名开头，或者以 CMD-SHELL 加命令行开头。',
+  stillWaiting: (address) => zh`程序还在等待 ${address}，健康检查就放弃了。`,
   stillStarting: (period) => zh`程序还在启动，健康检查就已放弃（--health-start-period ${period}）。`,
   unhealthyIsStopped: () => 'Swarm 会停止每个不健康的容器，下一个容器从头启动。',
   tasksAwaitAddress: (_n, networks) => zh`在等待 ${networks} 上的地址`,
@@ -165,6 +166,8 @@ export const reasons: typeof english = {
   startsBeforeStop: (task) => zh`start-first 更新让新旧两个 ${task} 同时运行`,
   stopsBeforeStart: () => 'stop-first 更新在新任务就绪之前就停止旧任务。',
   updateAwaitsLost: (task, outage) => zh`更新在等待已丢失的 ${task}，因为 ${outage}`,
+  updaterAwaitedLost: (task, machines) =>
+    zh`更新器曾等待 ${machines} 上的 ${task}。在那台机器报告之前，它既不继续也不回滚。`,
   updaterKeepsWaiting: () => '即使该任务已被替换，更新器仍会等到那台机器报告它为止。',
   updateInProgress: (rollout) => `${rollout === 'update' ? '更新' : '回滚'}仍在进行`,
   updatePace: (tasks, delay) => zh`它每次替换 ${tasks}，然后等待 ${delay}。`,
