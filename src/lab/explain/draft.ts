@@ -15,8 +15,6 @@ export type Fix = Suggestion<Message> & { readonly note?: Message };
 
 export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
-  /** What the subject waits for. Used as `next` only if nothing happens when the world is simulated ahead. */
-  readonly ifQuiet?: Message | undefined;
   /** Set if nothing is wrong with the subject. */
   readonly isWell?: true;
   /**

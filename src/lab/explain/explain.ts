@@ -18,7 +18,7 @@ import { requestsOf } from './network/recorded-requests.ts';
 import { explainRequest } from './network/request.ts';
 import { explainLastRoute, explainRequestRoute } from './network/request-route.ts';
 import { explainSharedName, isShared, serviceNames, stackOf } from './network/service-names.ts';
-import { explainNode } from './nodes/node.ts';
+import { explainNode, explainNodeId } from './nodes/node.ts';
 import { causesOf } from './origins/causes.ts';
 import { withUnsimulatedCommands } from './origins/container-commands.ts';
 import { withFaultsInForce } from './origins/faults-in-force.ts';
@@ -43,10 +43,11 @@ import { isFinishedOneShot } from './tasks/own-exit.ts';
 import { explainSlot, explainTask, findTask, isIdOf } from './tasks/task.ts';
 import { explainTerm } from './terms.ts';
 import { troubledServices, troubledSubjects } from './triage.ts';
+import { explainUnknown, recordedServices } from './unknown-subject.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
- * - a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), a container, a network, a config, a secret,
+ * - a task (`web.3`, or its ID), a node (`worker1`, or its ID), a service (`web`), a container, a network, a config, a secret,
  *   a volume or a port (`8080`, `53/udp`);
  * - a stack, or the empty string for the whole swarm: whatever is or was wrong in it;
  * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
@@ -196,15 +197,23 @@ function find(record: RunRecord, subject: string): Draft | undefined {
   if (subject === 'election')
     return explainOpenSplit(record, subject) ?? explainElection(record, electionCount(record));
   if (record.world.hostNames().includes(subject)) return explainNode(record, subject);
-  const service = record.state()?.findByName('service', subject);
+  const service =
+    record.state()?.findByName('service', subject) ??
+    recordedServices(record).findLast(({ spec }) => spec.name === subject);
   if (service !== undefined) return explainNamedService(record, service);
-  if (isServiceWithoutStore(record, subject)) return { ...explainLeader(record), subject };
   return (
+    explainNodeId(record, subject) ??
     explainSlot(record, findTask(record, subject)) ??
     explainContainer(record, subject) ??
     explainResource(record, subject) ??
     explainRemoved(record, subject) ??
-    explainPort(record, subject, (publisher) => explainService(record, publisher)) ??
+    explainPort(
+      record,
+      subject,
+      (publisher) =>
+        explainUnknown(record, 'service', publisher.id, publisher.spec.name) ??
+        explainService(record, publisher),
+    ) ??
     (subject === 'vote' ? explainRefusal(record) : undefined) ??
     explainOpenEntry(record, subject === 'entry' ? undefined : subject) ??
     explainDiscarded(record, subject === 'discarded' ? undefined : subject) ??
@@ -213,17 +222,10 @@ function find(record: RunRecord, subject: string): Draft | undefined {
   );
 }
 
-/** While no manager runs, only the record knows the names of the services. */
-function isServiceWithoutStore(record: RunRecord, name: string): boolean {
-  if (record.state() !== undefined) return false;
-  const last = record
-    .changesOf('service')
-    .findLast(({ event }) => (event.action === 'remove' ? event.before : event.after).spec.name === name);
-  return last !== undefined && last.event.action !== 'remove';
-}
-
 /** A one-shot service that has ended is no problem, but a deploy that has not reached the service is one. */
 function explainNamedService(record: RunRecord, service: Service): Draft {
+  const unknown = explainUnknown(record, 'service', service.id, service.spec.name);
+  if (unknown !== undefined) return unknown;
   const found = explainService(record, service);
   const rated: Draft = isFinishedOneShot(record, service)
     ? { ...found, isWell: true, isNoteworthy: true }

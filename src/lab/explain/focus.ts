@@ -51,6 +51,6 @@ export function focusOf(record: RunRecord, name: string): Focus | undefined {
     return { kind: 'container', name: standalone.container.key, tasks: [], hosts: [standalone.host] };
   const wasService = record
     .changesOf('service')
-    .some(({ event }) => event.action === 'remove' && event.before.spec.name === name);
+    .some(({ event }) => (event.action === 'remove' ? event.before : event.after).spec.name === name);
   return wasService ? withTasks('service', []) : undefined;
 }

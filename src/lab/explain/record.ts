@@ -206,21 +206,14 @@ export class RunRecord extends Recording {
   }
 
   /**
-   * A name like `web.3`. Tasks without a slot (global services, and the first task of a job) use the name of
-   * their current or future node. A network attachment has the name of its container.
+   * A name like `web.3`. A task of a global service or job has the name of its node, and the first task of a
+   * replicated job has the slot 0 wherever it runs. A network attachment has the name of its container.
    */
-  taskName({ id, serviceAnnotations: { name }, slot, nodeId, spec }: Task): string {
+  taskName({ id, serviceAnnotations: { name }, slot, nodeId, spec, jobIteration }: Task): string {
     if (spec.attachment !== undefined)
       return this.standalone.get(spec.attachment)?.container.config.name ?? spec.attachment;
-    if (slot !== 0) return `${name}.${slot}`;
-    return `${name}.${this.nodeName(nodeId === '' ? this.#eventualNode(id) : nodeId)}`;
-  }
-
-  /** The node that a task was eventually assigned to; empty if it never had one. */
-  #eventualNode(taskId: string): string {
-    const change = this.changesOf('task').findLast(({ event }) => event.id === taskId);
-    if (change === undefined) return '';
-    return change.event.action === 'remove' ? change.event.before.nodeId : change.event.after.nodeId;
+    const hasSlot = slot !== 0 || (jobIteration !== undefined && this.taskOf(id)?.nodeId === '');
+    return `${name}.${hasSlot ? slot : this.nodeName(nodeId)}`;
   }
 
   /** A task as it was created, even if it has been deleted. */

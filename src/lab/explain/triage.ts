@@ -17,6 +17,7 @@ import type { RunRecord } from './record.ts';
 import { lastOutageOf } from './services/hindsight.ts';
 import { explainService } from './services/service.ts';
 import { isFinishedOneShot } from './tasks/own-exit.ts';
+import { recordedServices } from './unknown-subject.ts';
 
 /** In the order of urgency. */
 const concerns = ['lacks tasks', 'unwell', 'not deployed', 'noteworthy', 'finished'] as const;
@@ -38,11 +39,15 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
     .changesOf('node')
     .filter(({ event }) => event.action === 'update' && event.after.status.state === 'down')
     .map(({ event }) => record.nodeName(event.id));
+  const forgotten = recordedServices(record)
+    .filter(({ id }) => state?.get('service', id) === undefined && servingCount(record, id) > 0)
+    .map(({ spec }) => spec.name);
   const subjects = [
     ...servicesWith('lacks tasks'),
     ...servicesWith('unwell'),
     ...record.world.hostNames().filter((host) => silenceOf(record.swarm, host) !== undefined),
     ...unavailable.sort(compareStrings),
+    ...forgotten,
     ...servicesWith('not deployed'),
     ...(requestsOf(record).some((request) => hasFailed(record, request)) ? ['request'] : []),
     ...servicesWith('noteworthy'),

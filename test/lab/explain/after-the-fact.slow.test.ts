@@ -101,7 +101,7 @@ test.each([
   [mounted, /create the directory.*docker service update --force db$/s],
   [`${mounted}; mkdir -p /srv/d`, /You can: Force an update\.\n {2}docker service update --force db$/],
   ['--restart-condition none db:1; sleep 9; docker kill $(docker ps -q); sleep 9', /--force db$/],
-  ['--restart-max-attempts 1 bad; sleep 30', /Deploying the same definition again does not\.$/],
+  ['--restart-max-attempts 1 bad; sleep 30', /Next: Nothing changes in the next 3 minutes\.$/],
 ])('a slot that is not refilled gets --force, if its task then stays: %s', async (rest, end) => {
   const why = await after(`lab cluster --managers 1 --workers 0; lab image bad --exit 1 --after 2s
     docker service create -d --name db ${rest}`);

@@ -29,7 +29,7 @@ test('a container that exits while its node is cut off is not attached again', a
     ssh worker1 "docker run -qd --name poller --network link --restart unless-stopped alpine sh -c 'sleep 10; exit 1'"
     lab isolate worker1; sleep 40; lab heal; sleep 20`);
   expect(explain('poller')).toMatch(
-    /^poller does not run: the managers did not attach.*types "docker run.*cuts off worker1.*\[fault\].*attaching to network failed.*does not repeat a start.*ssh worker1 docker start poller/s,
+    /^poller does not run: the managers did not attach.*types "docker run.*cuts off worker1.*\[fault\].*attaching to network failed.*a failed start is not repeated.*ssh worker1 docker start poller/s,
   );
 });
 
@@ -51,13 +51,12 @@ test('every state of a standalone container has its cause', async () => {
   for (const [name, pattern] of Object.entries({
     fine: /^fine runs on manager1\.\n.*types "docker run -qd --name fine nginx"/,
     new: /^new was created on manager1, and has not been started/,
-    stopped:
-      /^stopped has exited with code 0.*types "docker stop stopped".*suspends its restart policy always/s,
+    stopped: /^stopped has exited with code 0.*types "docker stop stopped".*suspends the policy/s,
     frozen: /^frozen is paused/,
     gone: /^gone was removed from manager1 when it ended, because of --rm/,
     broken: /^broken could not be started on manager1: "no such file"/,
-    hungry: /^hungry has exited with code 137.*runs out of memory.*\[image\].*on-failure allows no restart/s,
-    swept: /has exited with code 0.*"systemctl restart docker" on worker1.*no restart policy/s,
+    hungry: /^hungry has exited with code 137.*runs out of memory.*\[image\].*Next: Nothing changes/s,
+    swept: /has exited with code 0.*"systemctl restart docker" on worker1.*Next: Nothing changes/s,
     lost: /^lost has exited with code 255.*worker2 loses power.*\[fault\]/s,
     off: /^off does not run: worker3 is shut down.*"poweroff" on worker3/s,
     once: /^once has exited with code 1.*The command of once exits with code 1: false/s,

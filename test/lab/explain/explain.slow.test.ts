@@ -140,7 +140,7 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
   expect(sentences(explanation)).toContain('The scheduler finds 0.3 CPU free (needs 0.5) on worker3.');
   expect(sentences(explanation)).toContain('The scheduler counts the reservations there: db.1, 0.7 CPU.');
   expect(explanation.youCan).toBe('Label the node: docker node update --label-add rack=b worker2.');
-  expect(explanation.next).toBe('Nothing, unless one of these happens.');
+  expect(explanation.next).toBe('Nothing changes in the next 3 minutes.');
   expect(explanation.nodes?.find(({ node }) => node === 'worker3')?.rejected).toEqual([
     '0.3 of 0.5 CPU unreserved',
   ]);
@@ -166,7 +166,7 @@ test.each([
   expect(explanation.youCan).toBe(`Lower the reservation: docker service update ${help} api.`);
 });
 
-test('the first task of a job is named after its node', () => {
+test('the first task of a job is named after its slot', () => {
   const explanation = explained(
     { managers: 1, workers: 0 },
     (lab) => {
@@ -177,7 +177,7 @@ test('the first task of a job is named after its node', () => {
     'backup',
   );
   expect(sentences(explanation)).toContain(
-    'backup.manager1 runs image backup:1, which exits with code 0 after 2.0 s.',
+    'backup.0 runs image backup:1, which exits with code 0 after 2.0 s.',
   );
 });
 
@@ -207,10 +207,10 @@ test('E4: a node that returns stays empty, because nothing is left to place', ()
   expect(compares.facts).toEqual({ wanted: 6, running: 6 });
   expect(sentences(explanation)).toContain('The scheduler has nothing to place: no task is pending.');
   expect(explanation.rule).toMatchObject({
-    text: 'Swarm does not move running tasks to rebalance a service.',
+    text: 'Swarm does not move running tasks to rebalance a service. A new task prefers the node with the fewest tasks of its service.',
     tag: 'docs',
   });
-  expect(explanation.next).toBe('The next new task of web prefers worker1, which runs none of them.');
+  expect(explanation.next).toBe('Nothing changes in the next 3 minutes.');
   expect(explanation.youCan).toContain('docker service update --force web');
 });
 
@@ -230,7 +230,7 @@ test('E4: a node that cannot run a service is not said to be preferred by its ta
   expect(explanation.line).toMatch(
     /^manager3 is ready: its last heartbeat is \d\.\d s old, limit 1\d\.\d s\.$/,
   );
-  expect(explanation.next).toContain('manager3 runs 0 tasks');
+  expect(explanation.rule?.text).not.toContain('prefers');
 });
 
 test('E5: an update completes although all its tasks crash, because they crash after the monitor period', () => {
@@ -317,7 +317,7 @@ test('E6: the second failure is one too many, and the updater rolls back', () =>
   expect(sentences(explanation)).toContain(
     'The updater takes the failure action rollback: 2 of 5 tasks failed, above its limit (--update-max-failure-ratio 0.2).',
   );
-  expect(explanation.next).toBe('Nothing: the rollback is over.');
+  expect(explanation.next).toBe('Nothing changes in the next 3 minutes.');
 });
 
 test('E7: without a majority there is no leader, and docker gives two kinds of errors', () => {
@@ -610,6 +610,7 @@ test('draining a volume stops its task, and the command is named', () => {
   expect(sentences(explain(swarm.world, 'db.1'))).toEqual([
     'The operator types "docker volume update --availability drain pg" on manager1.',
     'The volume enforcer rejects db.1: "attached to volume which is being drained".',
+    'The restart supervisor does not replace it: the restart condition is none.',
   ]);
 });
 

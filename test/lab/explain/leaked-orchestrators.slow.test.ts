@@ -38,11 +38,11 @@ test('a one-off job runs twice at a time and repeats: four runs after 10 s, as o
   );
   linkOf(explanation, /^manager1 has become leader 2 times without a restart/);
   expect(explanation.rule?.reference).toBe('R-O133');
-  expect(explanation.next).toMatch(/More changes follow\. The job repeats/);
+  expect(explanation.next).toMatch(/More changes follow\.$/);
 });
 
 test('a global job runs once per leadership on every node, and then ends', () => {
-  const { next } = explained(
+  const { rule } = explained(
     cluster,
     (lab) => {
       reelect(lab, 2);
@@ -52,7 +52,7 @@ test('a global job runs once per leadership on every node, and then ends', () =>
     },
     'job',
   );
-  expect(next).toMatch(/until its Docker Engine restarts/);
+  expect(rule?.text).toContain('Restarting Docker on that manager ends them.');
 });
 
 test('a restart of the managers ends the leaked orchestrators', () => {

@@ -41,7 +41,7 @@ test('a locked manager is explained by its restart (R-R153)', () => {
 test('a lost quorum names the locked managers, and advises unlocking them', () => {
   const explanation = explained(lock('manager2', 'manager3'), 'leader');
   expect(sentences(explanation).at(-1)).toBe(
-    'manager2 and manager3 have restarted with autolock on, and wait for the unlock key.',
+    'manager2 and manager3 are locked by autolock, and wait for the unlock key.',
   );
   expect(explanation.youCan).toBe(
     'Enter the unlock key on manager2: ssh manager2 docker swarm unlock. Enter the unlock key on manager3: ssh manager3 docker swarm unlock.',

@@ -409,8 +409,8 @@ describe('a job', () => {
     const [under, done] = ['18s', '2m'].map((time) => explain(swarm(time), 'job'));
     expect(under?.line).toBe('job is running: 2 of 5 tasks are complete, 2 in progress of at most 2.');
     expect(done?.line).toBe('job is done: 5 of 5 tasks are complete.');
-    expect(done?.next).toBe('Nothing, until the job is updated: then all its tasks run again.');
-    expect(explain(swarm('2m'), 'job.1').next).toBe('Nothing: it has completed its part of the job.');
+    expect(done?.next).toBe('Nothing changes in the next 3 minutes.');
+    expect(explain(swarm('2m'), 'job.1').next).toBe('Nothing changes in the next 3 minutes.');
     // The first task has slot 0, and is placed like any other.
     expect(explain(swarm('18s'), 'placement job').decidedBy).not.toBe('preset');
   });
@@ -425,7 +425,7 @@ describe('a job', () => {
       },
       'job',
     );
-    expect(explanation.line).toBe('job: the restart policy (none) does not replace job.worker1.');
+    expect(explanation.line).toBe('job: the restart policy (none) does not replace job.0.');
   });
 
   test('in global mode skips inactive nodes until it is reconciled again', () => {

@@ -114,7 +114,7 @@ test('a job that a new leader has run again names that leader', async () => {
     ],
     {},
   );
-  expect(text).toMatch(/or another manager becomes leader\.\ngc ran again: manager2 became leader/);
+  expect(text).toMatch(/Nothing changes in the next 3 minutes\.\ngc ran again: manager2 became leader/);
   expect(text).toContain('creates gc.0 (gc:1)');
 });
 

@@ -33,7 +33,7 @@ test('a replaced task is not reported as staying down, whatever happened to the 
   for (const { id } of failed) {
     expect(explain(swarm.world, id)).toMatchObject({
       line: expect.stringMatching(/^c\.1 is failed on \w+: "task: non-zero exit \(3\)"\.$/),
-      next: 'Nothing: the task remains only in the task history.',
+      next: 'Nothing changes in the next 3 minutes.',
     });
   }
 });
@@ -54,7 +54,7 @@ test('a service with too many tasks names the slot with two, and an update trims
   };
   const { line, next } = explain(play({ managers: 1, workers: 2 }, overfill).world, 'w');
   expect(line).toMatch(/^w runs 4 tasks, because w\.[12] runs twice and nothing removes the extra task\.$/);
-  expect(next).toBe('Nothing, until the service is updated.');
+  expect(next).toBe('Nothing changes in the next 3 minutes.');
   const under = play({ managers: 1, workers: 2 }, (lab) => {
     lab.service.create('w', {
       image: 'w:1',
@@ -98,7 +98,7 @@ test('the empty slot is named, not a running task (R-O21)', () => {
     .find(({ desiredState }) => desiredState > TaskState.Running);
   const { line, next } = explain(swarm.world, 'n');
   expect(line).toBe(`n runs 5 of 6 tasks: the restart policy (none) does not replace n.${ended?.slot}.`);
-  expect(next).toBe('Nothing: the restart condition is none.');
+  expect(next).toBe('Nothing changes in the next 3 minutes.');
 });
 
 test('the eligible node without a task is named for a global service (R-O21)', () => {

@@ -44,7 +44,7 @@ test('a port that another service has taken is named with its holder (R-A31, R-O
   );
   expect(explanation).toMatchObject({
     line: 'web.1 is new: the allocator has no port tcp/8080 for web, since other has it.',
-    next: 'Nothing, until other releases the port.',
+    next: 'Nothing changes in the next 3 minutes.',
     youCan: 'Publish another port: docker service update --publish-rm 8080:80 --publish-add 8081:80 web.',
   });
   linkOf(explanation, /^The allocator needs tcp\/8080 for web, and other has tcp\/8080\.$/);
@@ -90,7 +90,7 @@ test('a network with an overlapping subnet names the other network', () => {
     'service create -d --name web --network proxy nginx',
   );
   linkOf(explanation, /on proxy \(its subnet overlaps that of ingress\), and has none\.$/);
-  expect(explanation.next).toBe('Nothing, until the service uses a network with its own subnet.');
+  expect(explanation.next).toBe('Nothing changes in the next 3 minutes.');
 });
 
 test('an ingress network that was never allocated is reported (R-A24)', () => {

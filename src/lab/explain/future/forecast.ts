@@ -18,15 +18,17 @@ import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts'
 const settledAfter = minute;
 
 export function withForecast(record: RunRecord, focus: Focus, draft: Draft): Draft {
-  const { ifQuiet, next, ...rest } = draft;
   const future = futureOf(record);
   const milestones = future.milestones.filter(concerns(record, focus));
   const span = future.length === horizon ? msg('minutes', horizon / minute) : duration(future.length);
   const sentences =
     milestones.length > 0
       ? [...changeSentences(record, future, milestones), ...outcomeSentences(future, focus, span)]
-      : [(future.length === horizon && ifQuiet) || msg('nothingWithin', span)];
-  return { ...rest, next: msg('sentences', [...sentences, ...(next === undefined ? [] : [next])]) };
+      : [msg('nothingWithin', span)];
+  return {
+    ...draft,
+    next: msg('sentences', [...sentences, ...(draft.next === undefined ? [] : [draft.next])]),
+  };
 }
 
 function concerns(record: RunRecord, focus: Focus): (milestone: Milestone) => boolean {

@@ -8,7 +8,7 @@ import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
-import type { Node, Task } from '../../../simulation/model/objects.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { readClock } from '../../../simulation/sim/clock.ts';
 import { hasCrashed } from '../../observe/cause/no-rollback.ts';
@@ -50,8 +50,8 @@ export interface Standing extends ServiceScope {
   readonly unplaced: number;
   /** A container that still runs on a node that is down, although its task has been given up. */
   readonly leftover: Task | undefined;
-  /** For a global service, the nodes that it has lost. The swarm wants no task there, but the user does. */
-  readonly lostNodes: readonly Node[];
+  /** For a global service, the machines that it has lost. The swarm wants no task there, but the user does. */
+  readonly lostHosts: readonly string[];
   /** `settling`: a task or an update needs more time. `stuck`: more time will not help. */
   readonly outlook: 'converged' | 'settling' | 'failing' | 'stuck';
 }
@@ -109,17 +109,19 @@ export function standingOf(
     (task) =>
       !isYetToComplete(task) && runs(scope, task) && state.get('node', task.nodeId)?.status.state === 'down',
   );
-  const lostNodes =
+  // A machine that has joined again has a new node, beside the old one.
+  const covered = tasks.filter(isYetToComplete).map((task) => machineOf(scope, task));
+  const lostHosts =
     record !== undefined && service.spec.mode.kind === 'global'
-      ? homeNodes(record, service).filter(
-          ({ id }) => !tasks.some((task) => task.nodeId === id && isYetToComplete(task)),
-        )
+      ? homeNodes(record, service)
+          .map(({ id }) => record.nodeName(id))
+          .filter((host) => !covered.includes(host))
       : [];
   const { length: containers } = world
     .hostNames()
     .flatMap((host) => runningContainersOn(world, host))
     .filter(({ task }) => task.serviceId === serviceId);
-  return { ...scope, wanted, serving, containers, unplaced, leftover, lostNodes, outlook: outlook() };
+  return { ...scope, wanted, serving, containers, unplaced, leftover, lostHosts, outlook: outlook() };
 }
 
 export function runningTasks(scope: ServiceScope): readonly Task[] {

@@ -14,7 +14,7 @@ import { machineOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { pastedLine } from '../explanation.ts';
-import { duration } from '../phrases.ts';
+import { duration, list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 import { TrialConsole } from './console.ts';
 import { harmInCopy } from './copy-harm.ts';
@@ -253,11 +253,13 @@ function isBetter({ serving, wanted, unplaced, outlook }: Standing, before: Stan
 }
 
 function remainderOf(standing: Standing, { tasks = 0 }: Goal): Message | undefined {
-  const { service, serving, wanted, outlook, leftover, lostNodes } = standing;
+  const { service, serving, wanted, outlook, leftover, lostHosts } = standing;
   const { name } = service.spec;
-  const due = Math.max(wanted, tasks, serving + lostNodes.length);
   if (outlook === 'failing') return msg('tasksKeepFailing', name);
-  if (serving < due) return msg('serviceSummary', name, serving, due);
+  if (serving < wanted && service.jobStatus === undefined)
+    return msg('serviceSummary', name, serving, wanted);
+  if (lostHosts.length > 0) return msg('lacksTaskOn', name, list([...new Set(lostHosts)]));
+  if (serving < Math.max(wanted, tasks)) return msg('problemRemains');
   if (outlook !== 'converged')
     return msg(
       service.updateStatus?.state.endsWith('completed') === false ? 'updateUnfinished' : 'hasSurplusTasks',

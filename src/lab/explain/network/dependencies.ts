@@ -82,7 +82,6 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
       gap?.link ?? reason,
     ]),
     rule: nameRule,
-    next: msg('retriesEverySecond'),
     ...(gap?.youCan !== undefined && { youCan: gap.youCan }),
   };
 }

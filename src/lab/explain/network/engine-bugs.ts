@@ -45,7 +45,6 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
       },
     ]),
     rule: rules[what],
-    ifQuiet: msg(what === 'ports' ? 'untilAnotherTask' : 'untilNoTask'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

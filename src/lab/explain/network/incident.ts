@@ -55,7 +55,7 @@ export class Incident {
     if (rest !== undefined) {
       const text = rest.undo.length === fault.undo.length ? fault.text : fault.pastText;
       const youCan = networkAdvice(record, rest, this.#hasClient() ? [request] : []);
-      return { ...found, text, next: msg('managersSeeNoFault'), ...(youCan && { youCan }) };
+      return { ...found, text, ...(youCan && { youCan }) };
     }
     const retry = this.retry();
     return {
@@ -80,9 +80,9 @@ export class Incident {
         (root !== 'fault' && root !== 'command') || trouble.chain.some((link) => link.event === event),
     );
     if (present === undefined || !hasSameCauses) return undefined;
-    const { next: _next, youCan: _youCan, ...cause } = trouble;
-    const { next, youCan } = present;
-    return { ...cause, ...(next && { next }), ...(youCan && { youCan }) };
+    const { youCan: _youCan, ...cause } = trouble;
+    const { youCan } = present;
+    return { ...cause, ...(youCan && { youCan }) };
   }
 
   /** Whether a service is still defined as it was. */
@@ -111,6 +111,8 @@ export class Incident {
 }
 
 function troubleIn(record: RunRecord, service: Service): Draft | undefined {
+  // That no manager knows a service does not make a request fail.
+  if (record.state()?.get('service', service.id) === undefined) return undefined;
   const draft = explainService(record, service);
   return draft.isWell ? undefined : draft;
 }

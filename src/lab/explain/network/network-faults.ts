@@ -307,7 +307,6 @@ export function explainUnreachable(record: RunRecord, service: Service, summary:
     line: msg('but', summary, text),
     chain: chainOf(causes.map((cause) => rootLink(record, cause))),
     rule,
-    ifQuiet: msg('managersSeeNoFault'),
     ...(youCan && { youCan }),
   };
 }

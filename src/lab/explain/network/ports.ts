@@ -8,6 +8,7 @@ import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
+import { recordedServices } from '../unknown-subject.ts';
 
 /**
  * Explains a port. If the service that publishes it has a problem, explains that service instead.
@@ -27,11 +28,11 @@ export function explainPort(
   return { subject, line: msg('because', `${number}/${protocol}`, clause), chain, isWell: true };
 }
 
+/** The service that publishes a port, even if no running manager knows it. Its containers may still answer. */
 export function publisherOf(record: RunRecord, port: number, protocol: string): Service | undefined {
-  return record
-    .state()
-    ?.list('service')
-    .find((service) => entryOf(service, port, protocol) !== undefined);
+  return [...(record.state()?.list('service') ?? []), ...recordedServices(record)].find(
+    (service) => entryOf(service, port, protocol) !== undefined,
+  );
 }
 
 function entryOf({ endpoint }: Service, port: number, protocol: string) {

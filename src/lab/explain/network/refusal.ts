@@ -23,7 +23,7 @@ export function explainRefusal(
   record: RunRecord,
   request: Request,
   outcome: Message,
-): Pick<Draft, 'line' | 'chain' | 'rule' | 'next' | 'ifOnly'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule' | 'ifOnly'> | undefined {
   const { ended, ending, time = 0 } = request;
   if (ending.kind !== 'refused') return undefined;
   const causes = new Set<number>();
@@ -48,7 +48,6 @@ export function explainRefusal(
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: [...(past?.chain ?? []), ...reasonLinks(record, refused, note, name)],
     rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
-    next: msg('untilListening', note.reason),
     ...(past?.ifOnly && { ifOnly: past.ifOnly }),
   };
 }

@@ -68,7 +68,6 @@ function explainHops(record: RunRecord, request: string): Draft | undefined {
       tag: 'src',
       reference: 'R-N5',
     },
-    next: msg('nextRequestElsewhere'),
   };
 }
 

@@ -91,7 +91,6 @@ function explainIdle(record: RunRecord, request: Request): Draft | undefined {
       tag: 'src',
       reference: 'R-N7',
     },
-    next: msg('clientReconnects'),
     ...(keepaliveHelps && {
       youCan: [{ text: msg('sendKeepalives', every / minute) }],
     }),

@@ -123,7 +123,6 @@ export function explainSharedName(record: RunRecord, shared: ServiceName): Draft
       lookupLink(record.last, shared),
     ]),
     rule: { text: msg('ruleSharedName'), tag: 'src', reference: 'R-N12' },
-    next: msg('eitherServiceAnswers', shared.name),
   };
 }
 

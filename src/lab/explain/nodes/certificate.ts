@@ -26,6 +26,5 @@ export function explainExpiredCertificate(record: RunRecord, host: string): Draf
     ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleCertificateExpiry'), tag: 'src', reference: 'R-R237' },
-    ifQuiet: isEarly ? msg('setClockAndRestart') : msg('mustJoinAgain', host),
   };
 }

@@ -25,7 +25,6 @@ export function explainLocked(record: RunRecord, host: string): Draft | undefine
     ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleAutolock'), tag: 'src', reference: 'R-R153' },
-    ifQuiet: msg('untilUnlocked'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

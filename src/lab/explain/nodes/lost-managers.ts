@@ -38,7 +38,6 @@ export function explainLostManagers(record: RunRecord, host: string): Draft | un
       linkAt(now, 'agent', msg('callsFormerManagers', host, list(known, 3), list(members, 3))),
     ]),
     rule: { text: msg('ruleKnownManagers'), tag: 'src', reference: 'R-R187' },
-    ifQuiet: msg('mustJoinAgain', host),
     ...(youCan && { youCan }),
   };
 }

@@ -26,12 +26,14 @@ import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
 import { explainLeader } from '../raft/election.ts';
 import { type Change, containerOf, type Event, type RunRecord, stateOf } from '../record.ts';
+import { isIdOf } from '../tasks/task.ts';
+import { explainUnknown } from '../unknown-subject.ts';
 import { explainExpiredCertificate } from './certificate.ts';
 import { explainLeak } from './leaked-dispatcher.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
-import { explainLeft, explainOldEntry } from './removal.ts';
+import { explainLeft, explainOldEntry, removalAdvice } from './removal.ts';
 import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
 
@@ -50,6 +52,7 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
     };
   }
   const blocked =
+    (record.state() && explainUnknown(record, 'node', id, host)) ??
     explainLeft(record, host, id) ??
     explainWrongAddress(record, host, id) ??
     explainLocked(record, host) ??
@@ -89,6 +92,23 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
     default:
       return explainAwaited(record, host, node, stateChange);
   }
+}
+
+/** Explains the machine of a node, unless it has a newer node. Undefined if the subject is no node's ID. */
+export function explainNodeId(record: RunRecord, subject: string): Draft | undefined {
+  const last = record.changesOf('node').findLast(({ event }) => isIdOf(subject, event.id));
+  if (last === undefined) return undefined;
+  const { id } = last.event;
+  const host = record.nodeName(id);
+  if (record.nodeId(host) === id) return explainNode(record, host);
+  const state = record.state()?.get('node', id)?.status.state;
+  const youCan = removalAdvice(record, id);
+  return {
+    subject,
+    line: msg('oldEntry', subject, host, state ? msg('state', state) : ''),
+    chain: chainOf(causesOf(record, last), originsOf(record, [{ kind: 'left', host, nodeId: id }])),
+    ...(youCan && { youCan }),
+  };
 }
 
 /** The machine is unavailable, but no manager has noticed yet. */
@@ -286,7 +306,6 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
       ...(grace ? graceLinks(grace, grace.begun.at) : []),
     ]),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
-    ifQuiet: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
     isWell: true,
   };
 }
@@ -414,7 +433,7 @@ function explainEmpty(
     line:
       running >= wanted
         ? msg('nodeStaysEmpty', host, running, counts.length === 1 ? name : '')
-        : msg('nodeEmpty', host, running, wanted),
+        : msg('nodeEmpty', host),
     chain: chainOf([
       ...(recovery ? [recovery.link] : []),
       ...returnLinks(record, change),
@@ -427,7 +446,6 @@ function explainEmpty(
     ]),
     ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
     rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },
-    ifQuiet: msg('nextTaskPrefers', name, host),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

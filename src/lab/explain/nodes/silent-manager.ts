@@ -69,7 +69,6 @@ export function explainSilence(
       linkAt(record.last, machine, msg('holdsReports', machine)),
     ]),
     rule: { text: msg('ruleSilentManager'), tag: 'src', reference: 'R-R243' },
-    ifQuiet: msg('untilConnectionEnds', oldLeader),
     youCan: [
       ...(verifiedAdvice(record, fixes, { serviceId, isMet }) ?? []),
       { text: msg('avoidSilentManager') },

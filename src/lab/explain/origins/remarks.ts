@@ -81,7 +81,6 @@ export function explainUndeployed(record: RunRecord, service: Service, well: Dra
     subject: name,
     line: sentencesOf(sender, error)[0],
     chain: remarkLinks(record, last, error, msg('deployStops', name)),
-    ifQuiet: msg('untilNextDeploy'),
   };
 }
 

@@ -8,7 +8,7 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { eligibilityFacts } from '../../observe/cause/facts.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
-import { type Message, msg, type Text } from '../catalogue/message.ts';
+import { msg, type Text } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
@@ -82,7 +82,6 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
     chain: chainOf(absenceLinks(record, service, node, nodeStatus)),
     nodes: [row],
     rule: ruleOf(service),
-    ifQuiet: nodeStatus.ifQuiet,
     ...(row.ifOnly && { ifOnly: msg('ifOnlyQualifiesFor', remedyText(row.ifOnly), host, name) }),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -109,11 +108,10 @@ function explainRemovedNode(record: RunRecord, service: Service, nodeId: string)
     line: msg('nodeNotInSwarm', host, name),
     chain: chainOf(removed === undefined ? [] : causesOf(record, removed)),
     rule: ruleOf(service),
-    ifQuiet: msg('untilJoin'),
   };
 }
 
-/** Every node with its status for the service, and the scheduler's filter results for it. */
+/** The newest node of every machine, with its status for the service and the scheduler's filter results for it. */
 function nodeStatuses(
   record: RunRecord,
   service: Service,
@@ -127,7 +125,9 @@ function nodeStatuses(
   return verdicts.flatMap(({ nodeId }, i) => {
     const node = view.store.get('node', nodeId);
     const found = rows[i];
-    if (node === undefined || found === undefined) return [];
+    const latestId = record.nodeId(record.nodeName(nodeId)) ?? nodeId;
+    const hasJoinedAgain = latestId !== nodeId && view.store.get('node', latestId) !== undefined;
+    if (node === undefined || found === undefined || hasJoinedAgain) return [];
     const tasks = [...view.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
     const rejecting = found.checks.filter(({ verdict }) => verdict === 'rejects');
     const constraint =
@@ -172,7 +172,6 @@ interface NodeStatus {
   readonly task?: Task;
   /** Why there is no task, or else the task's state. */
   readonly reason: Text;
-  readonly ifQuiet?: Message;
   /** The cause, if the user can fix it. */
   readonly fixable?: 'constraints' | 'availability' | 'restarts';
 }
@@ -200,7 +199,7 @@ function remediesOf(
 }
 
 function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: Text): NodeStatus {
-  const { name, mode, task: wanted } = service.spec;
+  const { mode, task: wanted } = service.spec;
   const job = mode.kind === 'global-job';
   const current = tasks.findLast(
     ({ desiredState, jobIteration }) =>
@@ -210,7 +209,6 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
     return {
       task: current,
       reason: msg('state', taskStateName(current.status.state)),
-      ifQuiet: msg('nothingFollows'),
     };
   }
   const { state } = node.status;
@@ -218,7 +216,6 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
   if (!meetsConstraints(wanted.placement.constraints, node)) {
     return {
       reason: constraint,
-      ifQuiet: msg('untilConstraintsMet', name),
       fixable: 'constraints',
     };
   }
@@ -226,14 +223,12 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
     const up = availability === 'active';
     return {
       reason: msg('state', up ? state : availability),
-      ifQuiet: job ? msg('jobReconciledLater') : msg('taskWhenUp'),
       ...(up ? {} : { fixable: 'availability' }),
     };
   }
   if (availability === 'pause') {
     return {
       reason: msg('state', 'pause'),
-      ifQuiet: msg('taskWhenActive'),
       fixable: 'availability',
     };
   }
@@ -241,14 +236,12 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
   if (dead !== undefined && !job) {
     return {
       reason: msg('restartsNotAllowed'),
-      ifQuiet: msg('untilServiceUpdate'),
       fixable: 'restarts',
     };
   }
   return job
     ? {
         reason: msg('joinedAfterJob'),
-        ifQuiet: msg('jobReconciledLater'),
       }
     : { reason: msg('notReconciledYet') };
 }

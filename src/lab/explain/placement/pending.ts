@@ -42,7 +42,6 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
       subject: name,
       line: msg('pendingWithoutLeader', name),
       chain: chainOf(links),
-      ifQuiet: msg('untilLeader'),
     };
   }
   const all = evaluateNodes(view.scheduler, task, view.store, view.now);
@@ -76,7 +75,6 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
     ]),
     nodes: rows,
     rule: { text: msg('rulePending'), tag: 'src', reference: 'R-S26' },
-    ifQuiet: msg('untilOneOfThese'),
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -94,13 +92,11 @@ function explainUnqueued(record: RunRecord, task: Task): Omit<Draft, 'subject' |
     return {
       line: msg('pendingNotLoaded', name),
       rule: { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' },
-      ifQuiet: msg('removedWithHistory'),
     };
   }
   return {
     line: msg('pendingOutdated', name),
     rule: { text: msg('ruleOutdated'), tag: 'src', reference: 'R-S38' },
-    ifQuiet: msg('untilReplaced'),
     ...forceAdvice(record, task.serviceId),
   };
 }

@@ -66,6 +66,5 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
         : msg('commandDiscarded', quote(command), host, index),
     chain: chainOf(links),
     rule: { text: msg('ruleOverwrite'), tag: 'src', reference: 'R-R70' },
-    next: msg(command === undefined ? 'nothingCommittedIsLost' : 'repeatTheCommand'),
   };
 }

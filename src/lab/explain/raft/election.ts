@@ -350,6 +350,5 @@ function explainSilence(record: RunRecord, election: Election): Draft {
       tag: 'src',
       reference: 'R-R3',
     },
-    ...(record.leader()?.[0] === host && { ifQuiet: msg('leadsUntil', host) }),
   };
 }

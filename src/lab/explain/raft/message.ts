@@ -24,7 +24,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
   const event = record.events.find(({ seq }) => seq === sent);
   if (event === undefined) return undefined;
   const from = event.to;
-  const { line, next, rule } = meanings[kind](from, to, record);
+  const { line, rule } = meanings[kind](from, to, record);
   const silence = lastDisruption(record, to, event.seq);
   return {
     subject: `message from ${from} to ${to}`,
@@ -37,7 +37,6 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
       { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
     ]),
     ...(rule && { rule }),
-    next: silence === undefined ? next : msg('senderNotNotified', from),
   };
 }
 
@@ -96,7 +95,6 @@ export function isMessageKind(text: string): text is FlightKind {
 
 interface Meaning {
   readonly line: Message;
-  readonly next: Message;
   readonly rule?: CitedRule;
 }
 
@@ -107,7 +105,6 @@ function rule(reference: string, text: Message): CitedRule {
 const meanings: Readonly<Record<FlightKind, (from: string, to: string, record: RunRecord) => Meaning>> = {
   heartbeat: (from, to, record) => ({
     line: msg('sendsHeartbeat', from, to),
-    next: msg('electionTimerReset', to),
     rule: rule(
       'R-R2',
       msg('ruleLeaderHeartbeat', ticksOn(record, from).heartbeatTick, ...timeoutRange(record, [to])),
@@ -115,52 +112,41 @@ const meanings: Readonly<Record<FlightKind, (from: string, to: string, record: R
   }),
   'heartbeat-answer': (from, to) => ({
     line: msg('acknowledgesHeartbeat', from, to),
-    next: msg('staysLeader', to),
     rule: rule('R-R4', msg('ruleCheckQuorum')),
   }),
   entries: (from, to) => ({
     line: msg('sendsEntries', from, to),
-    next: msg('persistsEntries', to),
     rule: rule('R-R84', msg('ruleCommit')),
   }),
   'entries-taken': (from, to) => ({
     line: msg('acknowledgesEntries', from, to),
-    next: msg('entriesCommit'),
     rule: rule('R-R84', msg('ruleCommit')),
   }),
   'entries-refused': (from, to) => ({
     line: msg('rejectsEntries', from, to),
-    next: msg('resendsEntries', to),
   }),
   'vote?': (from, to) => ({
     line: msg('requestsVote', from, to),
-    next: msg('majorityWins'),
     rule: rule('R-R55', msg('ruleRequestVote')),
   }),
   yes: (from, to) => ({
     line: msg('grantsVote', from, to),
-    next: msg('majorityWins'),
     rule: rule('R-R61', msg('ruleOneVote')),
   }),
   no: (from, to) => ({
     line: msg('deniesVote', from, to),
-    next: msg('needsOtherVotes', to),
     rule: rule('R-R61', msg('ruleOneVote')),
   }),
   snapshot: (from, to) => ({
     line: msg('sendsSnapshot', from, to),
-    next: msg('restoresSnapshot', to),
   }),
   tasks: (from, to) => ({
     line: msg('sendsAssignments', from, to),
-    next: msg('appliesAssignments', to),
   }),
   report: (from, to) => ({
     line: msg('sendsReport', from, to),
-    next: msg('forwardsReport', to),
   }),
   other: (from, to) => ({
     line: msg('sendsMessage', from, to),
-    next: msg('nothingVisible'),
   }),
 };

@@ -41,6 +41,5 @@ export function explainOpenEntry(record: RunRecord, name?: string): Draft | unde
     line: msg(isCommitted ? 'committedUnknown' : 'canBeLost', what, host),
     chain: origin === undefined ? [] : [rootLink(record, inputBefore(record, origin.requested))],
     rule: { text: msg('ruleCommit'), tag: 'src', reference: 'R-R84' },
-    next: msg(isCommitted ? 'learnsOfCommit' : 'committedOrOverwritten', host),
   };
 }

@@ -45,7 +45,7 @@ export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
   );
 }
 
-type Conclusion = Pick<Draft, 'line' | 'rule' | 'next' | 'youCan'>;
+type Conclusion = Pick<Draft, 'line' | 'rule' | 'youCan'>;
 
 function hasLeader(world: RunRecord['world']): boolean {
   return leaderOf(world) !== undefined;
@@ -74,8 +74,11 @@ function withoutQuorum(
   const advice = steps.length > 0 ? steps : (repair ?? recovery);
   return {
     line: msg('quorumLost', group.length, members.length, needed),
-    rule: { text: msg('ruleQuorum'), tag: 'docs', reference: 'R-R29' },
-    next: msg('withoutQuorum'),
+    rule: {
+      text: msg('sentences', [msg('ruleQuorum'), msg('withoutQuorum')]),
+      tag: 'docs',
+      reference: 'R-R29',
+    },
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -44,8 +44,11 @@ export function explainSeveralLeaders(record: RunRecord): Draft | undefined {
         ),
       ),
     ]),
-    rule: { text: msg('ruleQuorum'), tag: 'docs', reference: 'R-R29' },
-    next: msg('swarmsNeverMerge'),
+    rule: {
+      text: msg('sentences', [msg('ruleQuorum'), msg('swarmsNeverMerge')]),
+      tag: 'docs',
+      reference: 'R-R29',
+    },
   };
 }
 

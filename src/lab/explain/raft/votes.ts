@@ -93,7 +93,6 @@ export function explainRefusal(record: RunRecord): Draft | undefined {
     line: msg('voteRefused', host, candidate, term, msg('refusalInBrief', note.refusal.reason)),
     chain: chainOf([...absence, ...campaignCause(record, seq), refusalLink(refusal)]),
     rule: rules[note.refusal.reason],
-    next: msg('needsOtherVotes', candidate),
   };
 }
 

@@ -52,7 +52,7 @@ export function withHindsight(
     const recovered = msg('recovered', secondsText((end.at - start.at) / second));
     return {
       ...well,
-      line: dataLine ?? lineWithRoot(record, summary, recovered, update.length > 0 ? update : causes, cause),
+      line: dataLine ?? outageLine(record, summary, recovered, update.length > 0 ? update : causes, cause),
       chain: chainOf(
         [
           ...causes,
@@ -81,9 +81,7 @@ export function withHindsight(
   if (shared === undefined) {
     const hasUnplannedReplacement =
       cause.kind === 'replaced' && cause.loss.kind !== 'update' && well.line.id === 'converged';
-    const line = hasUnplannedReplacement
-      ? lineWithRoot(record, summary, msg('isNewTask', cause.task), chain, cause)
-      : well.line;
+    const line = hasUnplannedReplacement ? replacementLine(summary, cause) : well.line;
     return { ...well, line, chain: chainOf(chain) };
   }
   const ambiguity = explainSharedName(record, shared);
@@ -97,11 +95,22 @@ export function withHindsight(
   };
 }
 
+function replacementLine(
+  summary: Message,
+  { task, loss }: Extract<ServiceCause, { kind: 'replaced' }>,
+): Message {
+  const plain = msg('because', summary, msg('isNewTask', task));
+  // What is wrong with the machine now may have begun after the task was replaced.
+  if (loss.kind === 'machine' || loss.kind === 'node left') return plain;
+  const reason = msg('wasReplaced', task, lossClause(loss, msg('itsPredecessor')));
+  return fitLine(msg('because', summary, reason), plain);
+}
+
 /**
- * Builds a summary line that blames the last fault in the chain, or else the command that starts the chain.
+ * Names the last fault that the beginning of an outage is traced to, or else the command that starts that chain.
  * If there is neither, or that command only created the service, the line says why the replaced task ended.
  */
-function lineWithRoot(
+function outageLine(
   record: RunRecord,
   summary: Message,
   what: Message,

@@ -1,12 +1,10 @@
 // Explains a job's progress and what it is waiting for. Its tasks must run to completion, either a total
 // number of times or once on each node.
 
-import {
-  duplicateTasks,
-  hasOvershot,
-} from '../../../simulation/invariants/orchestration/duplicate-job-tasks.ts';
+import { duplicateTasks } from '../../../simulation/invariants/orchestration/duplicate-job-tasks.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { compareStrings } from '../../base/wording.ts';
 import { causeOf } from '../../observe/cause/cause-of.ts';
 import { jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
@@ -43,6 +41,14 @@ export function explainJob(record: RunRecord, service: Service): Draft {
             mode.kind === 'replicated-job' ? mode.maxConcurrent : 0,
           );
   const cause = causeOf(record.swarm, { service: name });
+  // A task without a node may only wait for one that runs to complete.
+  const running = inProgress.filter(({ status }) => status.state === TaskState.Running);
+  const isQueued =
+    cause?.kind === 'shortfall' &&
+    cause.obstacle.kind === 'no node' &&
+    mode.kind === 'replicated-job' &&
+    running.length > 0;
+  const queued = inProgress.filter(({ nodeId }) => nodeId === '');
   const rerun = rerunOf(record, tasks);
   const ids = new Set(tasks.map(({ id }) => id));
   const last =
@@ -52,9 +58,14 @@ export function explainJob(record: RunRecord, service: Service): Draft {
     subject: name,
     line: rerun
       ? msg('jobRanAgain', name, rerun.host)
-      : cause?.kind === 'shortfall'
-        ? causeText(cause).line
-        : line,
+      : isQueued
+        ? msg('jobQueued', name, done, running.length, queued.length)
+        : cause?.kind === 'shortfall'
+          ? causeText({
+              ...cause,
+              names: cause.tasks.map((task) => record.taskName(task)).sort(compareStrings),
+            }).line
+          : line,
     chain: chainOf([rerun, last].flatMap((change) => (change === undefined ? [] : causesOf(record, change)))),
     ...(finished && !rerun && { isWell: true }),
     rule: finished
@@ -64,9 +75,6 @@ export function explainJob(record: RunRecord, service: Service): Draft {
           tag: 'src',
           reference: 'R-O60',
         },
-    ...((finished || inProgress.length === 0) && {
-      ifQuiet: msg(finished ? 'untilJobRerun' : 'untilJobUpdate'),
-    }),
   };
 }
 
@@ -92,21 +100,15 @@ function explainDuplicates(record: RunRecord, service: Service): Draft | undefin
   if (state === undefined) return undefined;
   const duplicates = new Set(duplicateTasks(state, service).map(({ id }) => id));
   if (duplicates.size === 0) return undefined;
-  const { name, mode } = service.spec;
+  const { name } = service.spec;
   const first = record
     .changesOf('task')
     .find(({ event }) => event.action === 'create' && duplicates.has(event.id));
-  const isEndless =
-    mode.kind === 'replicated-job' &&
-    mode.maxConcurrent <= mode.totalCompletions &&
-    hasOvershot(state, service) &&
-    state.tasksOfService(service.id).some(isInProgress);
   return {
     subject: name,
     line: msg('jobDuplicated', name),
     chain: chainOf(first === undefined ? [] : [...causesOf(record, first), ...leakLinks(record, first)]),
     rule: { text: msg('ruleLeakedOrchestrators'), tag: 'src', reference: 'R-O133' },
-    next: msg(isEndless ? 'jobRepeats' : 'untilLeaderRestarts'),
   };
 }
 

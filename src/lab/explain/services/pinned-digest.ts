@@ -1,4 +1,4 @@
-// Explains a service that keeps its image although the tag has moved in the registry.
+// Explains a service that keeps its image although the tag has moved, in the registry or by a local build.
 
 import { imageIdOf } from '../../../simulation/agent/local-images.ts';
 import { digestOf, needsLogin } from '../../../simulation/agent/registry.ts';
@@ -44,16 +44,31 @@ export function explainPinnedDigest(
     .changesOf('task')
     .findLast(({ event }) => event.action === 'create' && running.some(({ id }) => id === event.id));
   if (current === pinned || named === undefined || created === undefined) return undefined;
-  const moved = record.lastEvent(record.last.seq, ({ body }) =>
-    body.kind === 'node.pushed-image'
-      ? body.reference === tagged
-      : body.kind === 'configure' && body.host === registryHost,
+  const local = record.lastEvent(
+    record.last.seq,
+    ({ body }) =>
+      (body.kind === 'node.tag-image' || body.kind === 'node.pushed-image') && body.reference === tagged,
   );
+  // A build that was not pushed has moved the tag only on its own machine.
+  const build =
+    pinned === undefined && local?.body.kind === 'node.tag-image'
+      ? { host: local.to, id: local.body.id }
+      : undefined;
+  const currentId = build?.id ?? imageIdOf(current);
+  const moved = build
+    ? local
+    : record.lastEvent(record.last.seq, ({ body }) =>
+        body.kind === 'node.pushed-image'
+          ? body.reference === tagged
+          : body.kind === 'configure' && body.host === registryHost,
+      );
   // A digest that the user wrote never was the tag's.
   if (moved === undefined || record.isBefore(moved.seq, named.seq)) return undefined;
   const isReplaced = record.isBefore(moved.seq, created.seq);
-  const isOlder = ({ id, nodeId }: Task): boolean =>
-    containerOf(record.world, record.nodeName(nodeId), id)?.imageId !== imageIdOf(current);
+  const isOlder = ({ id, nodeId }: Task): boolean => {
+    const host = record.nodeName(nodeId);
+    return host === (build?.host ?? host) && containerOf(record.world, host, id)?.imageId !== currentId;
+  };
   if (pinned === undefined && (isReplaced || !running.some(isOlder))) return undefined;
   const lacksLogin = needsLogin(behaviour, task.container.registryAuth);
   // These lines need no change of a stack file, because the next deploy looks up the tag too.
@@ -69,9 +84,7 @@ export function explainPinnedDigest(
       world
         .hostNames()
         .flatMap((host) => runningContainersOn(world, host))
-        .some(
-          ({ task, container }) => task.serviceId === service.id && container.imageId === imageIdOf(current),
-        ),
+        .some(({ task, container }) => task.serviceId === service.id && container.imageId === currentId),
   });
   if (pinned === undefined) {
     const stored = [msg('noDigestStored', name), ...(lacksLogin ? [msg('digestNeedsLogin')] : [])];
@@ -83,7 +96,6 @@ export function explainPinnedDigest(
         linkAt(named, 'control API', msg('sentences', stored)),
         rootLink(record, moved),
       ]),
-      ifQuiet: msg('untilImageNamed'),
       ...(youCan !== undefined && { youCan }),
     };
   }
@@ -106,7 +118,6 @@ export function explainPinnedDigest(
           ]
         : [linkAt(moved, 'orchestrator', msg('keepsPin', old, fresh))]),
     ]),
-    ifQuiet: msg('untilImageNamed'),
     ...(youCan !== undefined && { youCan }),
   };
 }

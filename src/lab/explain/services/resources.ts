@@ -170,7 +170,6 @@ function explainFile(record: RunRecord, id: string, name: string): Draft | undef
             ),
           ]),
     ]),
-    next: msg('contentNeverChanges'),
     isWell: true,
   };
 }

@@ -248,7 +248,6 @@ function explainLeftover(
     chain: chainOf(change === undefined ? [] : causesOf(record, change)),
     ...(outage && {
       rule: { text: msg('ruleDuplicateContainers'), tag: 'docs', reference: 'R-O20' },
-      ifQuiet: msg('stopsOnReconnect', machine, slot),
     }),
     ...(youCan && { youCan }),
   };
@@ -269,7 +268,6 @@ function explainNoTasks(record: RunRecord, service: Service): Omit<Draft, 'line'
     subject: name,
     isNoteworthy: true,
     chain: [],
-    ifQuiet: msg('untilScaledUp'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -345,7 +343,6 @@ export function explainRemoved(record: RunRecord, name: string): Draft | undefin
     subject: name,
     line: msg('serviceGone', name, formatTime(removed.at)),
     chain: chainOf(causesOf(record, removed)),
-    ifQuiet: msg('containersStopped'),
   };
 }
 
@@ -407,7 +404,6 @@ function explainDuplicateSlot(
       tag: 'src',
       reference: 'R-O79',
     },
-    ifQuiet: msg('untilServiceUpdate'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

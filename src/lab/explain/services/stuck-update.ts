@@ -65,7 +65,6 @@ function explainPending(
       tag: 'src',
       reference: 'R-O80',
     },
-    ifQuiet: msg('untilTaskScheduled', task),
   };
 }
 
@@ -129,7 +128,6 @@ function explainDeadlock(
       tag: 'src',
       reference: 'R-O80',
     },
-    ifQuiet: msg('untilPortFree'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -299,7 +299,6 @@ function explainCompleted(
           reference: 'R-O85',
         },
     ...(crashes.length === 0 && { isWell: true }),
-    ...(uncountedCrashes > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && {
       ifOnly: counterfactual,
       youCan: [...(releaseAdvice(record, service) ?? []), { text: msg('lengthenMonitor') }],
@@ -447,9 +446,6 @@ function explainStopped(
       tag: 'src',
       reference: 'R-O88',
     },
-    ...(service.updateStatus?.state !== 'rollback_started' && {
-      ifQuiet: msg(paused ? 'untilServiceChange' : 'rollbackOver'),
-    }),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -42,7 +42,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   const base = { subject: name, chain, rule: restartRule };
   if (transitions.at(-1)?.phase === 'removed') {
     const line = msg('containerRemoved', name, host, container.config.autoRemove);
-    return { subject: name, line, chain, ifQuiet: msg('nothingFollows') };
+    return { subject: name, line, chain };
   }
   const outage = currentOutage(record, host);
   if (outage !== undefined && (!record.world.isUp(host) || outage.state === 'frozen')) {
@@ -51,7 +51,6 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
       ...base,
       line: msg('containerOnUnavailableNode', name, host, outage.text),
       chain: chainOf([...chain, ...(outage.cause ? [outage.cause.link] : [])]),
-      ifQuiet: msg('containerStaysOnMachine'),
       ...(youCan && { youCan }),
     };
   }
@@ -63,7 +62,6 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   return {
     ...base,
     line: stoppedLine(container, host),
-    ifQuiet: whyNoRestart(container),
     ...(youCan && { youCan }),
   };
 }
@@ -94,15 +92,6 @@ function stoppedLine({ config: { name }, phase, startError, exitCode }: Containe
   return phase === 'created'
     ? msg('containerNeverStarted', name, host)
     : msg('containerExited', name, host, exitCode);
-}
-
-function whyNoRestart({ config: { restart }, phase, startError, manuallyStopped }: Container): Message {
-  if (startError !== '') return msg('failedStartIsFinal');
-  if (phase === 'created') return msg('untilContainerStarted');
-  if (restart.name === 'no') return msg('noRestartPolicy');
-  return manuallyStopped
-    ? msg('restartPolicySuspended', restart.name)
-    : msg('restartPolicyEnded', restart.name);
 }
 
 /** `docker start`, after the machine has been reconnected if it is cut off. */

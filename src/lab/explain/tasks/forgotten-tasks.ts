@@ -69,6 +69,5 @@ export function explainLostTask(record: RunRecord, task: Task, seq: number): Dra
       ...(cause?.kind === 'message' ? [linkAt(cause, 'agent', msg('stopsUnlistedTask', host, name))] : []),
     ]),
     rule: { text: msg('ruleCompleteList'), tag: 'src', reference: 'R-R178' },
-    ifQuiet: msg('nothingFollows'),
   };
 }

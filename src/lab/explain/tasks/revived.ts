@@ -45,7 +45,6 @@ export function explainRevived(record: RunRecord, task: Task): Draft | undefined
     subject: name,
     line: msg('runsOutsideSwarm', name, command),
     chain: chainOf([...causesOf(record, ended), rootLink(record, start)]),
-    ifQuiet: msg('endedTaskIsIgnored'),
     ...(youCan && { youCan }),
   };
 }

@@ -202,7 +202,6 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undef
       tag: 'docs',
       reference: 'R-O37',
     },
-    ifQuiet: msg('noLongerNeeded'),
   };
 }
 

@@ -1,15 +1,16 @@
 // Explains a task: what it is doing, what it is waiting for, or how it ended.
 
-import { type RestartRefusal, restartRefusalOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
+import { restartRefusalOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import { formatDuration } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
 import { gapFacts } from '../../observe/cause/facts.ts';
 import { missingSourceOf } from '../../observe/cause/lacks.ts';
 import { gapOf } from '../../observe/cause/obstacles.ts';
 import { slotsOf } from '../../observe/cause/slots.ts';
 import { hasStarted } from '../../observe/programs.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
@@ -62,10 +63,14 @@ export function taskOf({ event }: Change<'task'>): Task {
 export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
   const changes = record.changesOf('task');
   const state = record.state();
+  // Docker names a task in the slot 0 after its node.
+  const hasName = (task: Task): boolean =>
+    record.taskName(task) === subject ||
+    (task.slot === 0 &&
+      taskName(task, record.nodeName(state?.get('task', task.id)?.nodeId ?? '')) === subject);
   // A network attachment has the name of its container, which is a subject of its own.
   const named = changes.filter(
-    ({ event }) =>
-      event.action === 'create' && event.after.serviceId !== '' && record.taskName(event.after) === subject,
+    ({ event }) => event.action === 'create' && event.after.serviceId !== '' && hasName(event.after),
   );
   const found =
     changes.findLast(({ event }) => isIdOf(subject, event.id)) ??
@@ -147,7 +152,6 @@ function explainByState(
       subject: name,
       line: msg('taskDeletedEarly', name),
       chain: chainOf(causesOf(record, last)),
-      ifQuiet: msg('nothingFollows'),
     };
   }
   const lateJoin = explainLateJoin(record, task, last);
@@ -246,13 +250,15 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
             } satisfies ChainLink,
           ]
         : []),
+      ...(refusal?.by === 'condition'
+        ? [linkAt(ended, 'restart supervisor', msg('restartCondition', refusal.policy.condition))]
+        : []),
     ]),
     rule: {
       text: msg('ruleRestartPolicy'),
       tag: 'src',
       reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
     },
-    ifQuiet: isExhausted ? msg('untilTaskReplaced') : whyNothingFollows(task, refusal),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -271,15 +277,6 @@ function stopLinks(record: RunRecord, task: Task, ended: Change<'task'>): readon
   const id = container.stopping.killed ? 'outlivesGrace' : 'exitsAtSignal';
   const name = record.taskName(task);
   return [linkAt(ended, name, msg(id, name, formatDuration(container.grace)))];
-}
-
-function whyNothingFollows(task: Task, refusal: RestartRefusal | undefined): Message | undefined {
-  const { status, jobIteration } = task;
-  if (jobIteration !== undefined && status.state === TaskState.Complete) {
-    return msg('jobTaskDone');
-  }
-  if (refusal !== undefined) return msg('restartCondition', refusal.policy.condition);
-  return isWantedTask(task) ? undefined : msg('keptInHistory');
 }
 
 /** Explains a task that the restart supervisor keeps from starting. */
@@ -391,7 +388,6 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
       tag: 'docs',
       reference: 'R-O20',
     },
-    ifQuiet: msg('stopsOnReconnect', host, name),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

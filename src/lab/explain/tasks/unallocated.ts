@@ -36,7 +36,6 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
         tag: 'src',
         reference: 'R-A1',
       },
-      ...(allocator === undefined && { ifQuiet: msg('untilLeader') }),
     };
   }
   const advice = verifiedAdvice(record, [shortage.remedy], { serviceId: task.serviceId });
@@ -56,7 +55,6 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       tag: 'src',
       reference: 'R-A3',
     },
-    ifQuiet: shortage.ifQuiet,
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -66,23 +64,7 @@ interface Shortage {
   /** A phrase to follow "the allocator has". */
   readonly what: Message;
   readonly sentence: Message;
-  readonly ifQuiet: Message;
   readonly remedy?: Advice | undefined;
-}
-
-const untilAddress = msg('untilAddress');
-const untilSubnet = msg('untilSubnet');
-
-/** A network that has no address to allocate. */
-interface ExhaustedNetwork {
-  /** Its name and its problem. */
-  readonly text: Message;
-  /** It has no subnet at all. */
-  readonly hasNoSubnet: boolean;
-}
-
-function nextStepFor(networks: readonly ExhaustedNetwork[]): Message {
-  return networks.some(({ hasNoSubnet }) => hasNoSubnet) ? untilSubnet : untilAddress;
 }
 
 /**
@@ -100,15 +82,13 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
     return {
       what: msg('noIngress', service.spec.name),
       sentence: msg('needsIngress', service.spec.name),
-      ifQuiet: msg('untilIngress'),
     };
   }
   const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
   if (full.length === 0) return undefined;
   return {
     what: msg('noAddress', quantity(full.length, 'network')),
-    sentence: msg('needsAddress', name, list(full.map(({ text }) => text))),
-    ifQuiet: nextStepFor(full),
+    sentence: msg('needsAddress', name, list(full)),
   };
 }
 
@@ -126,7 +106,6 @@ function serviceShortage(
     return {
       what: msg('portTaken', first.port, name, first.holder),
       sentence: msg('needsPorts', list(taken.map(({ port }) => port)), name, first.holder, first.port),
-      ifQuiet: msg('untilPortReleased', first.holder),
       remedy: publishFreePorts(record, allocator, service, taken),
     };
   }
@@ -134,7 +113,6 @@ function serviceShortage(
     return {
       what: msg('noDynamicPort', name),
       sentence: msg('needsDynamicPort', firstDynamicPort, lastDynamicPort, name),
-      ifQuiet: msg('untilDynamicPort'),
     };
   }
   const wanted = service.spec.task.networks.map(({ target }) => target);
@@ -142,8 +120,7 @@ function serviceShortage(
   const exhausted = exhaustedNetworks(record, allocator, networks);
   return {
     what: msg('noVirtualIp', name),
-    sentence: msg('needsVirtualIp', name, list(exhausted.map(({ text }) => text))),
-    ifQuiet: nextStepFor(exhausted),
+    sentence: msg('needsVirtualIp', name, list(exhausted)),
   };
 }
 
@@ -198,13 +175,13 @@ function networksOf(allocator: AllocatorState, task: Task, service: Service | un
   return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
 }
 
-/** The networks among `networks` that have no free address or no subnet. */
+/** The networks among `networks` that have no free address or no subnet, each with its problem. */
 function exhaustedNetworks(
   record: RunRecord,
   allocator: AllocatorState,
   networks: readonly string[],
-): readonly ExhaustedNetwork[] {
-  return networks.flatMap((id): readonly ExhaustedNetwork[] => {
+): readonly Message[] {
+  return networks.flatMap((id): readonly Message[] => {
     const network = record.state()?.get('network', id);
     if (network === undefined) return [];
     const known = allocator.networks.get(id);
@@ -212,10 +189,10 @@ function exhaustedNetworks(
     if (known === undefined) {
       const holder = overlappingNetwork(record, allocator, network.spec);
       const why = holder === undefined ? msg('noSubnet') : msg('subnetOverlaps', holder);
-      return [{ text: msg('withDetail', name, why), hasNoSubnet: true }];
+      return [msg('withDetail', name, why)];
     }
     const subnets = exhaustedSubnets(allocator, network);
-    return subnets === undefined ? [] : [{ text: msg('withDetail', name, subnets), hasNoSubnet: false }];
+    return subnets === undefined ? [] : [msg('withDetail', name, subnets)];
   });
 }
 

@@ -473,7 +473,7 @@ service update paused: update paused due to failure or early termination of task
         event: 4,
       },
     ],
-    next: msg('untilServiceChange'),
+    next: msg('nothingWithin', msg('minutes', 3)),
     youCan: [{ text: msg('rollBack'), command: 'docker service rollback api' }],
     rule: {
       text: msg('ruleFailureAction', false),

@@ -61,6 +61,7 @@ export const advice = {
   evenThen: (remainder: string) => `Even then, ${remainder}.`,
   problemRemains: () => 'the problem remains',
   tasksKeepFailing: (service: string) => `tasks of ${service} fail`,
+  lacksTaskOn: (service: string, hosts: string) => `${service} has no task on ${hosts}`,
   updateUnfinished: (service: string) => `the update of ${service} is unfinished`,
   requestsStillFail: () => 'some requests fail',
   stopsTasks: (service: string, lost: number, all: number) =>

@@ -6,13 +6,9 @@ export const allocator = {
   allocationBlocked: (task: string, shortage: string) => `${task} is new: the allocator has ${shortage}.`,
   ruleAllocatorRetry: () =>
     'The allocator retries when an address or port is released, or after five minutes.',
-  untilAddress: () => 'Nothing, until an address is released there, or the service uses a larger network.',
-  untilSubnet: () => 'Nothing, until the service uses a network with its own subnet.',
   noIngress: (service: string) => `no ingress network for ${service}`,
   needsIngress: (service: string) =>
     `The allocator needs an ingress network for the ports of ${service}, and has allocated none.`,
-  untilIngress: () =>
-    'Nothing, until an ingress network with a free subnet exists and the service is updated.',
   noAddress: (networks: string) => `no address for it on ${networks}`,
   needsAddress: (task: string, networks: string) =>
     `The allocator needs an address for ${task} on ${networks}, and has none.`,
@@ -20,12 +16,9 @@ export const allocator = {
     `no port ${port} for ${service}, since ${holder} has it`,
   needsPorts: (ports: string, service: string, holder: string, port: string) =>
     `The allocator needs ${ports} for ${service}, and ${holder} has ${port}.`,
-  untilPortReleased: (holder: string) => `Nothing, until ${holder} releases the port.`,
   noDynamicPort: (service: string) => `no dynamic port left for ${service}`,
   needsDynamicPort: (first: number, last: number, service: string) =>
     `The allocator needs a port from ${first} to ${last} for ${service}, and all are taken.`,
-  untilDynamicPort: () =>
-    'Nothing, until a service releases one, or this service publishes ports outside that range.',
   noVirtualIp: (service: string) => `no virtual IP for ${service}`,
   needsVirtualIp: (service: string, networks: string) =>
     `The allocator needs a virtual IP for ${service} on ${networks}, and has none.`,

@@ -53,8 +53,10 @@ export const common = {
     `this world was saved by another release and cannot be replayed: only events after ${time} can be explained, and ${subject} is older or does not exist`,
   lastChangeAt: (time: string) => `The last change was committed at ${time}.`,
   nothingCommitted: () => 'Nothing has been committed yet.',
-  nothingFollows: () => 'Nothing.',
-  untilServiceUpdate: () => 'Nothing, until the service is updated.',
+  unknownTo: (subject: string, managers: string) =>
+    managers ? `${subject} is unknown to ${managers}.` : `No running manager knows ${subject}.`,
+  runningContainers: (tasks: string) =>
+    tasks ? `Running containers: ${tasks}.` : 'It has no running task container.',
   untilLeader: () => 'Nothing, until a leader is elected.',
   more: (n: number) => `${n} more`,
   othersLine: (subjects: string) => `Also ask about: ${subjects}`,

@@ -11,15 +11,6 @@ const reasons: Readonly<Record<RefusalReason, string>> = {
   stopped: 'was stopping or did not run',
 };
 
-const remedies: Readonly<Record<RefusalReason, string>> = {
-  loopback: 'Only its own container can connect, until the program listens on 0.0.0.0.',
-  starting: 'The program accepts connections once it has started up.',
-  dependency: 'The program accepts connections once its dependencies respond.',
-  port: 'Nothing. Containers connect to the target port, not to the published one.',
-  'no-server': 'Nothing, until the container runs a server.',
-  stopped: 'The nodes stop sending requests to it when they learn that it has stopped.',
-};
-
 export const containers = {
   containerRuns: (name: string, host: string) => `${name} runs on ${host}`,
   containerUnhealthy: () => 'it is unhealthy, which restarts only the containers of tasks',
@@ -41,17 +32,9 @@ export const containers = {
     `${name} was removed from ${host}${isAutomatic ? ' when it ended, because of --rm' : ''}.`,
   containerOnUnavailableNode: (name: string, host: string, outage: string) =>
     `${name} does not run: ${host} ${outage}.`,
-  containerStaysOnMachine: () => 'Nothing: the swarm replaces only the containers of tasks.',
-  failedStartIsFinal: () => 'Nothing: a restart policy does not repeat a start that has failed.',
-  untilContainerStarted: () => 'Nothing, until it is started.',
-  noRestartPolicy: () => 'Nothing: it has no restart policy.',
-  restartPolicySuspended: (policy: string) =>
-    `Nothing: a stop by the user suspends its restart policy ${policy}.`,
-  restartPolicyEnded: (policy: string) =>
-    `Nothing: its restart policy ${policy} allows no restart after this exit.`,
   startContainer: () => 'Start the container',
   ruleContainerRestart: () =>
-    'Only its own daemon restarts a standalone container, and only as its restart policy says.',
+    'Only its own daemon restarts a standalone container, and only as its restart policy says. A stop by the user suspends the policy, and a failed start is not repeated.',
   daemonRuns: (host: string, name: string) => `The daemon of ${host} runs ${name}.`,
   daemonRestarts: (host: string, name: string) => `The daemon of ${host} starts ${name} again.`,
   daemonCannotStart: (host: string, name: string, error: string) =>
@@ -60,7 +43,6 @@ export const containers = {
   containerConnects: (name: string, program: string, target: string, port: number) =>
     `${name} connects to ${target}:${port} with ${program}.`,
   notListening: (name: string, reason: RefusalReason) => `${name} ${reasons[reason]}`,
-  untilListening: (reason: RefusalReason) => remedies[reason],
   ruleRunningIsNotListening: () =>
     'Docker counts a container as running whether or not its program listens. Only a health check can tell.',
   imageListensOnLoopback: (name: string, image: string) =>

@@ -19,14 +19,11 @@ export const network = {
   noResponseYet: (task: string, service: string) => `${task} has had no response from ${service} yet.`,
   waitsForDependency: (task: string, address: string) =>
     `${task} does not listen yet: its program waits for ${address}.`,
-  retriesEverySecond: () => 'The program tries again every second.',
   ruleNameResolution: () => 'A service name resolves only on networks that the client and the service share.',
   engineBug: (what: 'ports' | 'aliases', service: string, hosts: string) =>
     `A bug in Docker Engine 28 keeps the old ${what} of ${service} on ${hosts}.`,
   loadBalancerStale: (host: string, what: 'ports' | 'aliases', service: string) =>
     `The load balancer of ${host} has not applied the new ${what} of ${service}.`,
-  untilAnotherTask: () => 'Nothing changes there until another task of the service starts.',
-  untilNoTask: () => 'Nothing changes there until no task of the service is left.',
   waitsForBulkSync: (task: string, node: string, overlay: string, peer: string) =>
     `${task} is still preparing: ${node} is joining ${overlay}, and waits up to 30s for a reply from ${peer}.`,
   ruleUnheardName: () =>
@@ -49,7 +46,6 @@ export const network = {
     `responses over ${bytes} bytes were lost between ${hosts}`,
   ruleMtu: () =>
     'Overlay packets have up to 1,500 bytes, unless the network sets com.docker.network.driver.mtu.',
-  managersSeeNoFault: () => 'Nothing: the managers use other ports and detect no fault.',
   requestPending: (host: string) => `${host} has accepted a request, and there is no response yet.`,
   servedLocally: (task: string, host: string) =>
     `${task} responds: it runs on ${host}, which received the request.`,
@@ -57,7 +53,6 @@ export const network = {
     `${task} on ${host} responds, although ${entry} received the request.`,
   ruleRoutingMesh: () =>
     'The routing mesh accepts requests at a published port on every node, and balances them over the tasks.',
-  nextRequestElsewhere: () => 'The next request to this machine goes to the next task in turn.',
   requestAccepted: (host: string, port: number) => `${host} accepts the request on port ${port}.`,
   requestForwarded: (from: string, task: string, to: string) =>
     `${from} forwards it to ${task} on ${to}, inside a VXLAN packet.`,
@@ -78,7 +73,6 @@ export const network = {
   idleConnection: (address: string, minutes: number) =>
     `The request to ${address} timed out: its connection had been idle for ${minutes} minutes.`,
   ruleIdleConnection: () => 'A connection to a virtual IP is dropped silently after 900 s without a packet.',
-  clientReconnects: () => 'The client opens another connection for its next request.',
   requestEnded: (address: string, outcome: string, elapsed: string) =>
     `The request to ${address} ${outcome} after ${elapsed}.`,
   requestOutcome: (address: string, outcome: string) => `The request to ${address} ${outcome}`,
@@ -138,8 +132,6 @@ export const network = {
     'A name that several services share on a network resolves to all of them, in any order.',
   ruleDiscovery: () =>
     "Inside a network, Docker's DNS server resolves the names of services and containers. No port has to be published.",
-  eitherServiceAnswers: (name: string) =>
-    `A request to ${name} may reach any of these services, until its client uses a name that only one has.`,
   innerRefused: () => 'The request was refused',
   innerPending: () => 'The request has no response yet',
   publishesPort: (service: string, port: string, target: number, isHostMode: boolean) =>

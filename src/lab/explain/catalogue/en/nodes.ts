@@ -24,10 +24,9 @@ export const nodes = {
     `${node} is lost but still ${state}: the leaked dispatcher of ${leader} does not wait for it.`,
   managerLocked: (node: string) => `${node} is locked: it has restarted, and waits for the unlock key.`,
   waitForUnlockKey: (nodes: string, count: number) =>
-    `${nodes} ${count === 1 ? 'has' : 'have'} restarted with autolock on, and ${count === 1 ? 'waits' : 'wait'} for the unlock key.`,
+    `${nodes} ${count === 1 ? 'is' : 'are'} locked by autolock, and ${count === 1 ? 'waits' : 'wait'} for the unlock key.`,
   ruleAutolock: () =>
     'With autolock, a restarted manager cannot read its Raft log until it gets the unlock key.',
-  untilUnlocked: () => 'Nothing, until it is unlocked. It runs no tasks, and does not count for the quorum.',
   hasStoppedReporting: (host: string) => `${host} has stopped reporting its tasks`,
   readyButSilent: (host: string, leader: string) =>
     `${host} is ready, but has stopped reporting its tasks: a report to ${leader} is stuck.`,
@@ -45,8 +44,6 @@ export const nodes = {
     `${host} has registered with the new leader, but all its reports wait behind that one.`,
   ruleSilentManager: () =>
     "A manager's report has no time limit. It waits until the connection to the old leader recovers or ends.",
-  untilConnectionEnds: (leader: string) =>
-    `Nothing, until ${leader} returns or the connection times out, 16 minutes after the loss.`,
   avoidSilentManager: () =>
     'To avoid this, keep tasks off the managers: drain them, or add the constraint node.role==worker.',
   neverTriedToJoin: (host: string) => `${host} is not in the swarm: nobody has run docker swarm join there.`,
@@ -62,15 +59,12 @@ export const nodes = {
     `The agent of ${node} keeps calling ${known}, and has never heard of ${current}.`,
   ruleKnownManagers: () =>
     'A worker learns the addresses of the managers only from a manager that it can reach.',
-  mustJoinAgain: (node: string) => `Nothing, until ${node} leaves the swarm and joins it again.`,
   nodeStateWithoutLeader: (node: string, state: string) =>
     `${node} was last recorded as ${state}; there is no leader to check it.`,
   outageUnnoticed: (node: string, outage: string, state: string) =>
     `${node} ${outage}; the swarm still lists it as ${state}.`,
   certificateNotYetValid: (host: string) =>
     `${host} cannot connect: by its own clock, its certificate is not valid yet.`,
-  setClockAndRestart: () =>
-    'Nothing, until its clock is right. An engine that has started meanwhile must be restarted.',
   ruleGraceAfterElection: () =>
     'After an election, a node has a grace period of six heartbeat periods to register with the new leader.',
   ruleGrace: () => 'A node is marked down after three heartbeat periods without a heartbeat.',
@@ -88,8 +82,6 @@ export const nodes = {
   nodeReady: (node: string, silent: string, limit: string) =>
     `${node} is ready: its last heartbeat is ${silent} old, limit ${limit}.`,
   nodeRegistered: (node: string) => `${node} is ready: its agent has registered.`,
-  nodeRunsTasks: (node: string, tasks: string) =>
-    `${node} runs ${tasks}; the dispatcher marks it down if its heartbeats stop.`,
   nodeInactive: (node: string, isDrained: boolean, time: string, tasks: number) =>
     `${node} is ${isDrained ? 'drained' : 'paused'} since ${time}: it gets no new tasks, and has ${tasks}.`,
   ruleDrain: () =>
@@ -97,15 +89,13 @@ export const nodes = {
   rulePause: () => 'A paused node keeps its tasks and gets no new ones.',
   nodeStaysEmpty: (node: string, running: number, service: string) =>
     `${node} is ready and stays empty: all ${running} ${service && `${service} `}tasks run elsewhere.`,
-  nodeEmpty: (node: string, running: number, desired: number) =>
-    `${node} is ready and empty: ${running} of ${desired} tasks run elsewhere.`,
+  nodeEmpty: (node: string) => `${node} is ready and has no task.`,
   orchestratorCompares: (desired: number, running: number, services: string) =>
     `The orchestrator compares ${desired} desired with ${running} running tasks for ${services}.`,
   nothingToSchedule: () => 'The scheduler has nothing to place: no task is pending.',
   tasksNotRunning: (tasks: string) => `The scheduler has ${tasks} not running yet.`,
-  ruleNoRebalance: () => 'Swarm does not move running tasks to rebalance a service.',
-  nextTaskPrefers: (service: string, node: string) =>
-    `The next new task of ${service} prefers ${node}, which runs none of them.`,
+  ruleNoRebalance: () =>
+    'Swarm does not move running tasks to rebalance a service. A new task prefers the node with the fewest tasks of its service.',
   agentReconnects: (node: string, attempts: number) =>
     `The agent of ${node} is running but has lost its session. It retries ${attempts === 1 ? 'once' : `${attempts} times`} with random backoff and does not register in time.`,
   outageWithoutLeader: (node: string, outage: string) =>
@@ -119,6 +109,8 @@ export const nodes = {
   restoreAddress: (host: string, address: string) => `Give ${host} its address ${address} back.`,
   oldManagerEntry: (host: string) =>
     `${host} has joined again, but its old entry is still listed as a manager.`,
+  oldEntry: (id: string, host: string, state: string) =>
+    `${id} is an old entry of ${host}, and is ${state ? `listed as ${state}` : 'no longer listed'}.`,
   notAtAddress: (manager: string, recorded: string, actual: string) =>
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
   ruleRecordedAddress: () =>

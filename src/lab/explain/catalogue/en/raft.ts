@@ -64,7 +64,6 @@ export const raft = {
     `${host} wins term ${term} with ${votes} of ${members} votes: its election timeout expires first.`,
   ruleElectionTimeout: (shortest: number, longest: number) =>
     `A follower requests votes after ${shortest} to ${longest} ticks of 1 s without a leader. A majority of votes wins.`,
-  leadsUntil: (host: string) => `${host} leads until it loses quorum or sees a higher term.`,
   electionWon: (host: string, term: number) => `${host} wins the election of term ${term}.`,
   electionTimeoutExpires: (host: string, silent: string) =>
     `${host} reaches its election timeout: no message from a leader for ${silent}.`,
@@ -86,7 +85,7 @@ export const raft = {
     'A connection to a silent manager recovers at the next TCP retransmission. These come up to 53 s apart.',
   ruleQuorum: () => 'All changes and queries go through the leader, which needs a quorum of the managers.',
   withoutQuorum: () =>
-    'Containers and published ports keep working. Rescheduling, scaling and joining do not.',
+    'Without a quorum, running containers keep their published ports. Rescheduling, scaling and joining stop.',
   managersUnreachable: (hosts: string, causes: string) => `${hosts} become unreachable: ${causes}.`,
   staleRead: (host: string) =>
     `${host} answers a list request from its local store: it still acts as the leader.`,
@@ -121,18 +120,12 @@ export const raft = {
     `${command} is lost: ${host} discarded entry ${index}.`,
   ruleOverwrite: () =>
     "A follower replaces entries that conflict with the leader's. Committed entries never conflict.",
-  nothingCommittedIsLost: () => 'Nothing: the entry never took effect.',
-  repeatTheCommand: () => 'Nothing: the command never took effect, and its client never reported success.',
   entryNumber: (index: number) => `Entry ${index}`,
   committedUnknown: (entry: string, host: string) =>
     `${entry} is committed, but ${host} does not know that yet.`,
   canBeLost: (entry: string, host: string) => `${entry} is in the log of ${host}, and can still be lost.`,
   ruleCommit: () =>
     'A leader commits an entry of its term once a majority stores it, and tells the others later.',
-  learnsOfCommit: (host: string) =>
-    `Only a manager with this entry can win an election. ${host} applies it once a leader confirms it.`,
-  committedOrOverwritten: (host: string) =>
-    `A leader with this entry can commit it. A leader without it overwrites it on ${host}.`,
   commandRejected: (host: string, error: string) => `${host} rejects a command: ${error}.`,
   severalLeaders: (hosts: string) => `${hosts} are leaders of separate swarms, and each accepts writes.`,
   leadsOwnGroup: (host: string, followers: number, members: number) =>

@@ -39,8 +39,6 @@ export const scheduler = {
     `${task} stays pending and is not retried: it found no node after its service was updated.`,
   ruleNotLoaded: () => 'A new leader ignores pending tasks that are due to stop.',
   ruleOutdated: () => 'A pending task with an outdated spec is retried only once.',
-  removedWithHistory: () => 'Nothing: it is deleted with the task history of its slot.',
-  untilReplaced: () => 'Nothing, until it is replaced or the leader changes.',
   ifOnlyTakes: (changes: string, node: string, task: string) => `With ${changes}, ${node} can run ${task}.`,
   pending: (task: string, reason: string) => `${task} is pending: ${reason}.`,
   notScheduledYet: () => 'the scheduler has not processed it yet',
@@ -48,7 +46,6 @@ export const scheduler = {
     `${task} is pending: each of ${nodes} fails a scheduler filter.`,
   rulePending: () =>
     'A task stays pending until a node changes, a reservation is released or the spec changes.',
-  untilOneOfThese: () => 'Nothing, unless one of these happens.',
   blockerPlugin: () => 'a missing plugin',
   blockerPlatform: () => 'an unsupported platform',
   blockerVolume: () => 'no suitable cluster volume',

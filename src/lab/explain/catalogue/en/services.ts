@@ -10,12 +10,6 @@ export const services = {
   noGlobalTask: (service: string, node: string) => `The orchestrator keeps no task of ${service} on ${node}.`,
   nodeNotInSwarm: (node: string, service: string) =>
     `${node} is not in the swarm, so ${service} has no task there.`,
-  untilJoin: () => 'Nothing, until the machine joins.',
-  untilConstraintsMet: (service: string) => `Nothing, until the node meets the constraints of ${service}.`,
-  jobReconciledLater: () =>
-    'The orchestrator reconciles the job when one of its tasks ends or it is updated.',
-  taskWhenUp: () => 'The orchestrator creates a task as soon as the node is up and not drained.',
-  taskWhenActive: () => 'The orchestrator creates a task when the node is active again.',
   restartsNotAllowed: () => 'its last task ended and the restart policy allows no other',
   joinedAfterJob: () => 'it joined after the job was reconciled',
   notReconciledYet: () => 'the orchestrator has not reconciled it yet',
@@ -30,20 +24,16 @@ export const services = {
   jobStalled: (job: string, progress: string) => `${job} is stalled: ${progress}, and none is in progress.`,
   jobRunning: (job: string, progress: string, active: number, maxConcurrent: number) =>
     `${job} is running: ${progress}, ${active} in progress${maxConcurrent > 0 ? ` of at most ${maxConcurrent}` : ''}.`,
+  jobQueued: (job: string, progress: string, running: number, queued: number) =>
+    `${job} is running: ${progress}, ${running} running, ${queued} without a node.`,
   ruleJobComplete: () => "A job's task that has completed is not restarted.",
   ruleJob: () => 'A job is reconciled when it is created or updated, or one of its tasks ends.',
-  untilJobRerun: () => 'Nothing, until the job is updated: then all its tasks run again.',
-  untilJobUpdate: () => 'Nothing, until the job is updated or another manager becomes leader.',
   jobDuplicated: (job: string) =>
     `${job} runs more often than it should, because of a bug in Docker (moby 53632).`,
   leakedOrchestrators: (host: string, count: number) =>
     `${host} has become leader ${count} times without a restart, so ${count} job orchestrators each create the task.`,
   ruleLeakedOrchestrators: () =>
-    'Docker does not stop the job orchestrator of a former leader, and starts another when it leads again.',
-  jobRepeats: () =>
-    'The job repeats until it is removed or updated. Restart Docker on the leader before you run it again.',
-  untilLeaderRestarts: () =>
-    'Jobs run more than once whenever this manager leads, until its Docker Engine restarts.',
+    'Docker does not stop the job orchestrator of a former leader, and starts another when it leads again. Restarting Docker on that manager ends them.',
   serviceWithoutLeader: (service: string, running: number, desired: number) =>
     `${service} cannot change, because there is no leader: ${running} of ${desired} tasks were last recorded as running.`,
   serviceSummary: (service: string, running: number, desired: number) =>
@@ -55,7 +45,6 @@ export const services = {
   tasksAwaitAttachment: (n: number, network: string) =>
     `${n === 1 ? 'waits for an address of its node' : 'wait for addresses of their nodes'} on ${network}`,
   tasksInState: (n: number, state: string) => `${n === 1 ? 'is' : 'are'} ${state}`,
-  untilScaledUp: () => 'Nothing, until it is scaled up.',
   tasksNotCreated: (summary: string, tasks: string) =>
     `${summary}: the orchestrator has not created ${tasks} yet.`,
   tasksNotRemoved: (summary: string, tasks: string) =>
@@ -64,7 +53,6 @@ export const services = {
   ruleReconcile: () =>
     'The orchestrator compares the desired state with the actual state after every change.',
   serviceGone: (service: string, time: string) => `${service} no longer exists: it was removed at ${time}.`,
-  containersStopped: () => 'Nothing. Its containers are stopped.',
   duplicateSlot: (service: string, tasks: string, slot: string, copies: number, isPaused: boolean) =>
     `${service} runs ${tasks}, because ${slot} runs ${copies === 2 ? 'twice' : `${copies} times`}${isPaused ? ': an update paused before stopping the old task' : ` and nothing removes the extra ${copies === 2 ? 'task' : 'tasks'}`}.`,
   oldContainerRevived: (task: string) => `the old ${task} was started again, outside the swarm's control`,
@@ -88,15 +76,12 @@ export const services = {
     `The orchestrator creates ${task} with the pinned digest ${pinned}, although the tag points to ${current}.`,
   keepsPin: (pinned: string, current: string) =>
     `The orchestrator keeps the pinned digest ${pinned}, although the tag points to ${current}.`,
-  untilImageNamed: () =>
-    'Nothing, until an update names the image again: the swarm does not watch the registry.',
   resolveTagAgain: () => 'Look up the tag again',
   fileUnchanged: (name: string, time: string, tasks: string) =>
     `${name} has had the same content since ${time}, and is mounted in ${tasks}.`,
   fileStored: (name: string) => `The control API stores a copy of the content as ${name}.`,
   runsWithFile: (node: string, task: string, name: string, time: string) =>
     `The agent of ${node} runs ${task} with ${name} as it was stored at ${time}.`,
-  contentNeverChanges: () => 'Nothing: the content of a config or secret cannot change.',
   recovered: (outage: string) => `it was down for ${outage}`,
   isNewTask: (task: string) => `${task} is new`,
   afterInput: (clause: string, input: string) => `${clause} (cause: ${input})`,

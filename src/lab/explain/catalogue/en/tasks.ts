@@ -17,7 +17,6 @@ export const tasks = {
     `${task} ${status}: ${node} ${outage}, and the swarm has not noticed.`,
   slotRemoved: (task: string, isGone: boolean, reason: string, time: string) =>
     `${task} ${isGone ? 'is gone' : 'is being removed'}: ${reason} at ${time}.`,
-  noLongerNeeded: () => 'Nothing: it is no longer needed.',
   removalOfService: (service: string) => `${service} was removed`,
   removalByScaling: (service: string, from: number, tasks: string) =>
     `${service} was scaled from ${from} to ${tasks}`,
@@ -31,9 +30,8 @@ export const tasks = {
     `The restart supervisor counts ${attempts} of ${max} attempts, and stops restarting.`,
   attemptsInWindow: (window: string, max: number) =>
     `The restart supervisor forgets attempts older than the restart window of ${window}, and counts fewer than ${max}.`,
-  jobTaskDone: () => 'Nothing: it has completed its part of the job.',
-  restartCondition: (condition: string) => `Nothing: the restart condition is ${condition}.`,
-  keptInHistory: () => 'Nothing: the task remains only in the task history.',
+  restartCondition: (condition: string) =>
+    `The restart supervisor does not replace it: the restart condition is ${condition}.`,
   restartsIn: (left: string) => `it restarts in ${left}`,
   restartsAfterStop: () => 'it restarts when the old task has stopped',
   waitsForRestartDelay: (task: string, delay: string) => `${task} waits for its restart delay of ${delay}.`,
@@ -49,8 +47,6 @@ export const tasks = {
     `The agent of ${node} still runs ${task}: it is in the last assignments that it received.`,
   ruleDuplicateContainers: () =>
     'A slot may have two containers during a partition: guard unique work in the data store.',
-  stopsOnReconnect: (node: string, task: string) =>
-    `When it reconnects, the agent of ${node} gets assignments without ${task} and stops it.`,
   historyLength: (slot: string, tasks: string, listed: number) =>
     `${slot} has had ${tasks}, and its history lists ${listed}.`,
   historyTrimmed: (slot: string, left: number) =>
@@ -64,7 +60,4 @@ export const tasks = {
     'When an agent reconnects, it gets the complete list of its tasks and stops all others.',
   runsOutsideSwarm: (task: string, command: string) =>
     `${task} has ended, but after ${command} its container runs outside the swarm's control.`,
-  endedTaskIsIgnored: () => 'Nothing: the swarm does not stop the container of a task that has ended.',
-  untilTaskReplaced: () =>
-    'Nothing, until an update replaces the task. Deploying the same definition again does not.',
 };

@@ -12,8 +12,6 @@ export const updates = {
   updaterWaits: (task: string) => `The updater waits until ${task} runs or has ended, with no time limit.`,
   rulePendingUpdate: () =>
     'Pending is not a failure, and the updater has no time limit: no failure action fires.',
-  untilTaskScheduled: (task: string) =>
-    `Nothing, unless ${task} gets a node or the service is updated again.`,
   updateDeadlock: (service: string, task: string) =>
     `The update of ${service} waits for ${task} (new), which waits for a port held by ${task} (old).`,
   startFirst: (task: string) =>
@@ -21,7 +19,6 @@ export const updates = {
   hostPortBusy: (port: string, holders: string) => `The scheduler finds host port ${port} busy: ${holders}.`,
   oldTaskNeverStops: (task: string) =>
     `The updater never stops ${task} (old), because ${task} (new) never runs.`,
-  untilPortFree: () => 'Nothing, unless a port becomes free.',
   rollsBack: (service: string) => `rolls ${service} back`,
   lastUpdateRolledBack: (failed: number, tasks: number, isManual: boolean) =>
     `its ${isManual ? '' : 'last '}update failed (${failed} of ${tasks} tasks) and was ${isManual ? 'manually ' : ''}rolled back`,
@@ -42,9 +39,6 @@ export const updates = {
   updaterCompletes: (comparison: string) => `The updater completes: ${comparison}.`,
   ruleMonitor: () =>
     'A failure counts only before a task runs, or within the monitor period after it starts.',
-  restartsAfterUpdate: () =>
-    'The restart supervisor restarts tasks that end. The update is over and does not pause or roll back.',
-  updateOver: () => 'Nothing: the update is over.',
   ifOnlyLongerMonitor: (seconds: number, pauses: boolean, time: string) =>
     `With --update-monitor ${seconds}s the updater ${pauses ? 'pauses' : 'rolls back'} at ${time}.`,
   failuresTolerated: (failed: number, tasks: number, limit: string) =>
@@ -64,9 +58,6 @@ export const updates = {
     `The updater takes the failure action ${action}: ${comparison}.`,
   ruleFailureAction: (isRollback: boolean) =>
     `The failure action fires when the share of failed tasks exceeds --${isRollback ? 'rollback' : 'update'}-max-failure-ratio.`,
-  untilServiceChange: () =>
-    'Nothing, until you change the service: tasks that were updated stay as they are.',
-  rollbackOver: () => 'Nothing: the rollback is over.',
   replacedBeforeFailure: (replaced: number, slots: number) =>
     `The updater has reached ${replaced} of ${slots} slots before the first failure.`,
   stopsAtOnce: (parallelism: number, tasks: number) =>

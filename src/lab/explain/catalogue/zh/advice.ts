@@ -59,6 +59,7 @@ export const advice: typeof english = {
   evenThen: (remainder) => zh`即使这样，${remainder}。`,
   problemRemains: () => '问题仍然存在',
   tasksKeepFailing: (service) => zh`${service} 的任务仍会失败`,
+  lacksTaskOn: (service, hosts) => zh`${service} 在 ${hosts} 上没有任务`,
   updateUnfinished: (service) => zh`${service} 的更新仍未完成`,
   requestsStillFail: () => '部分请求仍会失败',
   stopsTasks: (service, lost, all) => zh`这会停止 ${service} 的 ${all} 个任务中的 ${lost} 个`,

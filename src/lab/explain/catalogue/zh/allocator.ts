@@ -8,21 +8,16 @@ export const allocator: typeof english = {
   ruleAllocator: () => '每个任务都要经过分配器，无论有没有网络。',
   allocationBlocked: (task, shortage) => zh`${task} 仍是新建状态：分配器 ${shortage}。`,
   ruleAllocatorRetry: () => '有资源被释放时，或五分钟后，分配器会重试。',
-  untilAddress: () => '在那里有地址释放、或服务改用地址更多的网络之前，不会有变化。',
-  untilSubnet: () => '在服务改用有自己子网的网络之前，不会有变化。',
   noIngress: (service) => zh`没有可供 ${service} 使用的 ingress 网络`,
   needsIngress: (service) => zh`分配器需要为 ${service} 的端口准备 ingress 网络，但还没有分配。`,
-  untilIngress: () => '在有了子网空闲的 ingress 网络、并且更新服务之前，不会有变化。',
   noAddress: (networks) => zh`在 ${networks}上没有可分配给它的地址`,
   needsAddress: (task, networks) => zh`分配器需要在 ${networks} 上为 ${task} 分配地址，但已没有可用地址。`,
   portTaken: (port, service, holder) => zh`无法为 ${service} 分配端口 ${port}，因为 ${holder} 占用了它`,
   needsPorts: (ports, service, holder, port) =>
     zh`分配器需要为 ${service} 分配 ${ports}，但 ${port} 已被 ${holder} 占用。`,
-  untilPortReleased: (holder) => zh`在 ${holder} 释放端口之前，不会有变化。`,
   noDynamicPort: (service) => zh`已没有可自动分配给 ${service} 的端口`,
   needsDynamicPort: (first, last, service) =>
     zh`分配器需要为 ${service} 分配 ${first} 到 ${last} 之间的端口，但已全部占用。`,
-  untilDynamicPort: () => '在有服务释放端口、或这个服务改用该范围以外的端口之前，不会有变化。',
   noVirtualIp: (service) => zh`没有可供 ${service} 使用的虚拟 IP`,
   needsVirtualIp: (service, networks) =>
     zh`分配器需要在 ${networks} 上为 ${service} 分配虚拟 IP，但已没有可用地址。`,

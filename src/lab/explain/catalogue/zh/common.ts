@@ -121,8 +121,9 @@ export const common: typeof english = {
     zh`这个世界由另一个版本保存，无法重放：只能解释 ${time} 之后的事件，而 ${subject} 更早或不存在`,
   lastChangeAt: (time) => zh`最后一次更改提交于 ${time}。`,
   nothingCommitted: () => '还没有提交过任何更改。',
-  nothingFollows: () => '不会再有变化。',
-  untilServiceUpdate: () => '在服务更新之前不会有变化。',
+  unknownTo: (subject, managers) =>
+    managers ? zh`${managers} 不知道 ${subject}。` : zh`没有运行中的管理节点知道 ${subject}。`,
+  runningContainers: (tasks) => (tasks ? zh`运行中的容器：${tasks}。` : '它没有运行中的任务容器。'),
   untilLeader: () => '在有领导者之前不会有变化。',
   more: (n) => zh`另外 ${n} 个`,
   othersLine: (subjects) => `还可以问：${subjects}`,

@@ -13,15 +13,6 @@ const reasons: Readonly<Record<RefusalReason, string>> = {
   stopped: '当时正在停止或没有运行',
 };
 
-const remedies: Readonly<Record<RefusalReason, string>> = {
-  loopback: '在程序改为监听 0.0.0.0 之前，只有它自己的容器能连上它。',
-  starting: '程序启动完成后就会接受连接。',
-  dependency: '依赖的服务响应后，程序就会接受连接。',
-  port: '不会有变化。容器之间连接的是目标端口，而不是发布端口。',
-  'no-server': '在容器运行服务器程序之前不会有变化。',
-  stopped: '各节点得知它已停止后，就不再把请求发给它。',
-};
-
 export const containers: typeof english = {
   containerRuns: (name, host) => zh`${name} 在 ${host} 上运行`,
   containerUnhealthy: () => '它不健康，而只有任务的容器会因此重启',
@@ -39,21 +30,15 @@ export const containers: typeof english = {
   containerRemoved: (name, host, isAutomatic) =>
     zh`${name} 已从 ${host} 上删除${isAutomatic ? '：它带有 --rm，结束后即被删除' : ''}。`,
   containerOnUnavailableNode: (name, host, outage) => zh`${name} 没有运行：${host} ${outage}。`,
-  containerStaysOnMachine: () => '不会有变化：集群只替换任务的容器。',
-  failedStartIsFinal: () => '不会有变化：启动失败后，重启策略不会再试。',
-  untilContainerStarted: () => '在启动它之前不会有变化。',
-  noRestartPolicy: () => '不会有变化：它没有重启策略。',
-  restartPolicySuspended: (policy) => zh`不会有变化：手动停止后，重启策略 ${policy} 暂不生效。`,
-  restartPolicyEnded: (policy) => zh`不会有变化：这次退出后，重启策略 ${policy} 不允许再重启。`,
   startContainer: () => '启动容器',
-  ruleContainerRestart: () => '独立容器只由本机的 Docker 引擎按它的重启策略重启。',
+  ruleContainerRestart: () =>
+    '独立容器只由本机的 Docker 引擎按它的重启策略重启。手动停止后重启策略暂不生效，启动失败后也不会再试。',
   daemonRuns: (host, name) => zh`${host} 的 Docker 引擎运行 ${name}。`,
   daemonRestarts: (host, name) => zh`${host} 的 Docker 引擎再次启动 ${name}。`,
   daemonCannotStart: (host, name, error) => zh`${host} 的 Docker 引擎无法启动 ${name}：${error}。`,
   containerExits: (name) => zh`${name} 退出。`,
   containerConnects: (name, program, target, port) => zh`${name} 用 ${program} 连接 ${`${target}:${port}`}。`,
   notListening: (name, reason) => zh`${name} ${reasons[reason]}`,
-  untilListening: (reason) => remedies[reason],
   ruleRunningIsNotListening: () => '无论程序是否在监听，Docker 都把容器算作运行中。只有健康检查能发现区别。',
   imageListensOnLoopback: (name, image) => zh`${name} 运行镜像 ${image}，它只监听回环地址。`,
   imageListensLate: (name, image, after) => zh`${name} 运行镜像 ${image}，它要 ${after}后才开始监听。`,

@@ -18,14 +18,11 @@ export const network: typeof english = {
     zh`${task} 在等待同一服务的其他任务：DNS 只列出健康的任务，而它们都还没有开始监听。`,
   noResponseYet: (task, service) => zh`${task} 还没有得到 ${service} 的响应。`,
   waitsForDependency: (task, address) => zh`${task} 还没有开始监听：它的程序在等待 ${address}。`,
-  retriesEverySecond: () => '程序每秒重试一次。',
   ruleNameResolution: () => '服务名称只能在客户端与服务共同连接的网络上解析。',
   engineBug: (what, service, hosts) =>
     zh`Docker Engine 28 的一个缺陷使 ${service} 在 ${hosts} 上保留旧的${what === 'ports' ? '端口' : '别名'}。`,
   loadBalancerStale: (host, what, service) =>
     zh`${host} 的负载均衡器还没有应用 ${service} 的新${what === 'ports' ? '端口' : '别名'}。`,
-  untilAnotherTask: () => '在该服务的另一个任务启动之前，那里不会有变化。',
-  untilNoTask: () => '在该服务的任务全部消失之前，那里不会有变化。',
   waitsForBulkSync: (task, node, overlay, peer) =>
     zh`${task} 仍在准备：${node} 正在加入 ${overlay}，等待 ${peer} 的回复，最多 30 秒。`,
   ruleUnheardName: () => '重启后的引擎在 gossip 中使用新名称。还不知道这个名称的节点不会回复。',
@@ -39,12 +36,10 @@ export const network: typeof english = {
   largeResponsesLost: (bytes, hosts) => zh`${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
   largeResponsesWereLost: (bytes, hosts) => zh`当时 ${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
   ruleMtu: () => 'overlay 网络的数据包最大 1,500 字节，除非网络另设了 com.docker.network.driver.mtu。',
-  managersSeeNoFault: () => '不会有变化：管理节点使用别的端口，看不到故障。',
   requestPending: (host) => zh`${host} 收到了一个请求，还没有响应。`,
   servedLocally: (task, host) => zh`${task} 作出响应：它就在收到请求的 ${host} 上运行。`,
   servedRemotely: (task, host, entry) => zh`收到请求的是 ${entry}，响应的是 ${host} 上的 ${task}。`,
   ruleRoutingMesh: () => '路由网格在每个节点的发布端口上接收请求，并轮流转发给各个任务。',
-  nextRequestElsewhere: () => '发往这台机器的下一个请求会按顺序转给下一个任务。',
   requestAccepted: (host, port) => zh`${host} 在端口 ${port} 收到请求。`,
   requestForwarded: (from, task, to) => zh`${from} 把它封装进 VXLAN 包，转给 ${to} 上的 ${task}。`,
   requestRefusedBy: (host) => zh`${host} 拒绝了它。`,
@@ -63,7 +58,6 @@ export const network: typeof english = {
   requestAnswered: (task, status) => zh`得到 ${task} 的响应，状态码 ${status}`,
   idleConnection: (address, minutes) => zh`发往 ${address} 的请求超时：它的连接已空闲 ${minutes} 分钟。`,
   ruleIdleConnection: () => '到虚拟 IP 的连接在 900 秒没有数据包后会被遗忘，而且不会通知任何一方。',
-  clientReconnects: () => '客户端会为下一个请求建立新的连接。',
   requestEnded: (address, outcome, elapsed) => zh`发往 ${address} 的请求在 ${elapsed}后${outcome}。`,
   requestOutcome: (address, outcome) => zh`发往 ${address} 的请求${outcome}`,
   shareNoNetwork: () => '两个服务没有共同的网络',
@@ -113,7 +107,6 @@ export const network: typeof english = {
   respondsOn: (task, host) => zh`${host} 上的 ${task} 作出响应`,
   ruleSharedName: () => '同一网络上多个服务共用的名称会解析到所有这些服务，顺序不定。',
   ruleDiscovery: () => '在网络内部，Docker 的 DNS 服务器解析服务和容器的名称，不需要发布端口。',
-  eitherServiceAnswers: (name) => zh`发往 ${name} 的请求可能到达其中任何一个服务，除非客户端改用唯一的名称。`,
   innerRefused: () => '请求被拒绝',
   innerPending: () => '请求还没有响应',
   publishesPort: (service, port, target, isHostMode) =>

@@ -25,9 +25,8 @@ export const nodes: typeof english = {
   overlookedByLeak: (node, state, leader) =>
     zh`${node} 已经失联，但仍是 ${state}：${leader} 泄漏的分发器不会等待它。`,
   managerLocked: (node) => zh`${node} 已锁定：它重启过，正在等待解锁密钥。`,
-  waitForUnlockKey: (nodes) => zh`${nodes} 在开启自动锁定的情况下重启，正在等待解锁密钥。`,
+  waitForUnlockKey: (nodes) => zh`${nodes} 已被自动锁定，正在等待解锁密钥。`,
   ruleAutolock: () => '开启自动锁定后，重启的管理节点要得到解锁密钥才能读取自己的 Raft 日志。',
-  untilUnlocked: () => '在解锁之前不会有变化。它不运行任务，也不计入法定人数。',
   hasStoppedReporting: (host) => zh`${host} 已不再报告它的任务`,
   readyButSilent: (host, leader) =>
     zh`${host} 仍然就绪，但已不再报告它的任务：发给 ${leader} 的一份报告卡住了。`,
@@ -42,7 +41,6 @@ export const nodes: typeof english = {
     zh`${host} 把一个任务的状态发给当时的领导者 ${leader}，但没有得到回应。`,
   holdsReports: (host) => zh`${host} 已向新的领导者注册，但它的所有报告都排在那一份之后等待。`,
   ruleSilentManager: () => '管理节点的报告没有时间限制，会一直等到通往旧领导者的连接恢复或结束。',
-  untilConnectionEnds: (leader) => zh`在 ${leader} 恢复或连接超时（丢失后 16 分钟）之前不会有变化。`,
   avoidSilentManager: () =>
     '要避免这种情况，请不要在管理节点上运行任务：排空它们，或添加约束 node.role==worker。',
   neverTriedToJoin: (host) => zh`${host} 不在集群中：没有人在它上面运行过 docker swarm join。`,
@@ -55,11 +53,9 @@ export const nodes: typeof english = {
   callsFormerManagers: (node, known, current) =>
     zh`${node} 的 agent 不断连接 ${known}，并不知道 ${current}。`,
   ruleKnownManagers: () => '工作节点只能从它连得上的管理节点那里得知各管理节点的地址。',
-  mustJoinAgain: (node) => zh`在 ${node} 离开集群并重新加入之前，不会有变化。`,
   nodeStateWithoutLeader: (node, state) => zh`按最后的记录，${node} ${state}；现在没有领导者，所以无从得知。`,
   outageUnnoticed: (node, outage, state) => zh`${node} ${outage}；集群仍将它列为${state}。`,
   certificateNotYetValid: (host) => zh`${host} 无法连接：按它自己的时钟，它的证书尚未生效。`,
-  setClockAndRestart: () => '在校正时钟之前不会有变化。在此期间启动过的 Docker 引擎还需要重启。',
   ruleGraceAfterElection: () => '选举之后，节点有六个心跳周期的宽限期向新的领导者注册。',
   ruleGrace: () => '节点连续三个心跳周期没有心跳，就会被标记为已下线。',
   heartbeatAccepted: (node) => zh`分发器收到 ${node} 的心跳。`,
@@ -73,21 +69,18 @@ export const nodes: typeof english = {
   nodeAwaited: (leader, node, state) => zh`${leader} 是新的领导者，正在等待 ${node}：它的状态为 ${state}。`,
   nodeReady: (node, silent, limit) => zh`${node} 已就绪：上次心跳在 ${silent}前，上限是 ${limit}。`,
   nodeRegistered: (node) => zh`${node} 已就绪：它的 agent 已注册。`,
-  nodeRunsTasks: (node, tasks) => zh`${node} 运行着 ${tasks}；心跳一旦中断，分发器会将它标记为已下线。`,
   nodeInactive: (node, isDrained, time, tasks) =>
     zh`${node} 从 ${time} 起${isDrained ? '被排空' : '暂停'}：它不再接受新任务，现有 ${tasks} 个。`,
   ruleDrain: () => '编排器停止被排空节点上的任务，并在别处放置替代任务。',
   rulePause: () => '暂停的节点保留已有任务，不接受新任务。',
   nodeStaysEmpty: (node, running, service) =>
     zh`${node} 已就绪，但仍然空闲：全部 ${running} 个${service && ` ${service} `}任务都在别处运行。`,
-  nodeEmpty: (node, running, desired) =>
-    zh`${node} 已就绪，但空闲：${desired} 个任务中有 ${running} 个在别处运行。`,
+  nodeEmpty: (node) => zh`${node} 已就绪，上面没有任务。`,
   orchestratorCompares: (desired, running, services) =>
     zh`编排器比较 ${services} 的任务数：需要 ${desired} 个，运行中 ${running} 个。`,
   nothingToSchedule: () => '调度器没有任务需要调度：没有等待中的任务。',
   tasksNotRunning: (tasks) => zh`调度器有 ${tasks}还没有运行。`,
-  ruleNoRebalance: () => '不会为了均衡而移动运行中的任务。',
-  nextTaskPrefers: (service, node) => zh`${service} 的下一个新任务会优先选择 ${node}，那里还没有它的任务。`,
+  ruleNoRebalance: () => '不会为了均衡而移动运行中的任务。新任务会优先选择该服务任务最少的节点。',
   agentReconnects: (node, attempts) =>
     zh`${node} 的 agent 仍在运行，但会话已断开。它按随机退避重试了 ${attempts} 次，没能及时注册。`,
   outageWithoutLeader: (node, outage) => zh`${node} ${outage}；没有领导者来更新它的状态。`,
@@ -98,6 +91,8 @@ export const nodes: typeof english = {
   theAddressChange: () => '地址变更',
   restoreAddress: (host, address) => zh`恢复 ${host} 原来的地址 ${address}。`,
   oldManagerEntry: (host) => zh`${host} 已重新加入，但它的旧条目仍被列为管理节点。`,
+  oldEntry: (id, host, state) =>
+    state ? zh`${id} 是 ${host} 的旧条目，被列为${state}。` : zh`${id} 是 ${host} 的旧条目，已不再列出。`,
   notAtAddress: (manager, recorded, actual) =>
     zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
   ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',

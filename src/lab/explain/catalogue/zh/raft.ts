@@ -53,7 +53,6 @@ export const raft: typeof english = {
     zh`${host} 以 ${votes}/${members} 票赢得任期 ${term}：它的选举超时最先到期。`,
   ruleElectionTimeout: (shortest, longest) =>
     zh`跟随者在 ${shortest} 到 ${longest} 个 1 秒的时钟周期内收不到领导者的消息，就会请求投票；得票超过半数才能当选。`,
-  leadsUntil: (host) => zh`${host} 一直担任领导者，直到失去法定人数或见到更高的任期。`,
   electionWon: (host, term) => zh`${host} 赢得任期 ${term} 的选举。`,
   electionTimeoutExpires: (host, silent) => zh`${host} 选举超时：已有 ${silent}没有收到领导者的消息。`,
   electionDue: (available, members) =>
@@ -71,7 +70,8 @@ export const raft: typeof english = {
   notReconnected: (host, peer) => zh`还没有领导者：${host} 尚未重新连上 ${peer}。`,
   ruleReconnect: () => '与失联管理节点的连接要等到下一次 TCP 重传才会恢复；重传间隔最长 53 秒。',
   ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',
-  withoutQuorum: () => '容器和已发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
+  withoutQuorum: () =>
+    '没有法定人数时，运行中的容器和它们发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
   managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
   staleRead: (host) => zh`${host} 用自己的副本回答了列表请求：它仍以为自己是领导者。`,
   operatorExpiresTimeout: (host) => zh`你让 ${host} 的选举超时立即到期。`,
@@ -97,14 +97,10 @@ export const raft: typeof english = {
   entryDiscarded: (host, index) => zh`${host} 丢弃了条目 ${index}：它从未被提交。`,
   commandDiscarded: (command, host, index) => zh`${command} 丢失了：${host} 丢弃了条目 ${index}。`,
   ruleOverwrite: () => '跟随者会替换与领导者冲突的条目。已提交的条目永远不会冲突。',
-  nothingCommittedIsLost: () => '不会有变化：这个条目从未生效。',
-  repeatTheCommand: () => '不会有变化：这条命令从未生效，客户端也从未报告成功。',
   entryNumber: (index) => zh`条目 ${index}`,
   committedUnknown: (entry, host) => zh`${entry} 已提交，但 ${host} 还不知道。`,
   canBeLost: (entry, host) => zh`${entry} 在 ${host} 的日志里，仍可能丢失。`,
   ruleCommit: () => '领导者任期内的条目一旦由超过半数的管理节点保存，领导者就提交它，之后才通知其他节点。',
-  learnsOfCommit: (host) => zh`只有持有这个条目的管理节点才能赢得选举。领导者确认之后，${host} 就会应用它。`,
-  committedOrOverwritten: (host) => zh`持有这个条目的领导者可以提交它。没有它的领导者会在 ${host} 上覆盖它。`,
   commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,
   severalLeaders: (hosts) => zh`${hosts} 各自领导一个独立的集群，并且都接受写入。`,
   leadsOwnGroup: (host, followers, members) =>

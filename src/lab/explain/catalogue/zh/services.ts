@@ -11,11 +11,6 @@ export const services: typeof english = {
     zh`编排器不在 ${node} 上保留 ${service} 的任务：${reason}。`,
   noGlobalTask: (service, node) => zh`编排器不在 ${node} 上保留 ${service} 的任务。`,
   nodeNotInSwarm: (node, service) => zh`${node} 不是集群的节点，所以 ${service} 在那里没有任务。`,
-  untilJoin: () => '在这台机器加入之前不会有变化。',
-  untilConstraintsMet: (service) => zh`在节点满足 ${service} 的约束之前不会有变化。`,
-  jobReconciledLater: () => '作业的某个任务结束、或作业更新时，编排器会再次检查它。',
-  taskWhenUp: () => '节点在线且未被排空时，编排器会立即创建任务。',
-  taskWhenActive: () => '节点重新接受任务后，编排器会创建任务。',
   restartsNotAllowed: () => '它的上一个任务已结束，重启策略不允许再启动',
   joinedAfterJob: () => '它在作业检查之后才加入',
   notReconciledYet: () => '编排器还没有检查',
@@ -28,16 +23,15 @@ export const services: typeof english = {
   jobStalled: (job, progress) => zh`${job} 已停滞：${progress}，且没有任务在运行。`,
   jobRunning: (job, progress, active, maxConcurrent) =>
     zh`${job} 正在运行：${progress}，进行中 ${active} 个${maxConcurrent > 0 ? `，最多同时 ${maxConcurrent} 个` : ''}。`,
+  jobQueued: (job, progress, running, queued) =>
+    zh`${job} 正在运行：${progress}，${running} 个在运行，${queued} 个还没有节点。`,
   ruleJobComplete: () => '作业中成功结束的任务不会重启。',
   ruleJob: () => '作业只在创建、更新或某个任务结束时重新检查。',
-  untilJobRerun: () => '在作业更新之前不会有变化；更新后全部重新运行。',
-  untilJobUpdate: () => '在作业更新或领导者更换之前不会有变化。',
   jobDuplicated: (job) => zh`${job} 的运行次数多于预期，原因是 Docker 的一个缺陷（moby 53632）。`,
   leakedOrchestrators: (host, count) =>
     zh`${host} 未经重启就当选了 ${count} 次领导者，于是 ${count} 个作业编排器各自创建了这个任务。`,
-  ruleLeakedOrchestrators: () => '管理节点卸任时，Docker 不会停止它的作业编排器；再次当选时又会启动一个。',
-  jobRepeats: () => '作业会不断重复，直到被删除或更新。再次运行之前，请重启领导者上的 Docker。',
-  untilLeaderRestarts: () => '只要这个管理节点担任领导者，作业就会重复运行，直到它的 Docker 引擎重启。',
+  ruleLeakedOrchestrators: () =>
+    '管理节点卸任时，Docker 不会停止它的作业编排器；再次当选时又会启动一个。重启该节点上的 Docker 才会结束它们。',
   serviceWithoutLeader: (service, running, desired) =>
     zh`${service} 保持原样，因为没有领导者：按最后的记录，${desired} 个任务中有 ${running} 个在运行。`,
   serviceSummary: (service, running, desired) =>
@@ -50,13 +44,11 @@ export const services: typeof english = {
   tasksAwaitNode: () => '在等待节点',
   tasksAwaitAttachment: (_n, network) => zh`在等待其节点在 ${network} 上的地址`,
   tasksInState: (_n, state) => zh`的状态为${state}`,
-  untilScaledUp: () => '在扩容之前不会有变化。',
   tasksNotCreated: (summary, tasks) => zh`${summary}：编排器还有 ${tasks}没有创建。`,
   tasksNotRemoved: (summary, tasks) => zh`${summary}：编排器还有 ${tasks}没有移除。`,
   converged: (summary) => zh`${summary}：已达到期望状态。`,
   ruleReconcile: () => '每次发生变化时，编排器都会比较期望状态与实际状态。',
   serviceGone: (service, time) => zh`${service} 已不存在：它在 ${time} 被移除。`,
-  containersStopped: () => '不会再有变化。它的容器会停止。',
   duplicateSlot: (service, tasks, slot, copies, isPaused) =>
     zh`${service} 运行着 ${tasks}，因为 ${slot} 有 ${copies} 份${isPaused ? '：更新在停止旧任务之前暂停了' : '，而多余的任务不会被移除'}。`,
   oldContainerRevived: (task) => zh`旧的 ${task} 被重新启动，已不受集群控制`,
@@ -77,13 +69,11 @@ export const services: typeof english = {
   createdWithPin: (task, pinned, current) =>
     zh`编排器用固定的摘要 ${pinned} 创建 ${task}，尽管标签已指向 ${current}。`,
   keepsPin: (pinned, current) => zh`编排器沿用固定的摘要 ${pinned}，尽管标签已指向 ${current}。`,
-  untilImageNamed: () => '在更新时重新指定镜像之前不会有变化：集群不会监视镜像仓库。',
   resolveTagAgain: () => '重新解析标签',
   fileUnchanged: (name, time, tasks) => zh`${name} 的内容自 ${time} 起没有变过，有 ${tasks}挂载了它。`,
   fileStored: (name) => zh`控制 API 把内容的副本保存为 ${name}。`,
   runsWithFile: (node, task, name, time) =>
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
-  contentNeverChanges: () => '不会再有变化：配置和密钥的内容不能修改。',
   recovered: (outage) => zh`它曾中断 ${outage}`,
   isNewTask: (task) => zh`${task} 是新任务`,
   afterInput: (clause, input) => zh`${clause}，起因是 ${input}`,

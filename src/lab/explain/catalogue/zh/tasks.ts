@@ -16,7 +16,6 @@ export const tasks: typeof english = {
   onUnnoticedNode: (task, status, node, outage) => zh`${task} ${status}：${node} ${outage}，集群还没有发现。`,
   slotRemoved: (task, isGone, reason, time) =>
     zh`${task} ${isGone ? '已不存在' : '正在移除'}：${time} 时 ${reason}。`,
-  noLongerNeeded: () => '不会再有变化：已经不再需要它。',
   removalOfService: (service) => zh`${service} 被移除`,
   removalByScaling: (service, from, tasks) => zh`${service} 从 ${from} 个缩减为 ${tasks}`,
   taskDeletedEarly: (task) => zh`${task} 已不存在：它在结束之前就被删除了。`,
@@ -27,9 +26,7 @@ export const tasks: typeof english = {
   attemptsCounted: (attempts, max) => zh`重启管理器已尝试 ${attempts} 次，上限是 ${max} 次，不再重试。`,
   attemptsInWindow: (window, max) =>
     zh`重启管理器不计早于重启窗口（${window}）的尝试，因此计数不到 ${max} 次。`,
-  jobTaskDone: () => '不会再有变化：作业的这个任务已经完成。',
-  restartCondition: (condition) => zh`不会再有变化：重启条件是 ${condition}。`,
-  keptInHistory: () => '不会再有变化：这个任务只保留在任务历史中。',
+  restartCondition: (condition) => zh`重启管理器不会替换它：重启条件是 ${condition}。`,
   restartsIn: (left) => zh`${left}后重启`,
   restartsAfterStop: () => '旧任务停止后重启',
   waitsForRestartDelay: (task, delay) => zh`${task} 在等待 ${delay}的重启延迟结束。`,
@@ -44,8 +41,6 @@ export const tasks: typeof english = {
     zh`${node} 的 agent 仍在运行 ${task}：它最后收到的任务列表里还有这个任务。`,
   ruleDuplicateContainers: () =>
     '网络分区期间，一个槽位可能有两个容器：只能执行一次的工作，要靠数据存储来防止重复。',
-  stopsOnReconnect: (node, task) =>
-    zh`重新连上管理节点后，${node} 的 agent 会收到不含 ${task} 的任务列表，并停止它。`,
   historyLength: (slot, tasks, listed) => zh`${slot} 先后有过 ${tasks}，任务历史中还列着 ${listed} 个。`,
   historyTrimmed: (slot, left) => zh`任务清理器删除 ${slot} 的一个旧任务，剩下 ${left} 个。`,
   ruleHistory: () => '任务历史的上限默认是 5，按槽位计算，包括当前的任务。',
@@ -55,6 +50,4 @@ export const tasks: typeof english = {
   ruleCompleteList: () => 'agent 重新连接时会收到完整的任务列表，并停止不在其中的任务。',
   runsOutsideSwarm: (task, command) =>
     zh`${task} 已结束，但执行 ${command} 之后，它的容器在集群控制之外运行。`,
-  endedTaskIsIgnored: () => '不会再有变化：集群不会停止已结束任务的容器。',
-  untilTaskReplaced: () => '在更新替换这个任务之前，不会再有变化。再次部署相同的定义不会替换它。',
 };

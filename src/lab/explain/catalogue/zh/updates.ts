@@ -10,13 +10,11 @@ export const updates: typeof english = {
   updateBlockedByPendingTask: (service, task) => zh`${service} 的更新在等待 ${task}，而 ${task} 在等待节点。`,
   updaterWaits: (task) => zh`更新器一直等到 ${task} 运行或结束，没有时限。`,
   rulePendingUpdate: () => '等待中不算失败，更新器也没有时限：不会执行失败动作。',
-  untilTaskScheduled: (task) => zh`永远不会有变化，除非 ${task} 得到节点，或服务再次更新。`,
   updateDeadlock: (service, task) =>
     zh`${service} 的更新在等待 ${task}（新），而它需要的端口被 ${task}（旧）占用。`,
   startFirst: (task) => zh`更新器按 start-first 进行：${task}（新）运行后才停止 ${task}（旧）。`,
   hostPortBusy: (port, holders) => zh`调度器发现主机端口 ${port} 已被占用：${holders}。`,
   oldTaskNeverStops: (task) => zh`更新器永远不会停止 ${task}（旧），因为 ${task}（新）永远无法运行。`,
-  untilPortFree: () => '永远不会有变化，除非有端口空出来。',
   rollsBack: (service) => zh`回滚 ${service}`,
   lastUpdateRolledBack: (failed, tasks, isManual) =>
     zh`上次更新失败（${tasks} 个任务中有 ${failed} 个），已${isManual ? '手动' : ''}回滚`,
@@ -33,8 +31,6 @@ export const updates: typeof english = {
     zh`更新器统计 ${monitor}观察期内的失败：${slots} 个中有 ${failed} 个。`,
   updaterCompletes: (comparison) => zh`更新器完成更新：${comparison}。`,
   ruleMonitor: () => '只有任务运行之前、或运行后观察期内的失败才计入。',
-  restartsAfterUpdate: () => '重启管理器会重启结束的任务。更新已经结束，不会再暂停或回滚。',
-  updateOver: () => '不会再有变化：更新已经结束。',
   ifOnlyLongerMonitor: (seconds, pauses, time) =>
     zh`使用 --update-monitor ${seconds}s，更新器会在 ${time} ${pauses ? '暂停' : '回滚'}。`,
   failuresTolerated: (failed, tasks, limit) =>
@@ -51,8 +47,6 @@ export const updates: typeof english = {
   failureActionFires: (comparison, action) => zh`更新器执行失败动作 ${action}：${comparison}。`,
   ruleFailureAction: (isRollback) =>
     `失败任务的比例超过 --${isRollback ? 'rollback' : 'update'}-max-failure-ratio 时，执行失败动作。`,
-  untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
-  rollbackOver: () => '不会再有变化：回滚已经结束。',
   replacedBeforeFailure: (replaced, slots) =>
     zh`第一次失败之前，更新器已经更新了 ${slots} 个槽位中的 ${replaced} 个。`,
   stopsAtOnce: (parallelism, tasks) => zh`并行度为 ${parallelism}，所以它同时停止 ${tasks} 个任务。`,

@@ -1,0 +1,61 @@
+// Explains a node or service that the managers do not know, although nobody has removed it: no manager runs, or
+// the swarm's state was replaced. What was last recorded about it may be outdated, so its containers are listed.
+
+import type { Service } from '../../simulation/model/objects.ts';
+import { msg } from './catalogue/message.ts';
+import type { Draft } from './draft.ts';
+import { chainOf } from './explanation.ts';
+import { currentOutage, runningContainers } from './origins/availability.ts';
+import { rootLink } from './origins/links.ts';
+import { fitLine, list } from './phrases.ts';
+import { explainLeader } from './raft/election.ts';
+import { leadersOf, managerOn, type RunRecord } from './record.ts';
+
+/** The services that were never removed, as they were last stored by any swarm of the run. The newest is last. */
+export function recordedServices(record: RunRecord): readonly Service[] {
+  const services = new Map<string, Service>();
+  for (const { event } of record.changesOf('service')) {
+    if (event.action === 'remove') services.delete(event.id);
+    else services.set(event.id, event.after);
+  }
+  return [...services.values()];
+}
+
+/** Undefined if the most advanced manager knows the subject, and so does a leader, if there is any. */
+export function explainUnknown(
+  record: RunRecord,
+  kind: 'node' | 'service',
+  id: string,
+  subject: string,
+): Draft | undefined {
+  const { world } = record;
+  const managers = world.hostNames().flatMap((host) => {
+    const manager = managerOn(world, host);
+    return manager ? { host, knows: manager.store.tables[kind].has(id) } : [];
+  });
+  const unaware = managers.flatMap(({ host, knows }) => (knows ? [] : host));
+  const leaders = leadersOf(world).map(([host]) => host);
+  const isLedElsewhere = leaders.length > 0 && leaders.every((host) => unaware.includes(host));
+  if (record.state()?.get(kind, id) !== undefined && !isLedElsewhere) return undefined;
+
+  const containers = runningContainers(record).flatMap(({ task, machine }) => {
+    if (kind === 'node') return machine === subject ? record.taskName(task) : [];
+    return task.serviceId === id ? msg('withDetail', record.taskName(task), machine) : [];
+  });
+  const outage = kind === 'node' ? currentOutage(record, subject) : undefined;
+  const unknown = msg('unknownTo', subject, unaware.length < managers.length ? list(unaware, 2) : '');
+  const lineWith = (max: number) =>
+    msg('sentences', [
+      unknown,
+      outage && outage.state !== 'cut off'
+        ? msg('sentence', msg('about', subject, outage.text))
+        : msg('runningContainers', containers.length > 0 ? list(containers, max) : ''),
+    ]);
+  const line = fitLine(lineWith(6), lineWith(2));
+  if (leaders.length === 0) return { ...explainLeader(record), subject, line };
+  const reset = record.events.findLast(
+    (event) => event.body.kind === 'write-files' || record.foundings.includes(event),
+  );
+  const chain = [...(reset ? [rootLink(record, reset)] : []), ...(outage?.cause ? [outage.cause.link] : [])];
+  return { subject, line, chain: chainOf(chain) };
+}

@@ -1,0 +1,134 @@
+// An explanation says only what was observed, or what a copy of the world has shown.
+
+import { describe, expect, test } from 'vitest';
+import { runWith } from '../shell/run.ts';
+import { explainerAfter } from './explainer.ts';
+
+const firstLine = (text: string) => text.split('\n')[0];
+const feed = 'docker service create -q --name feed --constraint node.role==worker -p 8080:80 nginx';
+const monitor = 'docker service create -q --name mon --mode global nginx';
+const leave = 'ssh worker1 docker swarm leave; sleep 60';
+const rejoin = `${leave}
+  ssh worker1 docker swarm join --token "$(docker swarm join-token -q worker)" manager1:2377; sleep 30`;
+const newSwarm = 'lab crash manager1; lab wipe manager1; lab restart manager1; sleep 10; docker swarm init';
+
+test('a replacement is blamed neither on a later command nor on a later fault', async () => {
+  const web = 'docker service create -q --name web --replicas 3 nginx';
+  for (const script of [
+    'lab crash worker1; sleep 60; docker service scale -d web=5',
+    'docker node update --availability drain worker1; sleep 60; lab crash worker1',
+  ]) {
+    const why = await explainerAfter(`${web}; ${script}; sleep 30`);
+    expect(firstLine(why('web'))).toMatch(/^web runs (\d) of \1 tasks: web\.\d is new\.$/);
+  }
+});
+
+test('Next has only the forecast, and what holds without a quorum is a rule', async () => {
+  const why = await explainerAfter(`${feed}; lab crash manager1 manager2; sleep 60`, 3, 1);
+  expect(why('leader')).toMatch(/^Next: Nothing changes in the next 3 minutes\.$/m);
+  expect(why('leader')).toMatch(
+    /^Rule: .* Without a quorum, running containers keep their published ports\./m,
+  );
+});
+
+describe('a subject that no manager knows', () => {
+  test('has its containers listed while no manager runs', async () => {
+    const why = await explainerAfter(`${feed}; lab crash manager1; sleep 60`, 1, 1);
+    for (const subject of ['feed', '8080'])
+      expect(firstLine(why(subject))).toBe(
+        'No running manager knows feed. Running containers: feed.1 (worker1).',
+      );
+    expect(why('feed')).toContain('You can: Restart manager1.');
+  });
+
+  test('is not said to work if it has no container, and its port is still published', async () => {
+    const why = await explainerAfter(
+      `${feed}; lab crash manager1; lab kill feed worker1; sleep 60; ssh worker1 curl -s localhost:8080 || true`,
+      1,
+      1,
+    );
+    expect(firstLine(why('feed'))).toBe('No running manager knows feed. It has no running task container.');
+    expect(why('request')).not.toContain('no service publishes');
+    expect(why('request')).toContain('"lab kill feed worker1"');
+  });
+
+  test('is not well after a new swarm has replaced its own', async () => {
+    const why = await explainerAfter(`${feed}; ${newSwarm}; sleep 60`, 1, 1);
+    expect(firstLine(why('worker1'))).toBe('No running manager knows worker1. Running containers: feed.1.');
+    expect(why('worker1')).toContain('"docker swarm init"');
+    for (const subject of ['feed', '8080', ''])
+      expect(firstLine(why(subject))).toBe(
+        'No running manager knows feed. Running containers: feed.1 (worker1).',
+      );
+    expect(firstLine(why('manager1'))).toMatch(/^manager1 is ready/);
+  });
+
+  test('is not well if only the leader of another swarm runs', async () => {
+    const why = await explainerAfter(`${feed}; lab crash manager2; ${newSwarm}; sleep 60`, 3, 1);
+    expect(firstLine(why('worker1'))).toBe('worker1 is unknown to manager1. Running containers: feed.1.');
+  });
+});
+
+describe('a machine that joins again', () => {
+  test('is counted once by the advice', async () => {
+    const advice = (await explainerAfter(`${monitor}; ${leave}`))('mon');
+    expect(advice).toContain('it has no task on worker1.');
+    expect(advice).toContain('docker swarm join');
+    expect(advice).not.toContain('Even then');
+  });
+
+  test('does not lack its task', async () => {
+    const why = await explainerAfter(`${monitor}; ${rejoin}`);
+    expect(firstLine(why('mon'))).toMatch(/^mon runs 3 of 3 tasks/);
+    expect(firstLine(why('placement mon'))).toBe('mon has tasks on 3 of 3 nodes.');
+  });
+
+  test('has two IDs, each of which is a subject', async () => {
+    const id = "$(docker node inspect worker1 --format '{{.ID}}')";
+    const { all } = await runWith(`old=${id}; lab explain $old; ${rejoin}
+      for id in $(docker node ls -q); do lab explain $id; done; docker node rm $old; lab explain $old`);
+    expect(all.match(/^worker1 is ready/gm)).toHaveLength(2);
+    expect(all).toMatch(/^\w{25} is an old entry of worker1, and is listed as down\.$/m);
+    expect(all).toMatch(/^\w{25} is an old entry of worker1, and is no longer listed\.$/m);
+  });
+});
+
+describe('a local image', () => {
+  const build = (version: number, tag = 'site') =>
+    `mkdir -p app; printf 'FROM nginx\\nENV VERSION=${version}\\n' > app/Dockerfile; docker build -q -t ${tag} app`;
+  const site = `${build(1)}; docker service create -q --name site site`;
+
+  test('that was rebuilt is explained by the build', async () => {
+    const text = (await explainerAfter(`${site}; ${build(2)}`, 1, 0))('site');
+    expect(text).toMatch(/older build of site:latest.*"docker build -q -t site app".*update --force/s);
+    expect(text).not.toContain('registry');
+  });
+
+  test('is not outdated by the build of another image', async () => {
+    const why = await explainerAfter(`${site}; ${build(2, 'other')}`, 1, 0);
+    expect(firstLine(why('site'))).toBe('site runs 1 of 1 tasks: it has converged.');
+  });
+});
+
+describe('a replicated job', () => {
+  const job = (flags: string) => `lab image render --exit 0 --after 230s
+    docker node update --availability drain manager1
+    docker service create -d --name render --mode replicated-job ${flags} render; sleep 10`;
+
+  test('does not blame a drained node for a queue', async () => {
+    const why = await explainerAfter(job('--replicas 3 --replicas-max-per-node 1'), 1, 1);
+    expect(firstLine(why('render'))).toBe(
+      'render is running: 0 of 3 tasks are complete, 1 running, 2 without a node.',
+    );
+  });
+
+  test('has one name for the slot 0, with and without a node', async () => {
+    const waiting = await explainerAfter(job(''), 1, 0);
+    expect(firstLine(waiting('render'))).toBe(
+      'render: render.0 waits for a node, because manager1 is drained.',
+    );
+    const placed = await explainerAfter(job(''), 1, 1);
+    expect(firstLine(placed('render.0'))).toMatch(/^The scheduler puts render\.0 on worker1/);
+    expect(placed('render.worker1')).toBe(placed('render.0'));
+  });
+});
