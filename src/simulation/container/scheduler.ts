@@ -129,6 +129,8 @@ function start(system: System, argv: readonly string[], caller: string): Step {
 }
 
 function remedyFor(program: string): string | undefined {
+  if (program === 'docker')
+    return 'add a machine with `lab node add --role none NAME`, and run `ssh NAME docker ...`';
   if (/^(?:apk|apt|apt-get|dnf|yum)$/.test(program))
     return 'skip this step, and use ping, wget, nslookup, nc or ip, which are there';
   return /^(?:vi|vim|nano)$/.test(program)

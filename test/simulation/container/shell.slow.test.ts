@@ -77,6 +77,12 @@ test('a descriptor is a terminal unless it is redirected', () => {
   expect([sh(script, { tty: true }).stdout, sh(script).stdout]).toEqual(['0\n0\n1\n', '1\n1\n1\n']);
 });
 
+test('Docker in a container points to a machine of the lab', () => {
+  expect(sh('docker swarm join', { image: 'docker:dind' }).stderr).toMatch(
+    /docker is not simulated; .*`ssh NAME docker /,
+  );
+});
+
 test('a group can be given by name', () => {
   expect(resolveUser('busybox', '5:daemon')).toMatchObject({ uid: 5, gid: 1 });
 });
