@@ -195,6 +195,9 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
       'No leader can be elected until one more manager is back. 3 of 5 tasks run.',
     ]);
     expect(await textsOf(page.locator('.quorum'))).toEqual(['1 of 3 managers reachable, quorum is 2']);
+    expect(await machine(page, 'manager1').locator('.belief').allTextContents()).toEqual([
+      'last recorded as ready',
+    ]);
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Story' }).click();
     // Each of these entries is an election in slow motion.

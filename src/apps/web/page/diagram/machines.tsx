@@ -20,7 +20,7 @@ import { texts } from '../texts/texts.ts';
 import { changedTasks } from './changed-tasks.ts';
 import { Name } from './name.tsx';
 import { Resources } from './resources.tsx';
-import { servicesById } from './swarms.ts';
+import { beliefText, servicesById } from './swarms.ts';
 import { hasEnded, reportedOf, TaskCard } from './task-card.tsx';
 
 interface CardsProps {
@@ -96,7 +96,7 @@ function OldNode({ node: { id, name, belief } }: { readonly node: OldNodeViewMod
         <p class="status">
           <Term of="oldEntry">{t.oldEntry}</Term>
         </p>
-        <p class="belief">{t.swarmSays(t.beliefs[belief])}</p>
+        <p class="belief">{beliefText(belief)}</p>
         <p class="belief">ID {id.slice(0, 8)}</p>
       </header>
     </article>
@@ -212,9 +212,7 @@ export function Machine({
         </p>
         {cutFrom !== undefined && <p class="belief alarm">{t.cannotReach(cutFrom)}</p>}
         {belief !== undefined && (truth !== 'on' || isBelievedNotReady) && (
-          <p class="belief">
-            {truth === 'on' && belief === 'unknown' ? t.reconnects : t.swarmSays(t.beliefs[belief])}
-          </p>
+          <p class="belief">{truth === 'on' && belief === 'unknown' ? t.reconnects : beliefText(belief)}</p>
         )}
         {belief === undefined && role !== 'none' && <p class="belief">{t.unknownToManagers}</p>}
         {children}

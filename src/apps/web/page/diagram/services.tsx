@@ -15,7 +15,7 @@ import { Name, withoutStack } from './name.tsx';
 import { NetworkButton } from './network/open.tsx';
 import { Version } from './registry.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
-import { services as allServices } from './swarms.ts';
+import { services as allServices, managersAnswer } from './swarms.ts';
 
 /** `shop/api:4.1 → 4.2` while an update is in progress. */
 function imagesOf({ image, formerImage }: ServiceViewModel): string {
@@ -115,7 +115,9 @@ function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element
     <>
       <span class={running === 0 && wanted > 0 ? 'alarm' : ''}>{t.count(running, wanted)}</span>{' '}
       {believed !== undefined && (
-        <span class="belief">{(presentation.value ? t.listed : t.managersBelieve)(...believed)}</span>
+        <span class="belief">
+          {(presentation.value && managersAnswer.value ? t.listed : t.managersBelieve)(...believed)}
+        </span>
       )}
     </>
   );

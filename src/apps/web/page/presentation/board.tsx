@@ -20,7 +20,7 @@ import { lookOf, serviceMarks } from '../diagram/service-colours.ts';
 import { ServiceButton } from '../diagram/services.tsx';
 import { presentedMachine } from '../diagram/subject/focus.ts';
 import { useTravel } from '../diagram/subject/travel.ts';
-import { services, servicesById, swarms } from '../diagram/swarms.ts';
+import { beliefText, services, servicesById, swarms } from '../diagram/swarms.ts';
 import { phone } from '../state/preferences.ts';
 import { taskVersions } from '../state/presentation.ts';
 import { machines } from '../state/world.ts';
@@ -100,7 +100,7 @@ function cardOf(machine: MachineViewModel, step: Step): JSX.Element {
       fresh={named}
       footer={refusalsOf(name, step)}
     >
-      {isReady && <p class="belief">{t.swarmSays(t.beliefs.ready)}</p>}
+      {isReady && <p class="belief">{beliefText('ready')}</p>}
       {truth !== 'off' && side}
       {swarms.value.length > 1 && machine.swarm !== undefined && <p>{t.swarmNumber(machine.swarm + 1)}</p>}
     </Machine>

@@ -11,6 +11,7 @@ import type {
 import { phone, prefersReducedMotion } from '../../state/preferences.ts';
 import { machines } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
+import { beliefText } from '../swarms.ts';
 import type { Focus } from './focus.ts';
 import { labels } from './labels.ts';
 import { layOut, type Room } from './layout.ts';
@@ -179,9 +180,7 @@ function Machine({ machine, column, rows, scene }: MachineProps): JSX.Element {
           <span class="alarm">{t.network.closed(closedPort)}</span>
         )}
         <Notes place={hostKey(host)} scene={scene} />
-        {hasFault && belief !== undefined && (
-          <span class="net-note quiet-note">{t.swarmSays(t.beliefs[belief])}</span>
-        )}
+        {hasFault && belief !== undefined && <span class="net-note quiet-note">{beliefText(belief)}</span>}
       </p>
     </>
   );

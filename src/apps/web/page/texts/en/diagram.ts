@@ -130,6 +130,7 @@ export const diagramTexts = {
   availabilities: { active: '', pause: 'pause', drain: 'drain' },
   beliefs: { ready: 'ready', down: 'down', unknown: 'unknown', disconnected: 'disconnected' },
   swarmSays: (belief: string) => `managers say ${belief}`,
+  lastRecorded: (belief: string) => `last recorded as ${belief}`,
   unknownToManagers: 'no manager knows it',
   oldEntry: 'old entry',
   oldEntryOf: (machine: string) => `Old entry of ${machine}`,

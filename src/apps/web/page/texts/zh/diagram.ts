@@ -125,6 +125,7 @@ export const diagramTexts: typeof english = {
   availabilities: { active: '', pause: '已暂停', drain: '排空' },
   beliefs,
   swarmSays: (belief) => `管理节点认为：${belief}`,
+  lastRecorded: (belief) => `最后的记录：${belief}`,
   unknownToManagers: '管理节点没有它的记录',
   oldEntry: '旧条目',
   oldEntryOf: (machine) => `${machine} 的旧条目`,
