@@ -78,7 +78,7 @@ function openingRows(found: RunFailure, observed: readonly Row[]): readonly Row[
   if (checked === undefined) return [...observed, ...outageRows(found)];
   return [
     ...observed,
-    ...faultRowsOf(checked, found.failure),
+    ...faultRowsOf(checked, found),
     ...listRows('race', (found.races ?? []).map(harmText)),
     ...clientRows(checked),
     ...outageRows(found),
@@ -225,15 +225,14 @@ function commandRows(label: string, text: string, { location, line, message }: C
   return [...codeRow(label, line, heading), ...row('', message)];
 }
 
-function faultRowsOf(
-  { run: { session, failure: ofWorkload }, faults, hits }: CheckedRun,
-  failure: PropertyFailure,
-): readonly Row[] {
+function faultRowsOf({ run, faults, hits }: CheckedRun, found: RunFailure): readonly Row[] {
+  const [{ session }, { failure }] = [run, found];
   const scheduled = faultRows(session.faults.schedule, session.faults.zones, hits.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
-  if (failure.location !== undefined && isWholeReason(ofWorkload?.cause)) return [];
+  if (failure.location !== undefined && isWholeReason(run.failure?.cause)) return [];
   if (faults.total === 0) return row('fault', 'none was injected');
-  // A workload that injects its own faults has no schedule.
+  // A workload that injects its own faults has no schedule. Only a cause ties them to a failed command or assertion.
+  if (failure.location !== undefined && !hasReason(found)) return [];
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
   return listRows(
     'fault',

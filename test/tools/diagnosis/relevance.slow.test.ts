@@ -31,7 +31,7 @@ describe('a scenario that fails while a worker and the quorum are lost', () => {
 
   test('gets no fault and no cause for a mistake in its code', async () => {
     const text = await failure((lab) => Reflect.get(lab.alive('web'), 'first')());
-    expect(text).toContain('TypeError');
+    expect(text).toContain('is not a function');
     expect(text).not.toMatch(/ (fault|why) /);
   });
 
@@ -39,10 +39,10 @@ describe('a scenario that fails while a worker and the quorum are lost', () => {
     ['a constant', () => assert.equal(1, 2)],
     ['an overview', (lab) => assert.equal(lab.status().machines.length, 9)],
     ['a machine', (lab) => assert.equal(lab.containers('manager1').length, 9)],
-  ])('gets no cause for an assertion about %s', async (_, check) => {
+  ])('gets neither for an assertion about %s', async (_, check) => {
     const text = await failure(check);
-    expect(text).toContain('AssertionError');
-    expect(text).not.toContain(' why ');
+    expect(text).toContain('to be strictly equal');
+    expect(text).not.toMatch(/ (fault|why) /);
   });
 
   test.each<[string, (lab: Lab) => void]>([

@@ -8,7 +8,7 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
-import type { Cause, Outage } from './cause.ts';
+import type { Cause, Loss, Outage } from './cause.ts';
 
 /** Why a machine is unavailable. Undefined if it runs and can reach the leader. */
 export function machineOutage(
@@ -82,10 +82,18 @@ export function hasLeft(swarm: SwarmState, host: string, nodeId: string): boolea
 
 /** Marks the machines of an earlier cause that are back by now, so that they are named in the past tense. */
 export function withPastLoss(swarm: SwarmState, cause: Cause): Cause {
-  if (cause.kind !== 'shortfall' || cause.loss?.kind !== 'machine') return cause;
+  if (cause.kind !== 'shortfall') return cause;
   const present = outagesOf(swarm, swarm.state()?.list('node') ?? []);
   const lasts = ({ state, machines }: Outage): boolean =>
     present.some((each) => each.state === state && machines.every((name) => each.machines.includes(name)));
-  const outages = cause.loss.outages.map((each): Outage => (lasts(each) ? each : { ...each, isOver: true }));
-  return { ...cause, loss: { ...cause.loss, outages } };
+  const marked = (loss: Loss): Loss =>
+    loss.kind === 'machine'
+      ? { ...loss, outages: loss.outages.map((each) => (lasts(each) ? each : { ...each, isOver: true })) }
+      : loss;
+  const { loss, other } = cause;
+  return {
+    ...cause,
+    ...(loss && { loss: marked(loss) }),
+    other: other && { ...other, loss: marked(other.loss) },
+  };
 }

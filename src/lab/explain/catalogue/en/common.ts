@@ -57,7 +57,6 @@ export const common = {
     managers ? `${subject} is unknown to ${managers}.` : `No running manager knows ${subject}.`,
   runningContainers: (tasks: string) =>
     tasks ? `Running containers: ${tasks}.` : 'It has no running task container.',
-  untilLeader: () => 'Nothing, until a leader is elected.',
   more: (n: number) => `${n} more`,
   othersLine: (subjects: string) => `Also ask about: ${subjects}`,
   nothingWrong: () => 'No service, node or request shows a problem.',

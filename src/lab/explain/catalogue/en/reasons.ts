@@ -62,7 +62,6 @@ export const reasons = {
   deploySkipsNetwork: (network: string) =>
     `The client skips ${network}, because it exists. Only a new network gets the file's settings.`,
   deployStops: (service: string) => `The client stops at that error, so ${service} keeps its old definition.`,
-  untilNextDeploy: () => 'Nothing, until you deploy the stack again.',
   jobRanAgain: (job: string, leader: string) =>
     `${job} ran again: ${leader} became leader, and a new leader starts whatever has not completed.`,
   stopFirstGap: (time: string) => `The updater uses stop-first, so no task serves for ${time}.`,

@@ -124,7 +124,6 @@ export const common: typeof english = {
   unknownTo: (subject, managers) =>
     managers ? zh`${managers} 不知道 ${subject}。` : zh`没有运行中的管理节点知道 ${subject}。`,
   runningContainers: (tasks) => (tasks ? zh`运行中的容器：${tasks}。` : '它没有运行中的任务容器。'),
-  untilLeader: () => '在有领导者之前不会有变化。',
   more: (n) => zh`另外 ${n} 个`,
   othersLine: (subjects) => `还可以问：${subjects}`,
   nothingWrong: () => '服务、节点和请求都没有显示出问题。',

@@ -52,7 +52,6 @@ export const reasons: typeof english = {
   networkNotChanged: (network, settings) => zh`部署没有更改 ${network} 的 ${settings}：已有的网络保持原样。`,
   deploySkipsNetwork: (network) => zh`客户端跳过已存在的 ${network}。只有新建的网络才会采用文件中的设置。`,
   deployStops: (service) => zh`客户端遇到该错误后停止，因此 ${service} 保留原来的定义。`,
-  untilNextDeploy: () => '在你再次部署之前不会有变化。',
   jobRanAgain: (job, leader) => zh`${job} 再次运行：${leader} 成为领导者，而新领导者会启动所有未完成的任务。`,
   stopFirstGap: (time) => zh`更新器采用 stop-first，因此有 ${time} 没有任务提供服务。`,
   sharedMount: (source) => zh`它的 start-first 更新让两个容器同时使用 ${source}`,
