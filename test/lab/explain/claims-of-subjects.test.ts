@@ -132,3 +132,10 @@ describe('a replicated job', () => {
     expect(placed('render.worker1')).toBe(placed('render.0'));
   });
 });
+
+test('a lost machine is to be restarted, although its database has only an anonymous volume', async () => {
+  const db =
+    'docker service create -q --name db --constraint node.hostname==worker1 -e POSTGRES_PASSWORD=x postgres';
+  const why = await explainerAfter(`${db}; lab crash worker1; sleep 60`, 1, 1);
+  expect(why('db')).toContain('You can: Restart worker1.');
+});

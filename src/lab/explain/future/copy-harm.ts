@@ -27,9 +27,10 @@ export function harmInCopy(
   const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
   return harms.flatMap((harm) => {
     if (harm.kind === 'missing tasks') return msg('stopsTasks', harm.service, harm.missing, harm.of);
-    // A machine that returns can start a task before its old one has stopped, but it has to return at some time.
-    if (!('use' in harm) || (isRepair && harm.kind === 'second writer')) return [];
+    if (!('use' in harm)) return [];
     const { service, source, path } = harm.use;
+    // A machine has to return at some time, although its new task may overlap the old one, or get a new anonymous volume.
+    if (isRepair && (harm.kind === 'second writer' || source === '')) return [];
     if (source === '') return msg('losesAnonymousVolume', service, path);
     return harm.kind === 'data left'
       ? msg('leavesData', service, harm.to, source, harm.from)
