@@ -148,3 +148,14 @@ test('an update finds no room, although a rollback ends it before the end of the
   expect(await verdictOn(lines, edit('web', startFirst, edits.replicasPerNode(1)))).toBe('failed command');
   expect(await verdictOn(lines, edit('web', startFirst))).toBe('remedy');
 });
+
+test('a pinned database is no second writer, although its machine returns with the old task', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 2; lab image postgres:17 --stop 8s',
+    'docker node update --availability pause worker2',
+    `${create} db --constraint node.role==worker --restart-delay 1s ${rows}`,
+    "docker node update --availability active worker2; lab property 'db keeps its data'",
+    'lab isolate worker1; sleep 60; lab repair; sleep 120',
+  ];
+  expect(await verdictOn(lines, edit('db', edits.addConstraints('node.hostname==worker1')))).toBe('remedy');
+});

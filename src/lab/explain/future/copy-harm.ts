@@ -29,8 +29,8 @@ export function harmInCopy(
     if (harm.kind === 'missing tasks') return msg('stopsTasks', harm.service, harm.missing, harm.of);
     if (!('use' in harm)) return [];
     const { service, source, path } = harm.use;
-    // A machine has to return at some time, although its new task may overlap the old one, or get a new anonymous volume.
-    if (isRepair && (harm.kind === 'second writer' || source === '')) return [];
+    // A machine has to return at some time, although its next task gets a new anonymous volume.
+    if (isRepair && source === '') return [];
     if (source === '') return msg('losesAnonymousVolume', service, path);
     return harm.kind === 'data left'
       ? msg('leavesData', service, harm.to, source, harm.from)

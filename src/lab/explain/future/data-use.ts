@@ -4,6 +4,7 @@ import type { Container } from '../../../simulation/agent/container.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { unmountedData } from '../../../simulation/model/images/known-images.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import { servicePrograms } from '../../observe/programs.ts';
@@ -99,7 +100,12 @@ export class DataWatcher {
   }
 
   #count(): void {
-    const all = this.#running().flatMap(({ container }) => this.#accesses.get(container) ?? []);
+    const state = stateOf(this.#world);
+    const all = this.#running().flatMap(({ container, task }) => {
+      // A machine that returns starts the next task while it stops the old one. Any service that stays with its data has that.
+      const isGivenUp = (state?.get('task', task.id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
+      return (this.#accesses.get(container) ?? []).filter(({ isShared }) => isShared || !isGivenUp);
+    });
     for (const [key, use] of this.#uses) {
       const copies = new Set(all.flatMap((each) => (keyOf(each) === key ? each.copy : [])));
       const writers = [...copies].map((copy) => all.filter((each) => each.copy === copy).length);
