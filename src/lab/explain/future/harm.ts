@@ -51,11 +51,15 @@ export function harmOf(without: Aftermath, changed: Aftermath, subject?: string)
 function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | undefined {
   if (use.writers > Math.max(1, before.writers)) return { kind: 'second writer', use };
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
-  // A task that was elsewhere without the change has met other faults, so its move says nothing about the change.
+  // Data that gets a volume ended with each container before.
+  if (before.source === '' && use.source !== '') return undefined;
   // An anonymous volume that a restart has left behind is at least on the machine of the new task.
-  const isNew = (from: string, to: string): boolean =>
-    !before.moves.has(from) || (before.moves.get(from) === from && to !== from);
-  const [move] = [...use.moves].filter(([from, to]) => before.machines.has(from) && isNew(from, to));
+  const away = ({ moves }: DataUse): number => [...moves].filter(([from, to]) => from !== to).length;
+  const movesMore = use.moves.size > before.moves.size || away(use) > away(before);
+  // A task that was elsewhere without the change has met other faults, so its move says nothing about the change.
+  const move = [...use.moves].find(
+    ([from, to]) => movesMore && before.machines.has(from) && before.moves.get(from) !== to,
+  );
   if (move !== undefined) return { kind: 'data left', use, from: move[0], to: move[1] };
   const [from] = [...before.machines].filter((machine) => !use.machines.has(machine));
   const [to] = [...use.machines].filter((machine) => !before.machines.has(machine));
