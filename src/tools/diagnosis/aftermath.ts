@@ -4,7 +4,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type DataTest, DataWatcher } from '../../lab/explain/future/data-use.ts';
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { runAhead } from '../../lab/explain/future/look-ahead.ts';
-import { longestTrial, standingOf } from '../../lab/explain/future/standing.ts';
+import { longestTrial, type Standing, standingOf } from '../../lab/explain/future/standing.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { isUpdating, Quiescence } from '../../lab/observe/quiescence.ts';
 import { copySession } from '../../lab/operations/clone.ts';
@@ -90,15 +90,11 @@ export function dataOf({ run: { session } }: CheckedRun): Aftermath {
 
 export function aftermathOf(checked: CheckedRun): Aftermath {
   const { session } = checked.run;
-  const swarm = session.swarm.at(session.swarm.world.fork());
-  repairAll(swarm, session.faults.schedule);
-  settle(swarm);
+  let services: readonly Standing[] | undefined;
   const waits = [...session.openChecks].filter(({ kind }) => kind === 'wait');
   return {
     ...dataOf(checked),
-    services: (swarm.state()?.list('service') ?? []).flatMap(
-      ({ id }) => standingOf(undefined, swarm.world, id) ?? [],
-    ),
+    services: () => (services ??= settledServices(session)),
     failures: [
       ...checked.failed.map(({ location, line }) => location ?? line),
       // A script may have handled the timeout.
@@ -107,6 +103,15 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
     ],
     hasPassingCheck: observations.get(session)?.holdsLater?.() === false,
   };
+}
+
+function settledServices(session: Session): readonly Standing[] {
+  const swarm = session.swarm.at(session.swarm.world.fork());
+  repairAll(swarm, session.faults.schedule);
+  settle(swarm);
+  return (swarm.state()?.list('service') ?? []).flatMap(
+    ({ id }) => standingOf(undefined, swarm.world, id) ?? [],
+  );
 }
 
 function settle(swarm: Swarm): void {

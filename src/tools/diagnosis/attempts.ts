@@ -3,7 +3,7 @@
 // sees all that those runs leave behind, and what every other run does with data.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { type Aftermath, type Harm, harmOf } from '../../lab/explain/future/harm.ts';
+import { type Aftermath, type Harm, harmOf, mayBeHarmful } from '../../lab/explain/future/harm.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import { races } from '../../simulation/model/races.ts';
 import { type CheckedRun, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
@@ -173,9 +173,11 @@ export class AttemptRunner {
     const checked = await replay(change);
     const violated = violatedIn(checked);
     if (violated.includes(this.#property)) throw new AttemptEnd(await this.#failureIn(checked, replay));
+    const aftermath = aftermathOf(checked);
+    if (violated.length === 0 && !mayBeHarmful(aftermath)) return;
     // The original run ended at its first violation, so it has no verdict for the other properties.
     const before = this.#baselines.get(replay) ?? (await this.#baselineOf(replay));
-    requireNoHarm(harmOf(before.aftermath, aftermathOf(checked), isReported ? this.#service : undefined));
+    requireNoHarm(harmOf(before.aftermath, aftermath, isReported ? this.#service : undefined));
     if (violated.some((property) => !before.violated.includes(property))) throw new AttemptEnd();
   }
 

@@ -20,9 +20,8 @@ export function harmInCopy(
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataWatcher): Aftermath => ({
     data: uses.filter(({ source }) => !copied.includes(source)),
-    services: (record.state()?.list('service') ?? []).flatMap(
-      ({ id }) => standingOf(record, world, id) ?? [],
-    ),
+    services: () =>
+      (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),
   });
   const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
   return harms.flatMap((harm) => {

@@ -7,8 +7,8 @@ import type { Standing } from './standing.ts';
 /** What a run has left behind. */
 export interface Aftermath {
   readonly data: readonly DataUse[];
-  /** The services, once the swarm has had the time to settle. */
-  readonly services?: readonly Standing[];
+  /** The services, once the swarm has had the time to settle. That can take minutes of simulation. */
+  readonly services?: () => readonly Standing[];
   /** The places of the commands that have failed and of the waits that have timed out, and the updates without room. */
   readonly failures?: readonly string[];
   /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
@@ -38,14 +38,21 @@ export function harmOf(without: Aftermath, changed: Aftermath, subject?: string)
       const before = without.data.find((each) => keyOf(each) === keyOf(use));
       return before && dataHarm(before, use, use.service === subject);
     }),
-    ...(changed.services ?? []).map((after) => {
-      const before = without.services?.find(({ service }) => service.spec.name === after.service.spec.name);
+    ...(changed.services?.() ?? []).filter(mayLackTasks).map((after) => {
+      const before = without
+        .services?.()
+        .find(({ service }) => service.spec.name === after.service.spec.name);
       return before && missingTasks(before, after);
     }),
     changed.failures?.some((place) => !without.failures?.includes(place)) && { kind: 'failed command' },
     changed.hasPassingCheck && { kind: 'passing check' },
   ];
   return harms.flatMap((harm) => harm || []);
+}
+
+/** False if a change does no harm, whatever the run without it has left behind. That run can then be saved. */
+export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, services }: Aftermath): boolean {
+  return data.length + failures.length > 0 || hasPassingCheck || services?.().some(mayLackTasks) === true;
 }
 
 function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | undefined {
@@ -67,10 +74,14 @@ function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | und
   return hasMoved ? { kind: 'data left', use, from, to } : undefined;
 }
 
+/** A global service wants fewer tasks when a change takes a node from it, so only a comparison shows its loss. */
+function mayLackTasks({ service, serving, wanted, unplaced, outlook }: Standing): boolean {
+  if (service.jobStatus !== undefined || outlook === 'settling') return false;
+  return service.spec.mode.kind === 'global' || serving < wanted || unplaced > 0;
+}
+
 function missingTasks(before: Standing, after: Standing): Harm | undefined {
-  const { service, serving, containers, wanted, unplaced, outlook } = after;
-  if (service.jobStatus !== undefined || outlook === 'settling') return undefined;
-  // A global service wants fewer tasks when a change takes a node from it, and that is a loss too.
+  const { service, serving, containers, wanted, unplaced } = after;
   const due = service.spec.mode.kind === 'global' ? Math.max(wanted, before.serving) : wanted;
   // A start-first update whose new task fits nowhere causes no outage, but never ends.
   const missing = Math.max(due - serving, unplaced);
