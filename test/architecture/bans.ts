@@ -34,6 +34,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/campaign/reliability.ts',
   'src/tools/campaign/odds.ts',
   'src/tools/diagnosis/outage.ts',
+  'src/tools/diagnosis/races.ts',
   'src/tools/self-test/run-plan.ts',
   'src/tools/campaign/shrink-schedule.ts',
   'src/tools/self-test/shrink.ts',

@@ -64,14 +64,14 @@ test('a rolling reboot keeps the shop up', async () => {
   );
 });
 
-test('it rejects with the error of the script, and adds the seed, the last events and the replay', async () => {
+test('it rejects with the error of the script, and adds the seed, the place and the replay', async () => {
   const failing = scenario((lab) => {
     lab.crash('worker1');
     expect([lab.seed]).toEqual(['1']);
   });
   const error = await errorOf(assertScenario(failing, { seeds: [1, 7] }));
   expect(error).toMatchObject({ name: 'AssertionError', actual: ['7'], expected: ['1'] });
-  expect(error.message).toMatch(/^expected.*with seed 7.*worker1 loses power.*seeds: \['7'\]/s);
+  expect(error.message).toMatch(/^expected.*with seed 7.*line \d+ fails.*seeds: \['7'\]/s);
   expect(error.stack).toMatch(/seeds: \['7'\].*assert-scenario\.test\.ts:\d+/s);
   expect((await errorOf(assertScenario(failing, { seeds: ['7'] }))).message).toBe(error.message);
 });

@@ -17,10 +17,11 @@ import { namedClass } from '../state/lesson.ts';
 import { isCaptioned, subjects } from '../state/subject.ts';
 import { now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { beliefText } from './belief.ts';
 import { changedTasks } from './changed-tasks.ts';
 import { Name } from './name.tsx';
 import { Resources } from './resources.tsx';
-import { beliefText, servicesById } from './swarms.ts';
+import { servicesById } from './swarms.ts';
 import { hasEnded, reportedOf, TaskCard } from './task-card.tsx';
 
 interface CardsProps {

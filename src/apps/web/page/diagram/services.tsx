@@ -11,11 +11,12 @@ import { presentation } from '../state/presentation.ts';
 import { marks, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
+import { managersAnswer } from './belief.ts';
 import { Name, withoutStack } from './name.tsx';
 import { NetworkButton } from './network/open.tsx';
 import { Version } from './registry.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
-import { services as allServices, managersAnswer } from './swarms.ts';
+import { services as allServices } from './swarms.ts';
 
 /** `shop/api:4.1 → 4.2` while an update is in progress. */
 function imagesOf({ image, formerImage }: ServiceViewModel): string {

@@ -12,6 +12,7 @@ import {
   type Step,
 } from '../../../../tools/chapters/steps/step.ts';
 import { Balancers } from '../diagram/balancers.tsx';
+import { beliefText } from '../diagram/belief.ts';
 import { Machine } from '../diagram/machines.tsx';
 import { Managers } from '../diagram/managers.tsx';
 import { Objects } from '../diagram/objects.tsx';
@@ -20,7 +21,7 @@ import { lookOf, serviceMarks } from '../diagram/service-colours.ts';
 import { ServiceButton } from '../diagram/services.tsx';
 import { presentedMachine } from '../diagram/subject/focus.ts';
 import { useTravel } from '../diagram/subject/travel.ts';
-import { beliefText, services, servicesById, swarms } from '../diagram/swarms.ts';
+import { services, servicesById, swarms } from '../diagram/swarms.ts';
 import { phone } from '../state/preferences.ts';
 import { taskVersions } from '../state/presentation.ts';
 import { machines } from '../state/world.ts';

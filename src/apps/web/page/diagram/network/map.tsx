@@ -11,7 +11,7 @@ import type {
 import { phone, prefersReducedMotion } from '../../state/preferences.ts';
 import { machines } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
-import { beliefText } from '../swarms.ts';
+import { beliefText } from '../belief.ts';
 import type { Focus } from './focus.ts';
 import { labels } from './labels.ts';
 import { layOut, type Room } from './layout.ts';
