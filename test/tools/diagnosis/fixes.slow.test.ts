@@ -157,9 +157,9 @@ test('a fix that was not tried in the whole test is not called tested', async ()
     return checked.broken && (await diagnose(subject, checked, checked.broken, test)).fix;
   };
   expect(await fixAfter(0)).toBeUndefined();
-  // The failing run is made with the change and without it, before the three seeds.
-  expect(await fixAfter(4)).toContain('Tried only in 2 runs of the same 3 seeds');
-  expect(await fixAfter(5)).toContain('Tested in the same 3 seeds.');
+  // The failing run is made with the change, before the three seeds.
+  expect(await fixAfter(3)).toContain('Tried only in 2 runs of the same 3 seeds');
+  expect(await fixAfter(4)).toContain('Tested in the same 3 seeds.');
 });
 
 test('a service behind a silent manager is kept off the managers', async () => {

@@ -129,9 +129,10 @@ test('a machine that is off still counts as having the image', async () => {
   expect(unwrapped((await run(lines)).text)).toContain('Only worker1 has registry.example.com/api:1.');
 });
 
-test('data is not copied, and the report says why there is no fix', async () => {
+test('data is not copied, and the advice returns the task to it', async () => {
   const text = unwrapped((await run(bound('target=/var/lib/uploads'))).text);
-  expect(text).toContain('no fix web keeps its data in /srv/site on manager1');
+  expect(text).toContain('advice Activate the node (docker node update --availability active manager1)');
+  expect(text).not.toContain(' fix ');
 });
 
 test('a reservation is not lowered below what the program uses', async () => {
