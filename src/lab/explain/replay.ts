@@ -7,6 +7,7 @@ import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
+import type { Fault } from '../../simulation/sim/fault.ts';
 import { type SavedWorld, World, WorldError } from '../../simulation/sim/world.ts';
 import { whyNoQuorum } from '../observe/blockers.ts';
 import type { Question } from '../observe/cause/cause-of.ts';
@@ -114,6 +115,17 @@ export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
   const world = startingPointOf(run)();
   for (const entry of run.journal.slice(world.journal.length)) if (entry.at < time) world.repeat(entry);
   world.runUntil(time - 1);
+  return world;
+}
+
+/** Replays `run` up to a virtual time, without some of its faults. */
+export function replayWithout(run: ReplayableRun, omitted: readonly Fault[], time: number): SwarmWorld {
+  const world = startingPointOf(run)();
+  const inputs = run.journal.slice(world.journal.length).filter(({ at }) => at <= time);
+  const isOmitted = (input: Input<SwarmTypes>) =>
+    input.kind === 'fault' && omitted.some((fault) => fault === input.fault);
+  world.schedule(inputs.filter(({ input }) => !isOmitted(input)));
+  world.runUntil(time);
   return world;
 }
 

@@ -137,14 +137,24 @@ export function causeOfFailure(found: RunFailure): Cause | undefined {
   const { causes, run } = checked;
   if (failure.location === undefined) return outage?.cause ?? causes.of(failure);
   if (isWholeReason(run.failure?.cause)) return undefined;
-  const { swarm, commands } = run.session;
-  const command = failedCommandOf(found);
-  const awaited = commands.waiting.map(({ service }) => service);
-  const named = command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world);
-  // The state of a service does not make the managers refuse a command.
+  const { swarm } = run.session;
   return causes.attempt(() =>
-    refusalOf(found) === undefined ? causeAmong(swarm, [...awaited, ...named]) : quorumCause(swarm),
+    refusalOf(found) === undefined ? causeAmong(swarm, subjectWords(found)) : quorumCause(swarm),
   );
+}
+
+/** The words with which the failed property, check or command names its subject. */
+export function subjectWords(found: RunFailure): readonly string[] {
+  const { checked, failure } = found;
+  // The state of a service does not make the managers refuse a command.
+  if (checked === undefined || refusalOf(found) !== undefined) return [];
+  const { swarm, commands, properties } = checked.run.session;
+  if (failure.location === undefined) {
+    const { service } = properties.results.find(({ text }) => text === failure.property) ?? {};
+    return [service ?? [], checked.causes.readsOf(failure)].flat();
+  }
+  const named = failedCommandOf(found)?.words.flatMap((word) => word.split(/[ .]/));
+  return [...commands.waiting.map(({ service }) => service), ...(named ?? namesRead(swarm.world))];
 }
 
 /** Whether an error needs no diagnosis: a mistake in the user's code, or a command on a machine that is down. */

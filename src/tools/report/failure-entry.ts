@@ -18,9 +18,17 @@ import type { FaultSchedule, ScheduledFault } from '../../lab/session/faults/sch
 import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
+import { faultText as injectedText } from '../../simulation/faults/records.ts';
 import { noLeader } from '../../simulation/model/calls.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { causeInRun, isWholeReason, type RunFailure, refusalOf } from '../diagnosis/diagnose.ts';
+import {
+  causeInRun,
+  isWholeReason,
+  type RunFailure,
+  refusalOf,
+  subjectWords,
+} from '../diagnosis/diagnose.ts';
+import { needlessFaults } from '../diagnosis/needless-faults.ts';
 import { isSameCause } from '../diagnosis/outage.ts';
 import { lastingRaces } from '../diagnosis/races.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
@@ -165,20 +173,21 @@ function unknownTexts(found: RunFailure): readonly string[] {
   const { checked, failure, outage } = found;
   if (checked === undefined) return [];
   if (found.explanation !== undefined) return [found.explanation];
-  const { swarm, properties } = checked.run.session;
-  const cause = causeInRun(found);
-  const { service } = properties.results.find(({ text }) => text === failure.property) ?? {};
-  const names = [
-    cause?.kind === 'unknown' ? cause.service.spec.name : service,
-    ...checked.causes.readsOf(failure),
-  ];
-  const services = serviceNames(swarm).filter((name) => names.includes(name));
+  const { swarm } = checked.run.session;
+  const services = failure.location === undefined ? servicesOf(checked, found) : [];
   const texts = checked.causes.attempt(() =>
     placementTexts(swarm.world, services, outage?.from ?? failure.at, failure.at),
   );
   return texts?.length
     ? [checked.causes.attempt(() => vacancyText(swarm, services)) ?? 'No cause is known.', ...texts]
     : [];
+}
+
+/** The services that a failure is about. */
+function servicesOf({ run }: CheckedRun, found: RunFailure): readonly string[] {
+  const cause = causeInRun(found);
+  const names = [cause && 'service' in cause && cause.service.spec.name, ...subjectWords(found)];
+  return serviceNames(run.session.swarm).filter((name) => names.includes(name));
 }
 
 /** What keeps an outage going in the run without the repairs, if this run has not come so far. */
@@ -225,7 +234,8 @@ function commandRows(label: string, text: string, { location, line, message }: C
   return [...codeRow(label, line, heading), ...row('', message)];
 }
 
-function faultRowsOf({ run, faults, hits }: CheckedRun, found: RunFailure): readonly Row[] {
+function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
+  const { run, faults, hits, causes } = checked;
   const [{ session }, { failure }] = [run, found];
   const scheduled = faultRows(session.faults.schedule, session.faults.zones, hits.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
@@ -233,14 +243,14 @@ function faultRowsOf({ run, faults, hits }: CheckedRun, found: RunFailure): read
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule. Only a cause ties them to a failed command or assertion.
   if (failure.location !== undefined && !hasReason(found)) return [];
+  const [cause, services] = [causeInRun(found), servicesOf(checked, found)];
+  const needless =
+    cause && causes.attempt(() => needlessFaults(session.swarm.world, failure.at, cause, services));
+  const lineOf = (at: number, text: string) => `${text} at ${formatTime(at)}`;
+  const dropped = (needless ?? []).map(({ at, fault }) => lineOf(at, injectedText(fault)));
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
-  return listRows(
-    'fault',
-    lastOf(
-      maxFaults,
-      own.map(({ at, text }) => `${text} at ${formatTime(at)}`),
-    ),
-  );
+  const lines = own.map(({ at, text }) => lineOf(at, text)).filter((line) => !dropped.includes(line));
+  return listRows('fault', lastOf(maxFaults, lines));
 }
 
 /** @param leader the manager that led at the first fault */

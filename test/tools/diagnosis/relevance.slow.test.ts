@@ -54,6 +54,38 @@ describe('a scenario that fails while a worker and the quorum are lost', () => {
   });
 });
 
+describe('of the faults that a script injects itself', () => {
+  const start = [
+    'set -e; lab cluster --managers 3 --workers 3',
+    `${create} web -p 80:80 --constraint node.hostname==worker1 nginx`,
+  ];
+  const faultsOf = async (...lines: string[]) =>
+    (await reportOf([...start, ...lines])).match(/\w+(?= loses power at)|firewall(?= of \w+ closes)/g);
+
+  test('a report lists those that its cause needs', async () => {
+    const faults = 'lab crash worker2; sleep 5; lab crash worker1; sleep 5; lab crash worker3; sleep 40';
+    expect(await faultsOf(faults, 'lab expect web.running = 1')).toEqual(['worker1']);
+    expect(await faultsOf("lab property 'web.running = 1 within 20s'", faults)).toEqual(['worker1']);
+  });
+
+  test('a refused command needs the managers, and a missing task its worker too', async () => {
+    const faults = 'lab crash worker1 worker2 manager2 manager3; sleep 60';
+    expect(await faultsOf(faults, 'docker node ls')).toEqual(['manager2', 'manager3']);
+    expect(await faultsOf(faults, 'lab expect web.running = 1')).toEqual(['worker1', 'manager2', 'manager3']);
+  });
+
+  test('none is needed for a wrong constraint', async () => {
+    const typo = 'docker service create -d --name db --constraint node.labels.x==y redis';
+    expect(await faultsOf('lab crash worker2', typo, 'sleep 40; lab expect db.running = 1')).toBeNull();
+  });
+
+  test('a fault stays if it harms only requests', async () => {
+    const replaced = 'lab kill web worker1; sleep 30';
+    const closed = "lab property 'web responds within 10s'; lab close-port worker1 4789/udp; sleep 40";
+    expect(await faultsOf(replaced, closed)).toEqual(['firewall']);
+  });
+});
+
 describe('a manager that is cut off', () => {
   const lines = ['set -e', `${create} api --replicas 6 nginx`, 'lab isolate manager1', 'sleep 90'];
 
