@@ -2,6 +2,7 @@
 // requests. Then there is one run for each fault at each request that places.ts chooses.
 
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule, type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
@@ -15,12 +16,11 @@ import { checkTargets } from '../../tools/search/fault-targets.ts';
 import { tryHarmfulSides } from '../../tools/search/harmful-sides.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
 import { type Judgement, judge } from '../../tools/sweep/judge.ts';
-import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Strategy } from '../../tools/sweep/sweep.ts';
 import { type ClientOutcome, type Finding, Findings, failureSignature } from './findings.ts';
-import { faultsAt, isPing, isWrite } from './places.ts';
+import { faultsAt, isPing, isWrite, placesAmong } from './places.ts';
 import { type ClientTest, runClientUnderFaults } from './random-run.ts';
-import { missedFaults, untriedRequests } from './search-gaps.ts';
 import { noRequest, requireTestable } from './untestable.ts';
 
 interface PlannedRun {
@@ -194,4 +194,32 @@ const baselineName = 'no fault';
 
 function hasFaults({ faults, requestFaults = [] }: FaultSchedule): boolean {
   return faults.length + requestFaults.length > 0;
+}
+
+/** One gap for all the runs whose fault was aimed at a request that did not come again. */
+function missedFaults(missed: readonly RunOutcome[], prefix = ''): readonly Gap[] {
+  if (missed.length === 0) return [];
+  const names = missed.map(({ run }) => JSON.stringify(run));
+  const message = `${prefix}${count(missed.length, 'fault')} hit nothing, as when a request does not come again: ${listOf(names, 2)}`;
+  return [{ id: 'fault-hit-nothing', subject: 'fault injection', message }];
+}
+
+/**
+ * What the search has not tested, although all its runs may pass.
+ * @param seen the requests of the run without faults
+ */
+function untriedRequests(seen: readonly SeenRequest[]): readonly Gap[] {
+  const { chosen, folded } = placesAmong(seen);
+  const subject = 'the requests';
+  const gaps: Gap[] = [];
+  if (folded.length > 0) {
+    const routes = listOf([...new Set(folded.map(({ route }) => route))]);
+    const message = `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`;
+    gaps.push({ id: 'repeated-polls', subject, message });
+  }
+  if (chosen.every(({ machine, leader }) => machine === leader)) {
+    const message = 'a manager that does not lead: every request went to the leader';
+    gaps.push({ id: 'only-the-leader', subject, message });
+  }
+  return gaps;
 }

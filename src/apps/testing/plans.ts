@@ -11,10 +11,10 @@ import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../
 import { isWholeProject } from '../../tools/project/load/files.ts';
 import type { ChosenSwarm } from '../../tools/project/project.ts';
 import { concurrentOf, type FaultOptions } from '../../tools/search/fault-options.ts';
+import { checkProgram } from '../client/options.ts';
 import { fromPlanStream } from './chained-values.ts';
 import { fc } from './fast-check.ts';
 import { clusters, planOf, sizesOf } from './generators.ts';
-import { clientOf } from './plan-client.ts';
 import { planText, swarmOf, withFaultLines } from './plan-faults.ts';
 import {
   type ClusterOptions,
@@ -185,4 +185,27 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
     schedule,
     [fc.toStringMethod]: planText,
   }));
+}
+
+/**
+ * The members of a plan that describe its client; undefined if it has none.
+ * @throws ScenarioFailure if there are two clients, or settings without a client
+ */
+function clientOf(given: PlanOptions): Partial<TestPlan> | undefined {
+  const { client, program, speed, timeout, backToBack } = given;
+  const settings = {
+    ...(speed !== undefined && { speed }),
+    ...(timeout !== undefined && { timeout }),
+    ...(backToBack !== undefined && { backToBack }),
+  };
+  if (client !== undefined && program !== undefined)
+    throw new ScenarioFailure('plans: `program` takes the place of `client`: remove one of them');
+  if (client !== undefined) return { client, ...settings };
+  if (program !== undefined) {
+    checkProgram(program, settings, (key) => `\`${key}\``);
+    return { program, ...settings };
+  }
+  const [unused] = Object.keys(settings);
+  if (unused === undefined) return undefined;
+  throw new ScenarioFailure(`plans.${unused} needs \`client\` or \`program\`: add one, or remove it`);
 }

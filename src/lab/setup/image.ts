@@ -4,7 +4,9 @@
 import { second } from '../../simulation/model/duration.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import type { ImageBehaviour, ScriptedLine } from '../../simulation/model/images/image-behaviour.ts';
+import type { Need, NeededHost } from '../../simulation/model/images/needs.ts';
 import type { Platform } from '../../simulation/model/spec.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import {
   boolean,
@@ -18,7 +20,8 @@ import {
   text,
   time,
 } from '../base/validate.ts';
-import { parseNeed } from './needs.ts';
+
+const defaultPort = 80;
 
 export const listenAddresses = ['0.0.0.0', '127.0.0.1', 'localhost'] as const;
 
@@ -284,4 +287,28 @@ function scriptedLine(script: LogScript): ScriptedLine {
   const every = duration('logs.every', script.every);
   if (every <= 0) throw new ScenarioFailure(`logs.every must be greater than 0, not ${script.every}`);
   return { kind: 'every', every, stream, text };
+}
+
+/**
+ * Parses a host that a container's program depends on:
+ * `db:5432`, `optional cache`, `any of a b`, `majority of a b c`, or `2 of etcd`, which counts containers.
+ */
+function parseNeed(text: string): Need {
+  const [, kind, names] = /^(optional|any(?= of)|majority(?= of)|\d+(?= of))(?: of)? (.+)$/.exec(text) ?? [];
+  if (kind === undefined || names === undefined) return neededHost(text);
+  const [first = '', ...others] = names.trim().split(/[,\s]+/);
+  if (kind === 'majority' && others.length === 0)
+    throw new ScenarioFailure(
+      `${JSON.stringify(text)}: for the replicas of one service, give their number, as in "2 of ${first}"`,
+    );
+  const atLeast = { optional: 0, any: 1, majority: majority(others.length + 1) }[kind] ?? Number(kind);
+  return { ...neededHost(first), ...(others.length > 0 && { others: others.map(neededHost) }), atLeast };
+}
+
+function neededHost(text: string): NeededHost {
+  const [, name, port = String(defaultPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
+  if (name !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { name, port: Number(port) };
+  throw new ScenarioFailure(
+    `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,
+  );
 }

@@ -2,11 +2,13 @@
 // exist in the simulation, and it expects internet access. The shell prints a hint after the error, and only
 // on a terminal, so that the output of commands stays the same as that of the real commands.
 
+import { type Command, flagsOf, subcommand } from '../../simulation/docker/command-line/command.ts';
+import { root } from '../../simulation/docker/root.ts';
 import type { Language } from '../base/language.ts';
+import { nearestWord } from '../base/validate.ts';
 import type { Session } from '../session/session.ts';
 import { promptTexts as en, type PromptTexts } from './catalogue/en/prompt.ts';
 import { promptTexts as zh } from './catalogue/zh/prompt.ts';
-import { meantFlag } from './flag-hint.ts';
 import { addressOf, isPoweredOn } from './machine.ts';
 
 /** A command line that has ended. */
@@ -138,4 +140,27 @@ export class Hints {
     const text = hint.text(t, session, host, line.trim().split(/\s+/));
     return text && t.hint(text);
   }
+}
+
+/**
+ * Finds the first mistyped long flag and its likely correction, such as `--replicas` for `--replica`.
+ * Undefined if all long flags are known, or if no flag resembles the first unknown one.
+ */
+function meantFlag(words: readonly string[]): { readonly typed: string; readonly meant: string } | undefined {
+  const args = words.slice(words.indexOf('docker') + 1);
+  const command = args.reduce<Command>((parent, word) => subcommand(parent, word) ?? parent, root);
+  const flags = flagsOf(command).filter(({ hidden }) => hidden !== true);
+  const names = flags.map(({ name }) => name);
+  const known = [...names, ...flagsOf(root).map(({ name }) => name)];
+  for (const word of args) {
+    const [typed = '', dashes, name = ''] = /^(--?)([a-z][a-z-]{2,})/.exec(word) ?? [];
+    // Correct `-tail` to `--tail`. Any other word with one dash is a group of short flags, and is skipped.
+    if (dashes === '-' && names.includes(name)) return { typed, meant: `--${name}` };
+    if (dashes !== '--' || known.includes(name)) continue;
+    // The name may be a value that another flag's help text quotes: `--global` means `--mode global`.
+    const withValue = flags.find(({ usage }) => usage.includes(`"${name}"`));
+    const near = withValue ? `${withValue.name} ${name}` : nearestWord(name, names);
+    return near === undefined ? undefined : { typed, meant: `--${near}` };
+  }
+  return undefined;
 }

@@ -18,9 +18,8 @@ import { bootNode, keepNode } from './boot.ts';
 import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
 import { continueStartup } from './daemon/startup.ts';
 import { isLockedOut, needsCertificate } from './membership/certificate.ts';
-import { advertisedBy } from './membership/identity.ts';
+import { advertisedBy, type NodeContext } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
-import { mutedContext } from './muted-context.ts';
 import { handleNode } from './node.ts';
 import { drawPhases } from './phases.ts';
 import { bypassesFirewall, packetOf, portOf } from './ports.ts';
@@ -159,4 +158,38 @@ function handleRegistry(
   else if (body.kind === 'registry.look-up') {
     context.send(context.from, answerLookUp(registry, config.state, context.from, body));
   } else if (body.kind === 'registry.done') handleRegistryTimer(registry, config.state, body);
+}
+
+/** The context of a node that cannot send some kinds of messages. */
+function mutedContext(
+  context: NodeContext,
+  isDropped: (to: string, body: SwarmTypes['body']) => boolean,
+): NodeContext {
+  return {
+    host: context.host,
+    config: context.config,
+    from: context.from,
+    watched: context.watched,
+    shared: context.shared,
+    send(to, body) {
+      if (!isDropped(to, body)) context.send(to, body);
+    },
+    addresses: context.addresses,
+    hosts: () => context.hosts(),
+    hostIndex: () => context.hostIndex(),
+    hasDevice: (name) => context.hasDevice(name),
+    now: () => context.now(),
+    later: (delay, body) => context.later(delay, body),
+    cancel: (timerId) => context.cancel(timerId),
+    random: (stream, bound) => context.random(stream, bound),
+    race: (race, subject) => context.race(race, subject),
+    append: (file, record) => context.append(file, record),
+    replace: (file, records) => context.replace(file, records),
+    sync: (body) => context.sync(body),
+    read: (file) => context.read(file),
+    files: () => context.files(),
+    note: (note) => context.note(note),
+    exit: (exit) => context.exit(exit),
+    mix: (value) => context.mix(value),
+  };
 }

@@ -9,7 +9,6 @@ import { type Bucket, changesByKey, withChanges } from './buckets.ts';
 import { completeRecord } from './complete.ts';
 import { StoreError } from './errors.ts';
 import type { Change, StoreEvent } from './event.ts';
-import { freezeAll } from './freeze.ts';
 import { indexQueries, type KeyOf, nameOf } from './index-keys.ts';
 import { estimateSize } from './size.ts';
 import { lookUp, type Store } from './tables.ts';
@@ -228,4 +227,16 @@ function changesAnyField<R extends object>(before: R, fields: Partial<R>): boole
     if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) freezeAll(value);
   }
   return changed;
+}
+
+/**
+ * Deep-freezes a record that was created without a draft; Immer freezes what it creates. An object that is
+ * already frozen is assumed to be deeply frozen.
+ */
+function freezeAll<Data extends object>(data: Data): void {
+  Object.freeze(data);
+  for (const key in data) {
+    const content: unknown = data[key];
+    if (typeof content === 'object' && content !== null && !Object.isFrozen(content)) freezeAll(content);
+  }
 }

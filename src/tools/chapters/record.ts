@@ -7,6 +7,7 @@ import { quoted } from '../../lab/base/shell-words.ts';
 import { faultText as chineseFaultText } from '../../lab/observe/catalogue/zh/faults.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { SwarmTimeline } from '../../lab/observe/timeline/swarm-timeline.ts';
+import { balancerViews } from '../../lab/observe/view-model/outside-view.ts';
 import { UpdateHistory } from '../../lab/observe/view-model/update-history.ts';
 import type { Check } from '../../lab/session/checks.ts';
 import type { Narrator, OnResult } from '../../lab/session/narrator.ts';
@@ -21,7 +22,6 @@ import { equalData } from '../../simulation/model/equal.ts';
 import type { Sender, SimEvent } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { assertionLine } from '../run/session-run.ts';
-import { watchBalancers } from './balancer-entries.ts';
 import { chapterTexts as en } from './catalogue/en/chapters.ts';
 import { chapterTexts as zh } from './catalogue/zh/chapters.ts';
 import { printedLines, shortOutput } from './command-output.ts';
@@ -349,4 +349,20 @@ export class ChapterRecorder implements Narrator {
       entries: [],
     };
   }
+}
+
+/** Reports when the health checks of a load balancer change its view of a machine. */
+function watchBalancers(swarm: Swarm, onEntry: (entry: Entry) => void): void {
+  const known = new Map<string, readonly { readonly isUp: boolean }[]>();
+  swarm.watch({
+    handled: ({ at, to }, state) => {
+      if (state?.role !== 'load-balancer') return;
+      const backends = balancerViews(swarm.world, [to])[0]?.backends ?? [];
+      for (const [i, { machine, isUp }] of backends.entries()) {
+        if (known.get(to)?.[i]?.isUp === !isUp)
+          onEntry({ what: 'note', at, text: `${to} marks ${machine} as ${isUp ? 'up' : 'down'}.` });
+      }
+      known.set(to, backends);
+    },
+  });
 }

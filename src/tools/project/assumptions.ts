@@ -5,8 +5,8 @@ import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
 import type { MachineSize } from './cluster/resources.ts';
-import { folderAssumptions } from './load/folder-assumptions.ts';
 import type { Settings } from './load/settings.ts';
+import type { StackFile } from './load/stack-file.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
 import { routingAssumptions } from './routes/routes.ts';
@@ -357,4 +357,26 @@ export function imageAssumptions(services: readonly StackService[]): readonly Im
     entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
     setting: `lab image ${quoted(image)} --listens-after ${profile.respondsAfter} --stop ${profile.stopsIn}`,
   }));
+}
+
+/** What is assumed where the loader has read a file that the user has not named. */
+function folderAssumptions(stacks: readonly StackFile[]): readonly Assumption<Message>[] {
+  const envFiles = [...new Set(stacks.flatMap((stack) => stack.envFiles ?? []))];
+  const mounts = stacks.flatMap(({ proxyFiles = [] }) => proxyFiles.flatMap(([, { copies = [] }]) => copies));
+  const assumptions = mounts.map(
+    ([source, path]): Assumption<Message> => ({
+      id: 'mounted-copy',
+      about: 'path',
+      text: msg('mountedFrom', source, path),
+      isCondition: false,
+    }),
+  );
+  if (envFiles.length > 0)
+    assumptions.push({
+      id: 'env-file',
+      about: 'variable',
+      text: msg('variablesFrom', list(envFiles)),
+      isCondition: false,
+    });
+  return assumptions;
 }

@@ -1,6 +1,7 @@
 // Runs a test and returns its verdict as data, with the faults that took effect and the commands that failed.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { runningContainersOn } from '../../lab/observe/running.ts';
 import type { RunPosition } from '../../lab/properties/end-of-run.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { type Check, isOnSameLine } from '../../lab/session/checks.ts';
@@ -11,7 +12,6 @@ import type { FaultScope } from '../../lab/setup/layout.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { type ReportedCause, reportedCause } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
-import { FaultHits } from './fault-hits.ts';
 import type { StepOptions } from './report-steps.ts';
 import {
   isFailedCommand,
@@ -92,6 +92,35 @@ export interface TestDefinition
   readonly beforeRun?: (session: Session) => void;
   /** Awaited after each run, also after a run that only helps to plan a search. It may throw to end the sweep. */
   readonly afterRun?: (checked: CheckedRun) => Promise<void>;
+}
+
+/** Records what the machines did when the injected faults of a run hit them. */
+class FaultHits {
+  /** The manager that led at the first fault. */
+  firstLeader: string | undefined;
+  /** The first target that led when its fault began. */
+  leader: string | undefined;
+  /** For each target, the services that ran there when a fault began. */
+  readonly services = new Map<string, ReadonlySet<string>>();
+
+  /** Wraps the listener of the session's faults, so call it after that is set. */
+  watch(session: Session): void {
+    const { faults } = session;
+    const { beforeFault } = faults;
+    faults.beforeFault = (fault) => {
+      const { swarm } = session;
+      const leader = swarm.leader();
+      if (faults.schedule.faults.length === 0) this.firstLeader = leader;
+      this.leader ??= fault.targets.find((name) => name === leader);
+      for (const machine of fault.targets) {
+        const names = runningContainersOn(swarm.world, machine).map(
+          ({ task }) => task.serviceAnnotations.name,
+        );
+        this.services.set(machine, new Set([...(this.services.get(machine) ?? []), ...names]));
+      }
+      beforeFault(fault);
+    };
+  }
 }
 
 /** Makes one run of a sweep. An unmet `sometimes` property is no failure, as another run may satisfy it. */

@@ -14,11 +14,12 @@ import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, parseDuration } from '../../simulation/model/duration.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
+import { fullText, quorumProperty, userProperties } from '../project/properties.ts';
+import { addressesOf, ifRouted, isPlainPort } from '../project/routes/addresses.ts';
 import { printable } from '../report/printable.ts';
 import { planToVerdict, play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
-import { findingProperties } from './finding-properties.ts';
 import type { Watched } from './grid/replay.ts';
 import { localizeFinding } from './localize.ts';
 import type { StackProperty, StackResult } from './result.ts';
@@ -139,4 +140,37 @@ export async function withSampleData(
   await play({ ...plan, until: formatDuration(at) }, session, new Terminals({ session, print: () => {} }));
   const places = dataPlacesOf(session.swarm, service);
   return { plan: withWrites(plan, at, places), places };
+}
+
+/**
+ * The properties that may show a finding, because trials measure without stating any. The one that allows most
+ * comes first.
+ */
+function findingProperties(finding: Finding, { services }: Pick<StackResult, 'services'>): readonly string[] {
+  if (finding.property !== undefined) return userProperties([finding.property], services).map(fullText);
+  if (finding.concern === 'commands') return [quorumProperty()];
+  const service = services.find(({ name }) => name === finding.service);
+  if (service === undefined) return [];
+  const { name, fullName, replicas, probe } = service;
+  const addresses = addressesOf(services)
+    .filter((each) => !isPlainPort(each) && each.route.some((stop) => stop.name === name))
+    .map((each) => ({ target: each.address, end: ifRouted(each) }));
+  const targets = [
+    ...addresses.slice(0, 2),
+    ...(probe?.kind === 'published port' ? [{ target: fullName, end: '' }] : []),
+  ];
+  const running = (count: number) =>
+    ['2m', '20s'].map((limit) => `${fullName}.running >= ${count} within ${limit}`);
+  switch (finding.concern) {
+    case 'data':
+      return [`${fullName} keeps its data`];
+    case 'back':
+      return running(Math.max(1, replicas));
+    case 'answers':
+      return [...targets.map(({ target, end }) => `${target} responds${end} within 10s`), ...running(1)];
+    case 'change':
+      return finding.name === 'update-stuck'
+        ? [`eventually update ${fullName} completed`]
+        : [...targets.map(({ target, end }) => `${target}.success = 100%${end}`), `${fullName}.running >= 1`];
+  }
 }

@@ -6,6 +6,7 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { hour, minute } from '../../../simulation/model/duration.ts';
 import { strftime } from '../../../simulation/text/calendar.ts';
 import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
+import { matchesShellPattern } from '../../../simulation/text/pattern.ts';
 import {
   controlDaemon,
   daemonPid,
@@ -17,7 +18,6 @@ import {
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import { signalNumber } from './process-tools.ts';
-import { listUnits } from './systemd-units.ts';
 
 const systemctlOptions =
   's,signal= p,property= P= n,lines= t,type= plain kill-whom,kill-who= value now wait no-block f,force q,quiet l,full a,all system no-pager no-legend no-wall no-ask-password i';
@@ -32,6 +32,8 @@ const noSuchUnit = 5;
 
 /** What `shutdown TIME` has scheduled, by world and machine. */
 const scheduledShutdowns = new WeakMap<Swarm, Map<string, { cancel(): void }>>();
+
+const unit = 'docker.service';
 
 export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
   function shutDown({ shell: { host }, options }: ToolCall, restart: boolean): Fiber<void> {
@@ -188,4 +190,34 @@ function delayUntil(time: string, now: number): number {
   if (hours === undefined) throw new ToolFailure(`Failed to parse time specification: ${time}`);
   const day = 24 * hour;
   return (Number(hours) * hour + Number(minutes) * minute - (now % day) + day) % day;
+}
+
+/** `systemctl list-unit-files` and `list-units`, with which scripts find out whether systemd runs Docker. */
+function* listUnits(
+  call: ToolCall,
+  action: 'list-unit-files' | 'list-units',
+  patterns: readonly string[],
+  isActive: boolean,
+): Fiber<void> {
+  const { options, output } = call;
+  const ofFiles = action === 'list-unit-files';
+  const isListed =
+    (patterns.length === 0 || patterns.some((pattern) => matchesShellPattern(unit, pattern))) &&
+    (options.value('t') ?? 'service').split(',').includes('service') &&
+    (ofFiles || isActive || options.has('a'));
+  const indent = options.has('plain') ? '' : '  ';
+  const state = isActive ? 'active   running' : 'inactive dead   ';
+  const [heading, row, noun] = ofFiles
+    ? ['UNIT FILE      STATE   PRESET', `${unit} enabled enabled`, 'unit files']
+    : [
+        `${indent}UNIT           LOAD   ACTIVE   SUB     DESCRIPTION`,
+        `${indent}${unit} loaded ${state} Docker Application Container Engine`,
+        'loaded units',
+      ];
+  const rows = isListed ? [row] : [];
+  const lines = options.has('no-legend', 'q')
+    ? rows
+    : [heading, ...rows, '', `${rows.length} ${noun} listed.`];
+  yield* output.write(lines.map((line) => `${line}\n`).join(''));
+  if (ofFiles && !isListed) call.status = 1;
 }

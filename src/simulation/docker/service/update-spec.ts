@@ -5,6 +5,7 @@ import type {
   ContainerSpec,
   NetworkAttachmentConfig,
   Placement,
+  PortConfig,
   ResourceRequirements,
   SecretReference,
   ServiceMode,
@@ -16,6 +17,7 @@ import type { ApiClient } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
+import { compareText } from '../output/format.ts';
 import { parseAttachment } from './attachments.ts';
 import { preferences, privileges } from './create-spec.ts';
 import { readCredentialSpec, withConfigId } from './credential-spec.ts';
@@ -28,7 +30,6 @@ import { parsePublish } from './publish.ts';
 import { parseFileRequest, resolveConfigs, resolveSecrets } from './references.ts';
 import { updateContainer } from './update-container.ts';
 import { updateMap, updateSorted } from './update-lists.ts';
-import { updatePorts } from './update-ports.ts';
 
 /** Flags that migrate the deprecated `Spec.Networks` to `TaskTemplate.Networks`. */
 const networkFlags: readonly string[] = ['network-add', 'network-rm'];
@@ -231,4 +232,31 @@ function updatePrivileges(
   if (credential === undefined) return current && { ...current, CredentialSpec: null };
   const named = withConfigId(credential, configs);
   return current === undefined ? privileges(named) : { ...current, CredentialSpec: named };
+}
+
+/**
+ * Applies `--publish-add` and `--publish-rm`. Ports are removed by target, protocol and mode. An existing port
+ * is not added again, even if the same update removes it.
+ */
+export function updatePorts(
+  current: readonly PortConfig[],
+  added: readonly PortConfig[],
+  removed: readonly PortConfig[],
+): readonly PortConfig[] {
+  const known = new Map(current.map((port) => [describe(port), port]));
+  const kept = [...known.values()].filter((port) => !removed.some((other) => isSameTarget(port, other)));
+  const fresh = added.filter((port) => !known.has(describe(port)));
+  return [...kept, ...fresh].sort((a, b) => compareText(describe(a), describe(b)));
+}
+
+function describe({ PublishedPort, TargetPort, Protocol, PublishMode }: PortConfig): string {
+  return `${PublishedPort ?? 0}:${TargetPort ?? 0}/${Protocol ?? ''}/${PublishMode ?? ''}`;
+}
+
+function isSameTarget(a: PortConfig, b: PortConfig): boolean {
+  return (
+    (a.TargetPort ?? 0) === (b.TargetPort ?? 0) &&
+    (a.Protocol || 'tcp') === (b.Protocol || 'tcp') &&
+    (a.PublishMode || 'ingress') === (b.PublishMode || 'ingress')
+  );
 }

@@ -1,20 +1,22 @@
-// The container routes. Inspect and logs are handled here.
+// The container routes. List, inspect and logs are handled here.
 
 import { isOlder } from '../../model/engine-versions.ts';
 import { container as containerType } from '../api/container.ts';
 import { typeAsOf } from '../api/versions.ts';
 import type * as api from '../api.ts';
 import { detailsOf } from '../containers/details.ts';
-import { findContainer, type LocalContainer } from '../containers/local-containers.ts';
-import { sizesOf } from '../containers/summary.ts';
+import { filterContainers } from '../containers/filters.ts';
+import { findContainer, type LocalContainer, listLocalContainers } from '../containers/local-containers.ts';
+import { sizesOf, toContainerSummary } from '../containers/summary.ts';
+import { parseFilters } from '../encoding/filters.ts';
 import { boolParameter } from '../encoding/query.ts';
+import { RequestFailure } from '../failure.ts';
 import { predefinedNetworks } from '../networks/local-networks.ts';
 import type { Engine } from '../node.ts';
-import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
+import { json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { archiveRoutes } from './archive.ts';
 import { containerActionRoutes } from './container-actions.ts';
 import { containerCreateRoutes } from './container-create.ts';
-import { listContainers } from './container-list.ts';
 import { stats } from './container-stats.ts';
 import { top } from './container-top.ts';
 import { containerUpdateRoutes } from './container-update.ts';
@@ -74,4 +76,31 @@ function logs(engine: Engine, call: RouteCall): Reply {
   const [key = ''] = call.params;
   checkStreams(call.query, 400);
   return containerLogs(engine, findContainer(engine, key), call);
+}
+
+function listContainers(engine: Engine, { query, version }: RouteCall): Reply {
+  const limit = query.get('limit') ?? '';
+  if (!/^([+-]?[0-9]+)?$/.test(limit)) {
+    throw new RequestFailure(500, `strconv.Atoi: parsing ${JSON.stringify(limit)}: invalid syntax`);
+  }
+  const listed = listLocalContainers(engine).map((local) => ({
+    ...local,
+    summary: toContainerSummary(engine, local, version),
+  }));
+  const found = filterContainers(
+    engine,
+    listed,
+    parseFilters(query),
+    boolParameter(query, 'all'),
+    Number(limit),
+  );
+  const withSizes = boolParameter(query, 'size');
+  return json(
+    found.map(
+      ({ summary, container }): api.ContainerSummary => ({
+        ...summary,
+        ...(withSizes && sizesOf(container)),
+      }),
+    ),
+  );
 }

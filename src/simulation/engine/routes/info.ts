@@ -14,7 +14,6 @@ import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { configOf, type Engine, instantOf, queryTables, volatileStateOf } from '../node.ts';
 import { infoAsOf } from '../older-versions.ts';
-import { ping } from '../ping.ts';
 import { json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { startError, swarmState } from '../swarm-state.ts';
 import { engineRelease, getVersion, kernelVersion } from '../version.ts';
@@ -166,4 +165,21 @@ function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
 function uuidOf(host: string): string {
   const digits = hexOf(`${host}/engine`, 32);
   return [0, 8, 12, 16, 20].map((at, part) => digits.slice(at, [8, 12, 16, 20, 32][part])).join('-');
+}
+
+/** The first request of every docker command. Handles GET and HEAD; the caller drops the body for HEAD. */
+function ping(engine: Engine): Reply {
+  const { state, manager } = swarmState(volatileStateOf(engine));
+  const swarm = state === 'active' ? `active/${manager ? 'manager' : 'worker'}` : state;
+  return {
+    status: 200,
+    type: 'text/plain; charset=utf-8',
+    headers: [
+      ['builder-version', '2'],
+      ['cache-control', 'no-cache, no-store, must-revalidate'],
+      ['pragma', 'no-cache'],
+      ['swarm', swarm],
+    ],
+    body: 'OK',
+  };
 }

@@ -4,12 +4,12 @@ import { machineNamed } from '../../cluster/machine-named.ts';
 import { notManagerError, notManagerNode } from '../../cluster/membership/init.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
-import { defaultClusterSpec, defaultListenPort } from '../../model/defaults.ts';
+import { defaultClusterSpec, defaultDataPathPort, defaultListenPort } from '../../model/defaults.ts';
 import { millisecond, second } from '../../model/duration.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { attempt } from '../../model/failure.ts';
 import type { CallError } from '../../model/messages.ts';
-import { isLoopback } from '../../model/networking/ip.ts';
+import { isLoopback, parseCidr } from '../../model/networking/ip.ts';
 import type { Cluster } from '../../model/objects.ts';
 import type { Availability } from '../../model/state.ts';
 import {
@@ -39,7 +39,9 @@ import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '
 import { swarmState } from '../swarm-state.ts';
 import { emptyClusterSpec, fromSwarmSpec, toSwarm } from '../wire/cluster.ts';
 import { parseAvailability } from '../wire/node.ts';
-import { checkAddressPools, dataPathPort } from './swarm-pools.ts';
+
+const defaultSize = 24;
+const smallestSubnet = 29;
 
 export const swarmRoutes: readonly Route[] = [
   { method: 'POST', path: '/swarm/init', handle: init },
@@ -277,4 +279,36 @@ function* unlock(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   // There is no timeout: without a quorum, it waits until other managers are unlocked (moby: UnlockSwarm).
   yield* waitFor(engine, () => swarmState(volatileStateOf(engine)).state !== 'pending');
   return reply;
+}
+
+/**
+ * @param pools null if none are given, in which case the size is ignored
+ * @throws RequestFailure 500, because the daemon assigns these errors no status
+ */
+function checkAddressPools(pools: readonly string[] | null, subnetSize: number): void {
+  if (pools === null) return;
+  const size = subnetSize === 0 ? defaultSize : subnetSize;
+  if (size > smallestSubnet) throw new RequestFailure(500, `subnet size is out of range: ${size}`);
+  for (const pool of pools) {
+    const prefix = Number(/^[^/]*\/([0-9]{1,2})$/.exec(pool)?.[1]);
+    if (parseCidr(pool) === undefined || !Number.isInteger(prefix)) {
+      throw new RequestFailure(500, `invalid base pool ${pool}: invalid CIDR address: ${pool}`);
+    }
+    if (prefix > size) {
+      throw new RequestFailure(
+        500,
+        `invalid CIDR: ${JSON.stringify(pool)}. Subnet size is too small for pool: ${size}`,
+      );
+    }
+  }
+}
+
+/**
+ * Validates the port; 0 selects the default.
+ * @throws RequestFailure 500
+ */
+function dataPathPort(port: number): number {
+  if (port === 0) return defaultDataPathPort;
+  if (port >= 1_024 && port <= 49_151) return port;
+  throw new RequestFailure(500, `Datapath port number is not in valid range (1024-49151) : ${port}`);
 }

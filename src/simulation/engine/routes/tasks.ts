@@ -1,9 +1,10 @@
 // The routes that inspect and list tasks.
 
 import { isDirty } from '../../manager/orchestrator/dirty.ts';
-import type { Network, Node, Service, Task } from '../../model/objects.ts';
+import type { Kind, Network, Node, Records, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { fullTaskName } from '../../model/task-name.ts';
+import type { Reader } from '../../store/reader.ts';
 import { task as taskType } from '../api/task.ts';
 import {
   checkFilterKeys,
@@ -17,9 +18,8 @@ import { encodeAs } from '../encoding/json.ts';
 import { cachedJson } from '../encoding/json-cache.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { type Engine, queryTables, requireManager } from '../node.ts';
+import { type Engine, queryTables, type RecordLists, requireManager } from '../node.ts';
 import { jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { readerOf } from '../tables.ts';
 import { toTask } from '../wire/task.ts';
 import { findService, findTask } from './find.ts';
 import { taskLogs } from './logs.ts';
@@ -100,4 +100,18 @@ function desiredState(word: string): TaskState {
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
   const { task, network } = yield* queryTables(engine, 'task', 'network');
   return typedJson(taskType, toTask(findTask(key, task), byId<Network>(network), engine.view));
+}
+
+/** Adapts the tables in a manager's reply to the store's `Reader` interface. */
+function readerOf(tables: RecordLists): Reader {
+  const list = <K extends Kind>(kind: K): readonly Records[K][] => tables[kind];
+  return {
+    list,
+    get: (kind, id) => list(kind).find((record) => record.id === id),
+    findByName: (kind, name) => list(kind).find(({ spec }) => spec.name.toLowerCase() === name.toLowerCase()),
+    tasksOfService: (serviceId) => tables.task.filter((task) => task.serviceId === serviceId),
+    tasksOfNode: (nodeId) => tables.task.filter((task) => task.nodeId === nodeId),
+    tasksOfSlot: (serviceId, slot) =>
+      tables.task.filter((task) => task.serviceId === serviceId && task.slot === slot),
+  };
 }

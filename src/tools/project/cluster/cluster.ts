@@ -2,6 +2,7 @@
 // resources, and its external objects. The report lists everything created here.
 
 import type { ClusterRequest, MachineRequest } from '../../../lab/setup/cluster.ts';
+import type { Config } from '../../../simulation/docker/compose/config.ts';
 import {
   mappingAt,
   mappingsAt,
@@ -20,7 +21,6 @@ import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
 import { isManagerName, machinesFor, type Placement, platformsFor } from './machines.ts';
-import { pluginsFor } from './plugins.ts';
 import { type MachineSize, resourcesFor } from './resources.ts';
 import { sizeFor } from './size.ts';
 
@@ -33,6 +33,12 @@ export interface ClusterSetup {
   /** Absent for an existing swarm. */
   readonly machineSize?: MachineSize;
 }
+
+const builtIn: ReadonlySet<string> = new Set(
+  'local overlay bridge host none null ipvlan macvlan awslogs fluentd gcplogs gelf journald json-file splunk syslog'.split(
+    ' ',
+  ),
+);
 
 /** The setup for an existing swarm: its machines are unchanged, and only external objects are added. */
 export function setupInSwarm(stacks: readonly OpenStack[], cluster: ClusterRequest): ClusterSetup {
@@ -139,4 +145,17 @@ function placementOf(
     replicas,
     maxPerMachine: hasHostPort ? 1 : numberAt(placement, 'max_replicas_per_node') || undefined,
   };
+}
+
+/** The plugins that a stack file needs and that are not built in, such as `Volume/rexray` and `Log/loki`. */
+function pluginsFor({ services, volumes, networks }: Config): readonly string[] {
+  const drivers = [
+    ...[...volumes.values()].map((volume) => ['Volume', stringAt(volume, 'driver')] as const),
+    ...[...networks.values()].map((network) => ['Network', stringAt(network, 'driver')] as const),
+    ...[...services.values()].map(
+      (service) => ['Log', stringAt(mappingAt(service, 'logging') ?? new Map(), 'driver')] as const,
+    ),
+  ];
+  const own = drivers.filter(([, driver]) => driver !== '' && !builtIn.has(driver));
+  return [...new Set(own.map(([type, driver]) => `${type}/${driver}`))];
 }

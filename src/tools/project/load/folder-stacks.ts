@@ -1,9 +1,8 @@
 // The stacks of a folder: those that `swarmlab.yml` lists, or else those that its commands and files show.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { listOf } from '../../../lab/base/wording.ts';
+import { count, listOf } from '../../../lab/base/wording.ts';
 import { alternatives, inDeploymentOrder, undeployedStacks } from './arrange-stacks.ts';
-import { choiceLines } from './choice-lines.ts';
 import { chooseStacks, type FoundStack } from './choose-stacks.ts';
 import { type Run, readCommands } from './commands/read-commands.ts';
 import { deployedStacks, rankedRuns, withRivals } from './deployed-stacks.ts';
@@ -202,4 +201,32 @@ function resultOf(
     skipped: [...rejected.map(({ skipped }) => skipped), ...blocked, ...unused],
     configs: new Map(runs.toReversed().flatMap(({ configs }) => [...configs])),
   };
+}
+
+/**
+ * The stacks that were chosen in a folder, as lines to paste into `swarmlab.yml`.
+ * @param stacks in the order of their deployment
+ * @param all the paths of all stack files
+ */
+function choiceLines(
+  stacks: readonly Candidate[],
+  all: readonly string[],
+  settings: string,
+): readonly string[] {
+  const entries = stacks.map(({ name, paths }) => {
+    const list = paths.map(scalar).join(', ');
+    return `  ${scalar(name)}: ${paths.length > 1 ? `[${list}]` : list}`;
+  });
+  const sources = [...new Set(stacks.flatMap(({ run }) => run?.path ?? []))];
+  const leftOut = all.filter((path) => stacks.every(({ paths }) => !paths.includes(path)));
+  const heading = `# Found ${count(stacks.length, 'stack')}. To change the choice, paste this into ${scalar(settings)} and edit it:`;
+  return [
+    ...(stacks.length === 0 ? [] : [heading, 'stacks:', ...entries]),
+    ...(sources.length === 0 ? [] : [`# Deploy commands are from ${listOf(sources.map(scalar), 4)}.`]),
+    ...(leftOut.length === 0 ? [] : [`# Left out: ${listOf(leftOut.map(scalar), 20)}`]),
+  ];
+}
+
+function scalar(text: string): string {
+  return /^(?!(?:true|false|null)$)[a-z][\w./+-]*$/i.test(text) ? text : JSON.stringify(text);
 }

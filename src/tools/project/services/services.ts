@@ -7,8 +7,9 @@ import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
+import { knownImages } from '../../../simulation/model/images/known-images.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
@@ -16,11 +17,18 @@ import type { OpenStack } from '../load/stack-file.ts';
 import { definitionsOf, writtenSource } from '../load/written.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { Routing } from '../routes/routes.ts';
-import { profileWithProxy } from './custom-proxy.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
 import { holdsEmbeddedDatabase } from './embedded-database.ts';
-import { columnOf, type ImageProfile, rowOf, settingsOfImage, untagged } from './images.ts';
+import {
+  columnOf,
+  type ImageProfile,
+  type ImageSettings,
+  profileOf,
+  rowOf,
+  settingsOfImage,
+  untagged,
+} from './images.ts';
 import { imageVariableOf, type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { type Refusal, refusalOf } from './refusals.ts';
 import {
@@ -321,4 +329,26 @@ export function localData({ spec, storage }: StackService): readonly Storage[] {
 /** Without an assumed proxy. */
 export function ownServices(all: readonly StackService[]): readonly StackService[] {
   return all.filter(({ isAssumed }) => !isAssumed);
+}
+
+/**
+ * The profile of an image, or that of the proxy which this container shows it to be. A proxy's image may have
+ * another name, because plugins and settings files are usually built into one's own image.
+ */
+function profileWithProxy(
+  image: string,
+  stated: ImageSettings | undefined,
+  container: ContainerSpec,
+): ImageProfile {
+  const profile = profileOf(image, stated);
+  if (profile.kind !== undefined && !(profile.isProxy && profile.isRebuilt)) return profile;
+  const hasSocket = container.mounts.some(({ source }) => source.endsWith('/docker.sock'));
+  const names = hasSocket ? [image, stated?.base ?? ''].map(untagged) : [];
+  const [kind] =
+    [...knownImages].find(
+      ([, { customBuild }]) =>
+        customBuild?.options.test(settingsOf(container)) ||
+        names.some((name) => customBuild?.name.test(name)),
+    ) ?? [];
+  return kind === undefined ? profile : profileOf(image, stated, kind);
 }

@@ -3,13 +3,17 @@
 import type { Group } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { causeOfFailure, type RunFailure } from '../../diagnosis/diagnose.ts';
+import { oneMachineLost } from '../../project/routes/answers.ts';
+import { type PropertyOutages, sweepAddresses } from '../../report/address-answers.ts';
 import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
 import { failureEntry, faultRows, openingEntry } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { namedTogether } from '../../report/property-names.ts';
 import { repeatRow, shortReplay } from '../../report/repeat.ts';
 import {
+  type AddressTable,
   atMost,
   codeRow,
   type Entry,
@@ -33,7 +37,6 @@ import { type CauseGroup, causesOf } from '../cause-groups.ts';
 import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
 import { certaintyText, memberNames, scopeText, toleratesText, unitOf } from '../text.ts';
-import { toleranceAddresses } from './addresses.ts';
 import type { DiagnosedRun } from './diagnosis.ts';
 import { comparison, conditionText, notesOf, recoveryText, toleranceSections } from './sections.ts';
 
@@ -225,4 +228,35 @@ function heldRows({ properties }: FileTolerance): readonly Row[] {
     return hasOutage ? `${name} (slowest recovery ${recoveryText(members)})` : name;
   });
   return listRows('held', atMost(maxListed, texts));
+}
+
+/** The table of addresses, which shows what the failure of any one machine does. */
+function toleranceAddresses({ search, properties }: FileTolerance): AddressTable | undefined {
+  const outages = properties.map(({ property, counterexamples, sets, tolerates }): PropertyOutages => {
+    const broken = counterexamples.filter(({ set, verdict }) => set.length <= 1 && verdict === 'violated');
+    const survived = tolerates < 1 ? [] : sets.filter(({ set }) => set.length === 1);
+    return {
+      property,
+      episodes: [
+        ...broken.map(({ set: [machine], hop }) => ({
+          isDown: true,
+          seconds: 0,
+          hop,
+          machine,
+          isFaultless: !machine,
+        })),
+        ...survived.map(({ recoveries }) => ({
+          isDown: false,
+          seconds: Math.max(0, ...recoveries) / second,
+        })),
+      ],
+      losesData: counterexamples.some(({ causeKind }) => causeKind === 'data lost'),
+    };
+  });
+  const isLoss = search.fault === 'crash' && search.by === undefined;
+  return sweepAddresses(
+    search.addresses,
+    outages,
+    isLoss ? oneMachineLost : `any 1 ${unitOf(search)}: ${search.fault}`,
+  );
 }

@@ -7,12 +7,12 @@ import {
   newCapabilities,
   updatedCapabilities,
 } from '../../../../src/simulation/docker/service/capabilities.ts';
-import { updateHosts } from '../../../../src/simulation/docker/service/hosts.ts';
 import { parseCpus, parseRatio } from '../../../../src/simulation/docker/service/numbers.ts';
 import { portsColumn } from '../../../../src/simulation/docker/service/ports.ts';
 import { parsePublish } from '../../../../src/simulation/docker/service/publish.ts';
 import { splitWords } from '../../../../src/simulation/docker/service/shell-words.ts';
-import { updatePorts } from '../../../../src/simulation/docker/service/update-ports.ts';
+import { updateHosts } from '../../../../src/simulation/docker/service/update-container.ts';
+import { updatePorts } from '../../../../src/simulation/docker/service/update-spec.ts';
 import type { PortConfig } from '../../../../src/simulation/engine/api.ts';
 import { integerOf } from '../../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';

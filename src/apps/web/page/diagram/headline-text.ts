@@ -3,17 +3,54 @@
 // diagram focuses on some of the services, that fact covers only those services.
 
 import { computed } from '@preact/signals';
-import { showsRaft } from '../state/lesson.ts';
+import { captionOf } from '../../../../tools/lessons/subject-text.ts';
+import { isFirstScreen } from '../state/first-world.ts';
+import { lastAction } from '../state/last-change.ts';
+import { lessonView, showsRaft } from '../state/lesson.ts';
 import { recentViolation } from '../state/properties.ts';
 import { caption, subjects } from '../state/subject.ts';
 import { machines, marks, now, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { entryMachines } from './clients.ts';
 import { type Headline, headlineOf } from './headline.ts';
-import { resultOfLastAction } from './result.ts';
 import { servicesAbout, withTasksOf } from './subject/focus.ts';
 
 /** Headlines that report no problem. They cannot explain a violation, so they are not shown with one. */
 const calmKinds: readonly Headline['what'][] = ['well', 'jobs', 'outside', 'empty'];
+
+/**
+ * What the user's last action has led to, for the headline of a sandbox in which nothing is wrong. Undefined if the
+ * number of running tasks is the result, as after scaling.
+ */
+const resultOfLastAction = computed((): string | undefined => {
+  if (isFirstScreen.value || lessonView.value !== undefined) return undefined;
+  const t = texts.value;
+  const action = lastAction(marks.value.timelineEvents, now.value);
+  const lastLine = marks.value.timelineEvents.findLast(({ what, at }) => what === 'line' && at <= now.value);
+  // A client may be sending in the background, so requests are the result only of a command that sends them.
+  const sendsRequests = lastLine?.what === 'line' && /\b(?:curl|wget|lab load)\b/.test(lastLine.line);
+  if (entryMachines.value.length > 0 && sendsRequests && lastLine.at > (action?.at ?? 0))
+    return t.requestsEnter(entryMachines.value.slice(0, 3));
+  switch (action?.what) {
+    case 'leads':
+      return t.leaderResult(action.machine, action.term);
+    case 'joined':
+      return t.joinResult(action.machine);
+    case 'availability':
+    case 'role': {
+      const machine = machines.value.find(({ name }) => name === action.machine);
+      return machine && captionOf({ kind: 'node', machine, oldEntries: [] }, t.captions);
+    }
+    case 'update-ended': {
+      const image = swarm.value?.services
+        .find(({ name }) => name === action.service)
+        ?.image.replace(/@.*/, '');
+      return image && t.updateResult(action.service, image, action.how === 'rollback_completed');
+    }
+    default:
+      return undefined;
+  }
+});
 
 export const headline = computed<readonly [head: string, more: string]>(() => {
   const picture = swarm.value;

@@ -2,6 +2,8 @@
 
 import '../styles/editor.css';
 import type { JSX } from 'preact';
+import { isScenarioName } from '../../../../lab/base/scenario-name.ts';
+import { quoted } from '../../../../lab/base/shell-words.ts';
 import type { UserFile } from '../../protocol.ts';
 import { chooseFolder } from '../check/folder.ts';
 import { startCheck } from '../check/run.ts';
@@ -11,7 +13,6 @@ import { chooseFile } from '../state/files.ts';
 import { files } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Code } from './code.tsx';
-import { ScenarioNote } from './scenario-note.tsx';
 
 /** A new file that is still empty does not count as changed. */
 function isChanged(file: UserFile): boolean {
@@ -132,5 +133,15 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         )}
       </footer>
     </Modal>
+  );
+}
+
+/** What to do with a scenario, which the page cannot run. */
+function ScenarioNote({ name }: { readonly name: string }): JSX.Element | null {
+  if (!isScenarioName(name)) return null;
+  return (
+    <p class="scenario-note" role="note">
+      {texts.value.scenarioNote} <code>swarmlab play {quoted(name)}</code>
+    </p>
   );
 }

@@ -5,7 +5,13 @@ import { packText } from '../../../../lab/session/plan/link.ts';
 import { equalData } from '../../../../simulation/model/equal.ts';
 import { courseName, isNamedBy } from '../../../../tools/lessons/course.ts';
 import { drawTest, nextItem, resultOf, withResult } from '../../../../tools/lessons/final-test.ts';
-import { isExercise, type Position } from '../../../../tools/lessons/lesson.ts';
+import {
+  type Inline,
+  inlinesIn,
+  isExercise,
+  type Position,
+  sectionAt,
+} from '../../../../tools/lessons/lesson.ts';
 import {
   type LessonProgress,
   nextTestSeed,
@@ -35,7 +41,6 @@ import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
 import { type CourseLesson, loadCourse } from './course.ts';
 import { type LessonLink, linkFragment, readFragment, testLink } from './link.ts';
-import { namesIn } from './named.ts';
 import { isPacked, type LessonSource, listLesson, ownLessons, readOwnLesson } from './own-lesson.ts';
 import { progress, updateProgress } from './progress.ts';
 
@@ -294,3 +299,24 @@ effect(() => {
     return test === undefined ? before : withTest(before, withResult(test, name, result));
   });
 });
+
+/**
+ * The names to highlight: the nodes among the step's subjects. If the step has no subjects, the words of its
+ * title and of its instructions or, once the step has ended, of its result.
+ */
+function namesIn({ lesson, state }: LessonView): readonly string[] {
+  const section = sectionAt(lesson, state.position);
+  if (section === undefined) return [];
+  if (section.subjects.length > 0)
+    return section.subjects.flatMap(({ kind, name }) => (kind === 'node' ? name : []));
+  const blocks = state.phase === 'working' || state.phase === 'differs' ? section.before : section.after;
+  const prose = blocks.flatMap((block) => (block.kind === 'prose' ? [block.prose] : []));
+  return inlinesIn([{ kind: 'paragraph', content: section.title }, ...prose]).flatMap(wordsOf);
+}
+
+/** Outside of code, only a word that ends in a number counts: `web.1` is a name, and "web" may not be. */
+function wordsOf(inline: Inline): readonly string[] {
+  if ('content' in inline) return [];
+  const words = inline.text.match(/\w(?:[\w.-]*\w)?/g) ?? [];
+  return inline.kind === 'code' ? words : words.filter((word) => /\d$/.test(word));
+}

@@ -8,7 +8,9 @@ import { narration } from '../state/chapters.ts';
 import { isFirstScreen } from '../state/first-world.ts';
 import { isCauseHidden } from '../state/lesson.ts';
 import { phone, type Tab, tab } from '../state/preferences.ts';
+import { recentViolation, showFailure } from '../state/properties.ts';
 import { beside, machines, marks } from '../state/world.ts';
+import { SentenceText } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { ChapterCard, ChapterDetails } from './chapters.tsx';
 import { ComparisonPanel } from './compare.tsx';
@@ -17,7 +19,6 @@ import { FirstStep } from './first-step.tsx';
 import { Intro } from './intro.tsx';
 import { Lessons } from './lessons.tsx';
 import { Story } from './story.tsx';
-import { Violation } from './violation.tsx';
 import { Why } from './why.tsx';
 
 export function Side(): JSX.Element {
@@ -88,5 +89,22 @@ function StoryTab(): JSX.Element {
       <Story />
       {marks.value.timelineEvents.every(({ what }) => what === 'line') && <Intro />}
     </>
+  );
+}
+
+/** A violation that has just happened, at the top of the story. */
+function Violation(): JSX.Element | null {
+  const t = texts.value;
+  const violation = recentViolation.value;
+  if (violation === undefined) return null;
+  return (
+    <div class="violation">
+      <p>
+        <SentenceText sentence={t.timelineEvent(violation)} />
+      </p>
+      <button type="button" class="button" onClick={() => showFailure(violation)}>
+        {t.showCauses}
+      </button>
+    </div>
   );
 }

@@ -1,8 +1,8 @@
 // The top bar: the branch menu and page-wide actions.
 
 import type { JSX } from 'preact';
-import { BackToCheck } from '../check/back.tsx';
 import { saveOneFile } from '../one-file/save.ts';
+import { checkDialog } from '../state/check.ts';
 import { compareWith, other } from '../state/comparison.ts';
 import { edit } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
@@ -203,5 +203,23 @@ function PhoneButtons(): JSX.Element {
         </svg>
       </button>
     </>
+  );
+}
+
+function BackToCheck(): JSX.Element | null {
+  if (checkDialog.value === 'none') return null;
+  return (
+    <button
+      type="button"
+      class={`back-to-check ${phone.value ? 'touch' : 'button second'}`}
+      onClick={() => {
+        checkDialog.value = 'open';
+      }}
+    >
+      <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M1.5 2.5h13v11h-13zM1.5 8h13M6 2.5v11M10 2.5v11" />
+      </svg>
+      <span class={phone.value ? 'unseen' : ''}>{texts.value.check.back}</span>
+    </button>
   );
 }

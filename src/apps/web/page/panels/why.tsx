@@ -1,7 +1,8 @@
 // The Why panel: a summary line, then the chain of causes from the user's action to the outcome.
 
 import type { JSX } from 'preact';
-import type { ExplanationLink, NodeRow } from '../../../../lab/explain/explanation.ts';
+import { useContext } from 'preact/hooks';
+import type { ExplanationLink, NodeRow, Suggestion } from '../../../../lab/explain/explanation.ts';
 import type { PageExplanation } from '../../protocol.ts';
 import { MessagesInFlight } from '../diagram/messages.tsx';
 import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
@@ -11,7 +12,6 @@ import { branches, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from '../timeline/format-time.ts';
 import { taskActions } from './actions.ts';
-import { Advice } from './advice.tsx';
 import { ActionButton } from './menu.tsx';
 import { RuleLink } from './rule-link.tsx';
 import { WhatIfs, whatIfsOf } from './what-if.tsx';
@@ -178,5 +178,28 @@ function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.E
         </li>
       ))}
     </ol>
+  );
+}
+
+/** The fixes that an explanation suggests. Clicking one types its command. */
+function Advice({ suggestions }: { readonly suggestions: readonly Suggestion[] }): JSX.Element {
+  // Commands run in the current branch, so fixes for the comparison branch cannot be clicked.
+  const isComparison = useContext(BranchBeside) !== undefined;
+  return (
+    <div class="stack tight">
+      <h3 class="label">{texts.value.youCan}</h3>
+      {suggestions.map(({ text, command, host }) =>
+        command === undefined || isComparison ? (
+          <p key={text} class="soft">
+            {text} {command !== undefined && <code>{command}</code>}
+          </p>
+        ) : (
+          <ActionButton
+            key={text}
+            action={{ what: text, line: command, ...(host !== undefined && { at: host }) }}
+          />
+        ),
+      )}
+    </div>
   );
 }

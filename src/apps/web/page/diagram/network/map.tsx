@@ -8,6 +8,7 @@ import type {
   NetworkMap,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
+import { packetAddresses } from '../../../../../lab/observe/view-model/network/summary.ts';
 import { phone, prefersReducedMotion } from '../../state/preferences.ts';
 import { machines } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
@@ -19,7 +20,6 @@ import { Lines, linesOf, measure, type Places } from './lines.tsx';
 import { MovingPacket } from './moving-packet.tsx';
 import { notesOf } from './notes.ts';
 import { hueOf, OverlayRow } from './overlay-row.tsx';
-import { hasPacket, Packet } from './packet.tsx';
 import { markOf, Notes, type Scene } from './place.tsx';
 import { hostKey, placeKey, stopsOf, wireKey } from './route.ts';
 
@@ -183,5 +183,32 @@ function Machine({ machine, column, rows, scene }: MachineProps): JSX.Element {
         {hasFault && belief !== undefined && <span class="net-note quiet-note">{beliefText(belief)}</span>}
       </p>
     </>
+  );
+}
+
+/** Whether `Packet` draws something for a step. */
+function hasPacket(step: TraceStep): boolean {
+  return step.kind === 'tunnel' || (step.kind === 'failure' && step.failure.why === 'no machine');
+}
+
+/** The packet that a request has on the machines' network, with its addresses. */
+function Packet({ step }: { readonly step: TraceStep }): JSX.Element | null {
+  const t = labels.value;
+  if (step.kind === 'failure' && step.failure.why === 'no machine') {
+    return (
+      <p class="net-packet inner">
+        <b>{t.packet}</b> <span class="address">→ {step.failure.address}</span>
+      </p>
+    );
+  }
+  if (step.kind !== 'tunnel') return null;
+  const { outer, inner } = packetAddresses(step.packet, step.isReply);
+  return (
+    <div class="net-packet outer">
+      <b>{t.outerPacket}</b> <span class="address">{outer}</span>{' '}
+      <p class="net-packet inner">
+        <b>{t.innerPacket}</b> <span class="address">{inner}</span>
+      </p>
+    </div>
   );
 }
