@@ -21,7 +21,7 @@ import {
   time,
 } from '../base/validate.ts';
 
-const defaultPort = 80;
+const defaultNeededPort = 80;
 
 export const listenAddresses = ['0.0.0.0', '127.0.0.1', 'localhost'] as const;
 
@@ -306,7 +306,7 @@ function parseNeed(text: string): Need {
 }
 
 function neededHost(text: string): NeededHost {
-  const [, name, port = String(defaultPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
+  const [, name, port = String(defaultNeededPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
   if (name !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { name, port: Number(port) };
   throw new ScenarioFailure(
     `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,

@@ -33,7 +33,7 @@ const noSuchUnit = 5;
 /** What `shutdown TIME` has scheduled, by world and machine. */
 const scheduledShutdowns = new WeakMap<Swarm, Map<string, { cancel(): void }>>();
 
-const unit = 'docker.service';
+const dockerUnit = 'docker.service';
 
 export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
   function shutDown({ shell: { host }, options }: ToolCall, restart: boolean): Fiber<void> {
@@ -202,16 +202,16 @@ function* listUnits(
   const { options, output } = call;
   const ofFiles = action === 'list-unit-files';
   const isListed =
-    (patterns.length === 0 || patterns.some((pattern) => matchesShellPattern(unit, pattern))) &&
+    (patterns.length === 0 || patterns.some((pattern) => matchesShellPattern(dockerUnit, pattern))) &&
     (options.value('t') ?? 'service').split(',').includes('service') &&
     (ofFiles || isActive || options.has('a'));
   const indent = options.has('plain') ? '' : '  ';
   const state = isActive ? 'active   running' : 'inactive dead   ';
   const [heading, row, noun] = ofFiles
-    ? ['UNIT FILE      STATE   PRESET', `${unit} enabled enabled`, 'unit files']
+    ? ['UNIT FILE      STATE   PRESET', `${dockerUnit} enabled enabled`, 'unit files']
     : [
         `${indent}UNIT           LOAD   ACTIVE   SUB     DESCRIPTION`,
-        `${indent}${unit} loaded ${state} Docker Application Container Engine`,
+        `${indent}${dockerUnit} loaded ${state} Docker Application Container Engine`,
         'loaded units',
       ];
   const rows = isListed ? [row] : [];

@@ -243,13 +243,13 @@ export function updatePorts(
   added: readonly PortConfig[],
   removed: readonly PortConfig[],
 ): readonly PortConfig[] {
-  const known = new Map(current.map((port) => [describe(port), port]));
+  const known = new Map(current.map((port) => [portKey(port), port]));
   const kept = [...known.values()].filter((port) => !removed.some((other) => isSameTarget(port, other)));
-  const fresh = added.filter((port) => !known.has(describe(port)));
-  return [...kept, ...fresh].sort((a, b) => compareText(describe(a), describe(b)));
+  const fresh = added.filter((port) => !known.has(portKey(port)));
+  return [...kept, ...fresh].sort((a, b) => compareText(portKey(a), portKey(b)));
 }
 
-function describe({ PublishedPort, TargetPort, Protocol, PublishMode }: PortConfig): string {
+function portKey({ PublishedPort, TargetPort, Protocol, PublishMode }: PortConfig): string {
   return `${PublishedPort ?? 0}:${TargetPort ?? 0}/${Protocol ?? ''}/${PublishMode ?? ''}`;
 }
 

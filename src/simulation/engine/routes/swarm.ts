@@ -40,7 +40,7 @@ import { swarmState } from '../swarm-state.ts';
 import { emptyClusterSpec, fromSwarmSpec, toSwarm } from '../wire/cluster.ts';
 import { parseAvailability } from '../wire/node.ts';
 
-const defaultSize = 24;
+const defaultSubnetSize = 24;
 const smallestSubnet = 29;
 
 export const swarmRoutes: readonly Route[] = [
@@ -287,7 +287,7 @@ function* unlock(engine: Engine, { request }: RouteCall): Fiber<Reply> {
  */
 function checkAddressPools(pools: readonly string[] | null, subnetSize: number): void {
   if (pools === null) return;
-  const size = subnetSize === 0 ? defaultSize : subnetSize;
+  const size = subnetSize === 0 ? defaultSubnetSize : subnetSize;
   if (size > smallestSubnet) throw new RequestFailure(500, `subnet size is out of range: ${size}`);
   for (const pool of pools) {
     const prefix = Number(/^[^/]*\/([0-9]{1,2})$/.exec(pool)?.[1]);

@@ -34,7 +34,7 @@ export interface ClusterSetup {
   readonly machineSize?: MachineSize;
 }
 
-const builtIn: ReadonlySet<string> = new Set(
+const builtInDrivers: ReadonlySet<string> = new Set(
   'local overlay bridge host none null ipvlan macvlan awslogs fluentd gcplogs gelf journald json-file splunk syslog'.split(
     ' ',
   ),
@@ -156,6 +156,6 @@ function pluginsFor({ services, volumes, networks }: Config): readonly string[] 
       (service) => ['Log', stringAt(mappingAt(service, 'logging') ?? new Map(), 'driver')] as const,
     ),
   ];
-  const own = drivers.filter(([, driver]) => driver !== '' && !builtIn.has(driver));
+  const own = drivers.filter(([, driver]) => driver !== '' && !builtInDrivers.has(driver));
   return [...new Set(own.map(([type, driver]) => `${type}/${driver}`))];
 }
