@@ -4,7 +4,12 @@ import { machineNamed } from '../../cluster/machine-named.ts';
 import { notManagerError, notManagerNode } from '../../cluster/membership/init.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
-import { defaultClusterSpec, defaultDataPathPort, defaultListenPort } from '../../model/defaults.ts';
+import {
+  defaultClusterSpec,
+  defaultDataPathPort,
+  defaultListenPort,
+  defaultSubnetSize,
+} from '../../model/defaults.ts';
 import { millisecond, second } from '../../model/duration.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { attempt } from '../../model/failure.ts';
@@ -40,7 +45,6 @@ import { swarmState } from '../swarm-state.ts';
 import { emptyClusterSpec, fromSwarmSpec, toSwarm } from '../wire/cluster.ts';
 import { parseAvailability } from '../wire/node.ts';
 
-const defaultSubnetSize = 24;
 const smallestSubnet = 29;
 
 export const swarmRoutes: readonly Route[] = [
