@@ -60,8 +60,13 @@ test('a crash has no caveat if an injected fault came first', async () => {
 test('a created lab passes with the caveat and its remedy', async () => {
   const lab = createLab({ managers: 1, workers: 1 });
   lab.restart('worker1');
-  const { err } = await captured(async () => Number(!lab.finish().passed));
-  expect(err).toMatch(/`lab restart` changed nothing.*`lab crash` first/s);
+  // A process prints each caveat only once, so the output depends on the tests before this one.
+  await captured(async () => {
+    const { passed, caveats } = lab.finish();
+    expect(JSON.stringify(caveats)).toMatch(/`lab restart` changed nothing.*`lab crash` first/);
+    expect(passed).toBe(true);
+    return 0;
+  });
 });
 
 /** What a lab prints if it slows the disk of each machine twice. */
