@@ -32,7 +32,7 @@ test.each([
 test.each(['50', '88'])(
   'R-R186: an abandoned session call marks no worker down, with seed %s',
   async (seed) => {
-    const path = join(import.meta.dirname, 'real-swarm/quorum/new-swarm-60.sh');
+    const path = join(import.meta.dirname, 'real-swarm/known/new-swarm-60.sh');
     expect((await outputOf({ path }, seed)).join('\n')).toContain('marked down: 0 managers, 0 workers');
   },
 );

@@ -22,7 +22,7 @@ const questions: ReadonlyMap<string, Question> = new Map<string, Question>([
   [
     'new-swarm-60',
     {
-      file: 'quorum/new-swarm-60.sh',
+      file: 'known/new-swarm-60.sh',
       seeds: 300,
       outcomes: {
         'no harm': [markedDown, /0 managers, 0 workers/],

@@ -56,17 +56,7 @@ const QUICK_SCRIPTS = [
 
 const ALL_SCRIPTS = [
   ...QUICK_SCRIPTS,
-  ...ownScripts(
-    TRIALS,
-    'trials',
-    'elections',
-    'membership',
-    'restarts',
-    'history',
-    'known',
-    'limits',
-    'quorum',
-  ),
+  ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts', 'history', 'known', 'limits'),
   ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
 ].map((script) => ({ ...script, minSeeds: 5 }));
 
