@@ -27,7 +27,7 @@ async function unminified(config: string): Promise<Files> {
 }
 
 test.each([
-  ['the library', 'vite.config.ts', ['commander', 'unbash', 'seedrandom', 'yaml']],
+  ['the library', 'vite.config.ts', ['commander', 'unbash', 'yaml']],
   [
     'the page and its workers',
     'vite.web.config.ts',

@@ -18,7 +18,7 @@ beforeAll(() => {
   mkdirSync('node_modules/swarmlab', { recursive: true });
   cpSync(join(root, 'package.json'), 'node_modules/swarmlab/package.json');
   cpSync(dirname(cli), 'node_modules/swarmlab/dist', { recursive: true });
-  for (const name of ['fast-check', 'immer', 'tsx', 'vitest'])
+  for (const name of ['fast-check', 'immer', 'seedrandom', 'tsx', 'vitest'])
     symlinkSync(join(root, 'node_modules', name), `node_modules/${name}`, 'junction');
 });
 

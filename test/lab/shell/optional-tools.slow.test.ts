@@ -48,7 +48,8 @@ test('without just-bash, scripts and yq run, and the tools say how to install it
   });
   writeFileSync(join(installed, 'package.json'), '{"type": "module"}');
   mkdirSync(join(installed, 'node_modules'));
-  symlinkSync(join(root, 'node_modules/immer'), join(installed, 'node_modules/immer'), 'junction');
+  for (const name of ['immer', 'seedrandom'])
+    symlinkSync(join(root, 'node_modules', name), join(installed, 'node_modules', name), 'junction');
   expect(
     run('yq -n 1+1; sqlite3 :memory: "select 1"; echo $?', { command: join(installed, 'dist/cli.js') }),
   ).toBe('2\nsqlite3: needs an optional package; install it with: npm install just-bash\n127\n');
