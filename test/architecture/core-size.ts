@@ -1,12 +1,15 @@
-// The table in docs/dev/architecture.md that shows how much of the source the core is. `npm run docs` writes it.
+// The tables in docs/dev/architecture.md that show the sizes of the parts and of the core. `npm run docs` writes their figures.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import { layerOf } from './layers.ts';
 import { readSources, type Source, staticImportsOf } from './source.ts';
 
 export const architecturePage = 'docs/dev/architecture.md';
 
 const rows = /(?<=^\| Part \| Files \| Lines \|\n.*\n)(?:\|.*\n)*/m;
+
+const partRows = /(?<=^\| Part \| Folders \| Lines \|\n.*\n)(?:\|.*\n)*/m;
 
 interface Size {
   readonly part: string;
@@ -48,11 +51,29 @@ export function shownSizes(page: string): Size[] {
   );
 }
 
-/** Figures have two significant digits, so that few commits change the page. */
+/** The layers that a row of the table of parts names, as folders or as entry points. */
+function layersIn(row: string): string[] {
+  return [...new Set(row.match(/(?<=`)(?!src\/)[a-z-]+(?=(?:\/|\.ts)`)/g))];
+}
+
+export function layersOfParts(page: string): string[] {
+  return (partRows.exec(page)?.[0] ?? '').split('\n').flatMap(layersIn);
+}
+
+function withCurrentLines(row: string, sources: readonly Source[]): string {
+  const layers = layersIn(row);
+  const lines = linesIn(sources.filter(({ path }) => layers.includes(layerOf(path))));
+  return row.replace(/[\d,]+ \|$/, `${(Math.round(lines / 1000) * 1000).toLocaleString('en-US')} |`);
+}
+
+/** Figures are rounded, so that few commits change the page. */
 export function withCurrentSizes(page: string): string {
+  const sources = readSources('src');
   const rounded = (value: number): string => value.toLocaleString('en-US', { maximumSignificantDigits: 2 });
-  const table = currentSizes(readSources('src')).map(
+  const table = currentSizes(sources).map(
     ({ part, files, lines }) => `| ${part} | ${rounded(files)} | ${rounded(lines)} |\n`,
   );
-  return page.replace(rows, table.join(''));
+  return page
+    .replace(partRows, (parts) => parts.replace(/.+/g, (row) => withCurrentLines(row, sources)))
+    .replace(rows, table.join(''));
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { architecturePage, currentSizes, linesIn, shownSizes } from './core-size.ts';
+import { architecturePage, currentSizes, layersOfParts, linesIn, shownSizes } from './core-size.ts';
 import { runtimeCycles } from './cycles.ts';
 import { importedInternals } from './imported-internals.ts';
 import { groupOf, layerOf, layers, layerViolations } from './layers.ts';
@@ -92,6 +92,10 @@ test('the diagram in docs/dev/architecture.md shows the folders in order', () =>
     sources.filter(({ path }) => path.split('/').length > 2).map(({ path }) => layerOf(path)),
   );
   expect(shown.toReversed()).toEqual(layers.filter((layer) => folders.has(layer)));
+});
+
+test('each layer belongs to one part in docs/dev/architecture.md', () => {
+  expect(layersOfParts(readFileSync(architecturePage, 'utf8')).toSorted()).toEqual(layers.toSorted());
 });
 
 test('the sizes in docs/dev/architecture.md are within a tenth of the current ones', () => {
