@@ -40,7 +40,7 @@ test('the help of --fault-kinds names the default kinds', () => {
 
 test.each([
   ['docs/reference/campaigns.md', faultKinds.map(usualName)],
-  ['docs/guides/confirming.md', neededFor(exportable)],
+  ['docs/reference/exports.md', neededFor(exportable)],
 ])('%s lists every kind', (page, names) => {
   const text = readFileSync(page, 'utf8');
   expect(names.filter((name) => !new RegExp(`\`${name}[\` ]`).test(text))).toEqual([]);
