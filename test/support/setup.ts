@@ -6,11 +6,13 @@ import './source-maps.ts';
 import { afterEach } from 'vitest';
 import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
 import { measureCpuTime } from './cpu-time.ts';
+import { recordRenderedEntries } from './rendered-entries.ts';
 import { failOnStrayOutput } from './stray-output.ts';
 import { firstSeed } from './tiers.ts';
 
 measureCpuTime();
 failOnStrayOutput();
+await recordRenderedEntries();
 
 // Tests share a process, in which the passwords of one test would be masked in the output of the next.
 afterEach(forgetValues);
