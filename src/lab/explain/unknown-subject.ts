@@ -31,7 +31,7 @@ export function explainUnknown(
   const { world } = record;
   const managers = world.hostNames().flatMap((host) => {
     const manager = managerOn(world, host);
-    return manager ? { host, knows: manager.store.tables[kind].has(id) } : [];
+    return manager ? { host, knows: manager.store.tables[kind].has(id), store: manager.store } : [];
   });
   const unaware = managers.flatMap(({ host, knows }) => (knows ? [] : host));
   const leaders = leadersOf(world).map(([host]) => host);
@@ -43,7 +43,14 @@ export function explainUnknown(
     return task.serviceId === id ? msg('withDetail', record.taskName(task), machine) : [];
   });
   const outage = kind === 'node' ? currentOutage(record, subject) : undefined;
-  const unknown = msg('unknownTo', subject, unaware.length < managers.length ? list(unaware, 2) : '');
+  const withOldEntry = managers.flatMap(({ host, knows, store }) => {
+    const isListed = [...store.tables.node.values()].some((node) => node.description?.hostname === subject);
+    return isListed && !knows ? host : [];
+  });
+  const unknown =
+    withOldEntry.length > 0
+      ? msg('knownAsOldEntry', subject, list(withOldEntry, 2))
+      : msg('unknownTo', subject, unaware.length < managers.length ? list(unaware, 2) : '');
   const lineWith = (max: number) =>
     msg('sentences', [
       unknown,
@@ -53,9 +60,10 @@ export function explainUnknown(
     ]);
   const line = fitLine(lineWith(6), lineWith(2));
   if (leaders.length === 0) return { ...explainLeader(record), subject, line };
-  const reset = record.events.findLast(
+  const resets = record.events.filter(
     (event) => event.body.kind === 'write-files' || record.foundings.includes(event),
   );
+  const reset = resets.findLast(({ to }) => to === subject) ?? resets.at(-1);
   const chain = [...(reset ? [rootLink(record, reset)] : []), ...(outage?.cause ? [outage.cause.link] : [])];
   return { subject, line, chain: chainOf(chain) };
 }

@@ -55,6 +55,8 @@ export const common = {
   nothingCommitted: () => 'Nothing has been committed yet.',
   unknownTo: (subject: string, managers: string) =>
     managers ? `${subject} is unknown to ${managers}.` : `No running manager knows ${subject}.`,
+  knownAsOldEntry: (host: string, managers: string) =>
+    `Only an old entry of ${host} is known to ${managers}.`,
   runningContainers: (tasks: string) =>
     tasks ? `Running containers: ${tasks}.` : 'It has no running task container.',
   more: (n: number) => `${n} more`,

@@ -123,6 +123,7 @@ export const common: typeof english = {
   nothingCommitted: () => '还没有提交过任何更改。',
   unknownTo: (subject, managers) =>
     managers ? zh`${managers} 不知道 ${subject}。` : zh`没有运行中的管理节点知道 ${subject}。`,
+  knownAsOldEntry: (host, managers) => zh`${managers} 只有 ${host} 的旧记录。`,
   runningContainers: (tasks) => (tasks ? zh`运行中的容器：${tasks}。` : '它没有运行中的任务容器。'),
   more: (n) => zh`另外 ${n} 个`,
   othersLine: (subjects) => `还可以问：${subjects}`,
