@@ -46,7 +46,7 @@ export function hiddenPhaseText({
   )
     return undefined;
   const [line] = phaseLines({ seconds: phase.seconds, phases: [phase] });
-  return line && `Without the repair, for ${line.replace('  ', ' ')}.`;
+  return line && `If the fault does not end, for ${line.replace('  ', ' ')}.`;
 }
 
 /** A reader assumes that a failure repeats, so the short level has the odds only if some rerun differs. */
@@ -62,7 +62,7 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
   const length = secondsText(own.seconds);
   if (isOver && Math.abs(seconds - own.seconds) * second < shortOutage)
     return length + (needsNoRepair ? ', and it needs no repair' : '');
-  if (isOver) return `${length}; without the repair, ${secondsText(seconds)}`;
+  if (isOver) return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended`;
   return repair?.seconds === undefined
     ? length
     : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;

@@ -60,7 +60,19 @@ describe('the outage', () => {
       "lab wait 'web.running >= 2'",
     ];
     const text = await run(script, 'web.running >= 2 within 90s', 'crash worker1 for 30s');
-    expect(text).toMatch(/outage 1m4\ds; without the repair, 2m1\ds/);
+    expect(text).toMatch(/outage 1m4\ds; it would have lasted 2m1\ds if the fault had not ended/);
+  });
+
+  test('names the wait that the end of the fault has cut short', async () => {
+    const script = [
+      small,
+      'docker swarm update --dispatcher-heartbeat 1m',
+      `${onWorkers} --replicas 2 nginx`,
+    ];
+    const text = await run([...script, 'sleep 60'], 'web.running >= 2 within 10s', 'crash worker1 for 20s');
+    expect(text).toMatch(
+      /If the fault does not end, for \w+ the managers wait .*\(--dispatcher-heartbeat 1m\)/,
+    );
   });
 
   test('needs no repair if a load balancer with rare checks will drop the lost machine', async () => {

@@ -97,6 +97,14 @@ describe('the number of machines', () => {
     expect([graded(confirmed), topics(confirmed)]).toEqual([['error data-left-behind a_db'], []]);
   });
 
+  test('labels a warning with the answer for which it holds', async () => {
+    const result = { ...(await check([database()])), fixedText: '' };
+    expect(reportText(result, options)).toMatch(/How many machines.*\n {2}if several +warning 1/);
+    expect(reportText(result, { ...options, catalogue: chinese })).toMatch(
+      /多少台机器.*\n {2}若有多台 +警告/,
+    );
+  });
+
   test('is no excuse where the files need a second machine', async () => {
     const result = await check([database(), site(where('node.role == worker'))], 'managers: 1');
     expect(graded(result)).toEqual(['error data-left-behind a_db']);
