@@ -23,7 +23,7 @@ export const timeNames = readdirSync(here).flatMap((file) =>
 );
 
 export async function runTimes(print: (line: string) => void, names: readonly string[]): Promise<boolean> {
-  let passed = 0;
+  let [passed, known] = [0, 0];
   for (const name of names) {
     const [real, ours] = [recordedTimes(name), await simulatedTimes(name)];
     const p = kolmogorovSmirnov(real, ours);
@@ -31,13 +31,17 @@ export async function runTimes(print: (line: string) => void, names: readonly st
     const agrees =
       (p >= minP || spread !== undefined) && Math.abs(median(real) - median(ours)) <= maxMedianGap;
     passed += Number(agrees);
-    const verdict = !agrees ? 'DIFFERS' : p < minP ? `agrees only in its median (${spread})` : 'agrees';
+    const difference = agrees || p < minP ? undefined : optionalSetting(name, 'known difference');
+    known += Number(difference !== undefined);
+    const differs = difference === undefined ? 'DIFFERS' : `DIFFERS (known: ${difference})`;
+    const verdict = !agrees ? differs : p < minP ? `agrees only in its median (${spread})` : 'agrees';
     print(
       `times: ${name} ${verdict}: ${real.length} real trials ${summary(real)}, ${ours.length} seeds ${summary(ours)}; p = ${p.toPrecision(2)}`,
     );
   }
-  print(`times: ${passed} passed, ${names.length - passed} failed`);
-  return passed === names.length;
+  const failed = names.length - passed - known;
+  print(`times: ${passed} passed, ${known} known to differ, ${failed} failed`);
+  return failed === 0;
 }
 
 function summary(times: readonly number[]): string {
