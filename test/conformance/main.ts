@@ -7,6 +7,7 @@ import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
 import { addressProjects, runAddresses } from './real-swarm/addresses/run.ts';
+import { campaignNames, runCampaigns } from './real-swarm/campaigns/suite.ts';
 import { oddsNames, runOdds } from './real-swarm/odds.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
 import { outcomesSuite, realSwarmSuite, returnsSuite, sampleSuite } from './real-swarm/run.ts';
@@ -39,6 +40,7 @@ const SUITES = new Map<string, Suite>([
   ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['searches', { parts: searchNames, run: runSearches }],
+  ['campaigns', { parts: campaignNames, run: runCampaigns }],
   ['addresses', { parts: addressProjects, run: runAddresses }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);

@@ -94,8 +94,9 @@ function faultsOf(pattern: Pattern, machines: readonly string[], dice: Dice): st
 }
 
 export function exportGenerated(
-  { name, script: text, faults }: GeneratedTest,
+  { name, script: text, faults }: Pick<GeneratedTest, 'name' | 'script' | 'faults'>,
   seed = '1',
+  otherSeeds = 0,
 ): Promise<ExportedTest> {
   const workload = scriptWorkload({ file: `${name}.sh`, text }, () => {});
   const schedule = parseSchedule('faults', faults);
@@ -105,6 +106,6 @@ export function exportGenerated(
     test: { workload, seed },
     schedule,
     skipsRepair: false,
-    otherSeeds: 0,
+    otherSeeds,
   });
 }

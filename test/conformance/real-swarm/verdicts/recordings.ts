@@ -5,7 +5,7 @@ import { parseSchedule, scheduleText } from '../../../../src/lab/session/faults/
 import { second } from '../../../../src/simulation/model/duration.ts';
 import { exportGenerated, generateTest } from './draw.ts';
 
-interface Result {
+export interface Result {
   readonly verdict: string;
   /** In seconds. Absent if the outage had not ended. */
   readonly outage?: number;
@@ -29,13 +29,17 @@ const slowRecordings: ReadonlyMap<string, string> = new Map([
 
 export const verdictNames = readdirSync(here).flatMap((file) => /^(.*\.\d+)\.txt$/.exec(file)?.[1] ?? []);
 
-function read(name: string): Recording {
-  const text = readFileSync(new URL(`${name}.txt`, here), 'utf8');
+/** What an exported test has printed about its first property. */
+export function realResultIn(text: string): Result {
   const line = /^ {2}this swarm: +(.*)/m.exec(text)?.[1] ?? 'not tested';
   const outage = /outage ([\d.]+) s/.exec(line)?.[1];
-  const real = { verdict: line.replace(/,.*/, ''), ...(outage !== undefined && { outage: Number(outage) }) };
+  return { verdict: line.replace(/,.*/, ''), ...(outage !== undefined && { outage: Number(outage) }) };
+}
+
+function read(name: string): Recording {
+  const text = readFileSync(new URL(`${name}.txt`, here), 'utf8');
   const targets = Array.from(text.matchAll(/ s {2}target: (.*?) \(/g), ([, hosts = '']) => hosts.split(' '));
-  return { name, real, targets };
+  return { name, real: realResultIn(text), targets };
 }
 
 /** The suite `verdicts`. README.md says when a recording agrees. */
