@@ -72,16 +72,34 @@ test('the contents pages list every page', () => {
   expect(inDocs.filter((page) => !page.startsWith('docs/lessons/') && !listed.includes(page))).toEqual([]);
 });
 
-test('the README quotes only current figures, and says if their sample was used in development', () => {
+/** The figures that the README quotes, each with its row of the tables of fidelity.md. */
+function quotedFigures(): { figure: string; row: string | undefined }[] {
   const rows = readFileSync('docs/fidelity.md', 'utf8').split('\n');
-  const prose = proseOf('README.md');
-  const quoted = prose.match(/\d+ of \d+/g) ?? [];
-  expect(quoted).not.toEqual([]);
-  for (const figure of quoted) {
-    const row = rows.find((each) => each.includes(`| ${figure}`));
+  const figures = proseOf('README.md').match(/\d+ of \d+/g) ?? [];
+  return figures.map((figure) => ({ figure, row: rows.find((each) => each.includes(`| ${figure}`)) }));
+}
+
+test('the README quotes only current figures, and says if their sample was used in development', () => {
+  for (const { figure, row } of quotedFigures()) {
     expect(row, figure).toBeDefined();
-    if (row?.includes('| yes |')) expect(prose).toContain('were used in development');
+    if (row?.includes('| yes |')) expect(proseOf('README.md')).toContain('were used in development');
   }
+});
+
+test('the README quotes a figure of cases that were not used in development', () => {
+  expect(quotedFigures().filter(({ row }) => row?.includes('| no |'))).not.toEqual([]);
+});
+
+test('the Chinese README has the figures of the English one', () => {
+  const numbers = (page: string, heading: string) =>
+    proseOf(page)
+      .split(`## ${heading}\n`)[1]
+      ?.split('\n## ')[0]
+      ?.match(/\d+(?:\.\d+)*/g)
+      ?.sort();
+  const english = numbers('README.md', 'How often it is right');
+  expect(english).toBeDefined();
+  expect(numbers('README.zh.md', '结果有多可靠')).toEqual(english);
 });
 
 test('the guide installs the tarball of this version', () => {
