@@ -7,6 +7,8 @@ import type { Candidate } from '../../../src/tools/diagnosis/candidate.ts';
 import { givenRuns, replayOf } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
+import { inProcessWith } from '../../apps/cli/in-process.ts';
+import { unwrapped } from '../report/unwrapped.ts';
 
 const create = 'docker service create -q --name';
 const rows = '--mount source=rows,target=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
@@ -158,4 +160,12 @@ test('a pinned database is no second writer, although its machine returns with t
     'lab isolate worker1; sleep 60; lab repair; sleep 120',
   ];
   expect(await verdictOn(lines, edit('db', edits.addConstraints('node.hostname==worker1')))).toBe('remedy');
+});
+
+// This fix has held on real engines (the system p3 of the conformance suite `campaigns`).
+test('a container that a fault has ended is no sign of a crash loop', async () => {
+  const flags = '--fault-kinds daemon-restart,kill --seeds 1..3 --processes 1'.split(' ');
+  const file = 'test/conformance/real-swarm/campaigns/systems/p3-global.sh';
+  const { out, err } = await inProcessWith('fix')(['campaign', file, ...flags]);
+  expect(unwrapped(out + err)).toMatch(/ fix Shorten the restart delay.* Tested in the same campaign/);
 });

@@ -77,7 +77,9 @@ export function standingOf(
   const isJob = service.jobStatus !== undefined;
   const failed = tasks.filter(hasEndedByItself).flatMap((task) => {
     const container = containerOf(scope, task);
-    return container && container.startedAt > 0 && (isNew(task) || hasCrashed(container)) ? container : [];
+    // A fault may have killed a container, unless it has ended in the copy of a recorded run.
+    const isOwnEnd = container && ((record !== undefined && isNew(task)) || hasCrashed(container));
+    return isOwnEnd && container.startedAt > 0 ? container : [];
   });
   const isServing = (task: Task) =>
     isYetToComplete(task) && (isJob ? runs(scope, task) : servesForGood(scope, task, failed));

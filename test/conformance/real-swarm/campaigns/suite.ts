@@ -44,8 +44,8 @@ const knownDifferences: Readonly<Record<Comparison['figure'], readonly string[]>
     'second/u2d.1',
     'second/u2d.2',
   ],
-  // p1 gets a label for a worker in place of the only manager. The judge of fixes rejects the fix of p3.
-  fix: ['p1', 'p3'],
+  // p1 gets a label for a worker in place of the only manager.
+  fix: ['p1'],
 };
 
 const cli = fileURLToPath(new URL('../../../../src/cli.ts', import.meta.url));
