@@ -8,6 +8,8 @@ import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
+import { unmetConditions } from '../../lab/operations/conditions.ts';
+import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
@@ -153,6 +155,9 @@ export function subjectWords(found: RunFailure): readonly string[] {
     const { service } = properties.results.find(({ text }) => text === failure.property) ?? {};
     return [service ?? [], checked.causes.readsOf(failure)].flat();
   }
+  const error = checked.run.failure?.cause;
+  const { condition } = (isError(error) && unmetConditions.get(error)) || {};
+  if (condition !== undefined) return (serviceOf(condition) ?? condition.kind).split(' ');
   const named = failedCommandOf(found)?.words.flatMap((word) => word.split(/[ .]/));
   return [...commands.waiting.map(({ service }) => service), ...(named ?? namesRead(swarm.world))];
 }

@@ -48,6 +48,9 @@ describe('a scenario that fails while a worker and the quorum are lost', () => {
   test.each<[string, (lab: Lab) => void]>([
     ['the service', (lab) => assert.equal(lab.alive('web').length, 1)],
     ['the leader', (lab) => assert.ok(lab.leader())],
+    ['a condition', (lab) => lab.expect('web.running = 1')],
+    ['a condition of the managers', (lab) => lab.expect('has quorum')],
+    ['a wait', (lab) => lab.until('web.running = 1', '10s')],
     ['a command', (lab) => lab.docker('node ls')],
   ])('still gets the cause for %s', async (_, check) => {
     expect(await failure(check)).toContain('why The managers have no quorum');
