@@ -7,8 +7,11 @@ import { Findings } from './findings.ts';
 import { auditAdvice } from './front-ends/advice.ts';
 import { auditCampaign, auditCaveats, auditStackCheck } from './front-ends/commands.ts';
 import { auditExplanation } from './front-ends/explain.ts';
+import { auditFailedScript } from './front-ends/failed-script.ts';
 import { auditFix, campaignOn, runOf } from './front-ends/fixes.ts';
 import { auditMeasurement, auditReport } from './front-ends/reports.ts';
+import { auditSubjects } from './front-ends/subjects.ts';
+import { generateHistory } from './history.ts';
 import { generateIncident, type Incident, lastSecond } from './incident.ts';
 import { type Ending, repeatScript } from './script.ts';
 
@@ -50,6 +53,10 @@ export const frontEnds = {
     everyAmongFixes: 47,
   },
   advice: { audit: auditAdvice, every: 4, everyAmongFixes: 1 },
+  subjects: { audit: ({ findings, incident }) => auditSubjects(findings, generateHistory(incident.seed)) },
+  'failed script': {
+    audit: ({ findings, incident }) => auditFailedScript(findings, generateHistory(incident.seed)),
+  },
   caveats: { audit: auditCaveats, every: 17 },
   'stack check': { audit: auditStackCheck, every: 19 },
 } satisfies Readonly<Record<string, FrontEnd>>;

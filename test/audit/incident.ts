@@ -286,7 +286,10 @@ export function stepOf(text: string): Step {
   return { commands: text.split('; ').map((part) => [Number.parseInt(part, 10), part.replace(/^\d+ /, '')]) };
 }
 
-function machineNames({ managers, workers }: Pick<Incident, 'managers' | 'workers'>): readonly string[] {
+export function machineNames({
+  managers,
+  workers,
+}: Pick<Incident, 'managers' | 'workers'>): readonly string[] {
   const named = (role: string, length: number) => Array.from({ length }, (_, i) => `${role}${i + 1}`);
   return [...named('manager', managers), ...named('worker', workers)];
 }

@@ -7,12 +7,14 @@ test.each([
   'polling.ts',
   'experiments.ts',
   'program.ts',
+  'truth.ts',
   'checks/advice.ts',
   'checks/blame.ts',
   'checks/causes.ts',
   'checks/fixes.ts',
   'checks/forecast.ts',
   'checks/harm.ts',
+  'checks/subjects.ts',
 ])('%s imports only types from observers and explanations', (file) => {
   const source = readFileSync(new URL(file, import.meta.url), 'utf8');
   const imports = source.match(/^import [^;]+;/gm) ?? [];

@@ -10,6 +10,14 @@ export const pollSeconds = 0.25;
 
 export type Snapshot = ReturnType<typeof snapshotOf>;
 
+/** The managers that have won an election, even if they do not act as the leader yet. */
+function electedOf(swarm: SwarmState): readonly string[] {
+  return swarm.managers().flatMap(([host, { raft }]) => (raft.role === 'leader' ? host : []));
+}
+
+/** In place of the name of a service. The update is then that of web. */
+export const everyService = '';
+
 /** @param at microseconds; no event may come between it and the state of the world */
 export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.now) {
   const { world } = swarm;
@@ -49,7 +57,7 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
     const memory = swarm.memoryOf(machine);
     const now = readClock(world.hostOf(machine).clock, at);
     return [...(memory?.daemon.containers.values() ?? [])]
-      .filter(({ config }) => config.name.startsWith(`${service}.`))
+      .filter(({ config }) => service === everyService || config.name.startsWith(`${service}.`))
       .map(({ taskId, config, phase, behaviour, startedAt, health, paused, stopping, lacks, ...rest }) => {
         const runs = phase === 'running' && !world.isPaused(machine);
         const age = now - startedAt;
@@ -82,6 +90,7 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
           phase,
           health: health.status,
           lacks,
+          service: config.name.split('.')[0],
           slot: config.name.split('.')[1],
           /** The named volumes of its machine that it has been started with. */
           volumes: config.mounts.flatMap(({ type, source }) =>
@@ -92,10 +101,11 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
         };
       });
   });
-  const tasks = (state?.tasksOfService(record?.id ?? '') ?? []).map((task) => {
+  const stored = service === everyService ? state?.list('task') : state?.tasksOfService(record?.id ?? '');
+  const tasks = (stored ?? []).map((task) => {
     const machine = state?.get('node', task.nodeId)?.description?.hostname ?? '';
     const [state_, desired] = [task.status.state, task.desiredState].map(taskStateName);
-    const name = `${service}.${task.slot || machine}`;
+    const name = `${task.serviceAnnotations.name}.${task.slot || machine}`;
     return { id: task.id, name, machine, state: state_, desired, error: task.status.err };
   });
   const registry = hosts.map((host) => world.configOf(host)).find(({ role }) => role === 'registry');
@@ -105,13 +115,14 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
     /** It was taken after a change, in addition to the regular ones. */
     isExtra: false,
     leader,
+    elected: electedOf(swarm),
     hasMajority: voters.some(reachesMajority),
     hasQuorum: leader !== undefined && reachesMajority(leader),
     machines,
     nodes: nodes.length,
     containers,
     tasks,
-    update: record?.updateStatus?.state,
+    update: (service === everyService ? state?.findByName('service', 'web') : record)?.updateStatus?.state,
     spec: record?.spec,
     isRegistryDown: registry?.role === 'registry' && registry.state.down,
   };
@@ -121,20 +132,20 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
  * Returns a list that grows while the world runs.
  * @param from seconds
  */
-export function poll(swarm: SwarmState, from: number): Snapshot[] {
+export function poll(swarm: SwarmState, from: number, service = 'web'): Snapshot[] {
   const snapshots: Snapshot[] = [];
   let next = Math.ceil(from * 1000) * millisecond;
-  let [version, changedAt, hasChanged] = [0, 0, false];
+  let [version, changedAt, hasChanged] = ['', 0, false];
   swarm.world.watch({
     event: ({ at }) => {
       if (hasChanged && snapshots.length > 0)
-        snapshots.push({ ...snapshotOf(swarm, 'web', changedAt), isExtra: true });
-      for (; next < at; next += pollSeconds * second) snapshots.push(snapshotOf(swarm, 'web', next));
+        snapshots.push({ ...snapshotOf(swarm, service, changedAt), isExtra: true });
+      for (; next < at; next += pollSeconds * second) snapshots.push(snapshotOf(swarm, service, next));
     },
-    // Some states last only for a moment, such as a container that exits at once.
+    // Some states last only for a moment, such as a container that exits at once, or a leader that steps down.
     handled: ({ at, kind, body }) => {
       const before = version;
-      version = Math.max(0, ...swarm.managers().map(([, { store }]) => store.version));
+      version = `${electedOf(swarm)} ${Math.max(0, ...swarm.managers().map(([, { store }]) => store.version))}`;
       [changedAt, hasChanged] = [
         at,
         kind === 'fault' || body.kind === 'agent.container' || version !== before,

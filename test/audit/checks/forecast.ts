@@ -19,7 +19,10 @@ function isMessage(value: unknown): value is Message {
 }
 
 /** @param states those of the whole future, or for the clause of an `inTime`, those around that time */
-type Check = (args: readonly unknown[], states: readonly Snapshot[]) => boolean;
+type Check = (args: readonly unknown[], states: readonly Snapshot[], viewOf: View) => boolean;
+
+/** What stays the same if nothing happens to the subject. */
+export type View = (state: Snapshot) => unknown;
 
 const inSomeState =
   (test: (args: readonly unknown[], state: Snapshot) => boolean): Check =>
@@ -34,32 +37,39 @@ const hasTask = (...wanted: string[]) =>
     ),
   );
 
-const whatClientsSee = ({ containers, update }: Snapshot) =>
-  JSON.stringify([update, containers.flatMap(({ taskId, runs, serves }) => (runs ? [taskId, serves] : []))]);
+const whatClientsSee: View = ({ containers, update }) => [
+  update,
+  containers.flatMap(({ taskId, runs, serves }) => (runs ? [taskId, serves] : [])),
+];
 
-const isQuiet: Check = (_, states) => new Set(states.map(whatClientsSee)).size === 1;
+const isQuiet: Check = (_, states, viewOf) =>
+  new Set(states.map((state) => JSON.stringify(viewOf(state)))).size === 1;
 
 const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
   minutes: { unchecked: 'it is a part of a sentence' },
   nothingWithin: isQuiet,
-  inTime: ([delay, clause], states) => {
+  inTime: ([delay, clause], states, viewOf) => {
     const [{ id = '', args = [] } = {}] = messagesIn(clause);
     const at = (states[0]?.at ?? 0) + Number(messagesIn(delay)[0]?.args[0]) / second;
-    return isTrue(id, args, between(states, at - 0.3, at + 0.6));
+    return isTrue(id, args, between(states, at - 0.3, at + 0.6), viewOf);
   },
   afterTime: ([, summary], states) => {
-    const [, running] = messagesIn(summary)[0]?.args ?? [];
+    const [name, running] = messagesIn(summary)[0]?.args ?? [];
     return states
       .slice(-2)
-      .some(({ containers }) => containers.filter(({ isHealthy }) => isHealthy).length === running);
+      .some(
+        ({ containers }) =>
+          containers.filter((each) => each.isHealthy && each.service === name).length === running,
+      );
   },
-  keepsChanging: (args, states) =>
-    !isQuiet(args, states) || new Set(states.map(({ tasks }) => String(tasks.map(({ id }) => id)))).size > 1,
+  keepsChanging: (args, states, viewOf) =>
+    !isQuiet(args, states, viewOf) ||
+    new Set(states.map(({ tasks }) => String(tasks.map(({ id }) => id)))).size > 1,
   willStartEngine: inSomeState(([host], { machines }) =>
     machines.some(({ name, hasEngine }) => name === host && hasEngine),
   ),
-  willLead: inSomeState(([host], { leader }) => leader === host),
-  willStepDown: inSomeState(([host], { leader }) => leader !== host),
+  willLead: inSomeState(([host], { elected }) => elected.includes(String(host))),
+  willStepDown: inSomeState(([host], { elected }) => !elected.includes(String(host))),
   willMarkNode: inSomeState(([host, state], { machines }) =>
     machines.some(({ name, status }) => name === host && status === messagesIn(state)[0]?.args[0]),
   ),
@@ -84,28 +94,42 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
 };
 
 /** Any other message is the reason why the subject stays as it is, or a general remark. */
-function isTrue(id: string, args: readonly unknown[], states: readonly Snapshot[]): boolean {
+function isTrue(id: string, args: readonly unknown[], states: readonly Snapshot[], viewOf: View): boolean {
   const check = Object.entries(forecasts).find(([key]) => key === id)?.[1];
-  return typeof check !== 'function' || check(args, states);
+  return typeof check !== 'function' || check(args, states, viewOf);
 }
 
 function sentencesIn(message: Message): readonly Message[] {
   return message.id === 'sentences' ? message.args.flat().filter(isMessage).flatMap(sentencesIn) : [message];
 }
 
-export function checkForecast(findings: Findings, next: Message, world: SwarmWorld): void {
+/** The polls of a copy of the world, a little longer than a forecast. */
+export function futureOf(world: SwarmWorld, service?: string): readonly Snapshot[] {
   const copy = world.fork();
-  const states = poll(SwarmView.of(copy), copy.now / second);
+  const states = poll(SwarmView.of(copy), copy.now / second, service);
   copy.runUntil(copy.now + 3 * minute + second);
-  const upToEnd = between(states, 0, (world.now + 3 * minute) / second + 0.001);
+  return states;
+}
+
+export function checkForecast(
+  findings: Findings,
+  next: Message,
+  states: readonly Snapshot[],
+  viewOf = whatClientsSee,
+): void {
+  const upToEnd = between(states, 0, (states[0]?.at ?? 0) + (3 * minute) / second + 0.001);
   const sentences = sentencesIn(next);
   // Without a change to report, the first sentence says in some way that nothing happens.
   if (sentences[0]?.id !== 'inTime')
-    findings.check('forecast nothing changes', isQuiet([], upToEnd), 'web changes within three minutes');
+    findings.check(
+      'forecast nothing changes',
+      isQuiet([], upToEnd, viewOf),
+      'it changes within three minutes',
+    );
   for (const { id, args } of sentences.filter((each) => each.id in forecasts && each.id !== 'nothingWithin'))
     findings.check(
       `forecast ${id}`,
-      isTrue(id, args, id === 'afterTime' ? upToEnd : states),
+      isTrue(id, args, id === 'afterTime' ? upToEnd : states, viewOf),
       JSON.stringify(args),
     );
 }

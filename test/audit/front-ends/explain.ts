@@ -10,7 +10,7 @@ import { SwarmView } from '../../../src/simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { blamedSteps, checkBlame } from '../checks/blame.ts';
-import { checkForecast, messagesIn } from '../checks/forecast.ts';
+import { checkForecast, futureOf, messagesIn } from '../checks/forecast.ts';
 import { type Audit, checkOutage, checkPrintedPhases } from '../checks/phases.ts';
 import { outagesOf, runIncident } from '../experiments.ts';
 import type { Unchecked } from '../findings.ts';
@@ -35,7 +35,7 @@ const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Pr
   line: checkLine,
   chain: checkChain,
   outage: checkLastOutage,
-  next: ({ findings, draft: { next }, world }) => next && checkForecast(findings, next, world),
+  next: ({ findings, draft: { next }, world }) => next && checkForecast(findings, next, futureOf(world)),
   subject: { unchecked: 'it is the question' },
   waits: { unchecked: 'it lists the running commands, and an incident asks between its commands' },
   faults: { unchecked: 'it lists inputs, and says that they may not have contributed' },

@@ -1,0 +1,98 @@
+// Audits what `lab explain` says about every subject at the end of a history.
+
+import { english } from '../../../src/lab/explain/catalogue/english.ts';
+import { render } from '../../../src/lab/explain/catalogue/message.ts';
+import { type Draft, localize } from '../../../src/lab/explain/draft.ts';
+import { draftExplanation } from '../../../src/lab/explain/explain.ts';
+import { RunRecord } from '../../../src/lab/explain/record.ts';
+import { explanationText } from '../../../src/lab/explain/text.ts';
+import { checkForecast, messagesIn } from '../checks/forecast.ts';
+import { checkLine, isDegraded, viewOf } from '../checks/subjects.ts';
+import type { Findings } from '../findings.ts';
+import { type History, historyFile, withoutSteps } from '../history.ts';
+import { pollSeconds, type Snapshot } from '../polling.ts';
+import { runHistory, type Truth, truthOf } from '../truth.ts';
+
+/** Follows the advice in a clone. Docker must accept each command. */
+function checkAdvice(findings: Findings, { lab }: Truth, { youCan = [] }: Draft): void {
+  const copy = lab.clone();
+  for (const { text, command, host } of youCan) {
+    const machines = render(text, english).match(/\w+\d/g) ?? [];
+    if (text.id === 'restartHosts') copy.restart(...machines);
+    else if (text.id === 'resumeHosts') copy.resume(...machines);
+    else if (text.id === 'repairNetwork') copy.heal();
+    // The rest may depend on a step that needs a shell or a person.
+    else if (command === undefined || /[$|<]/.test(command)) return;
+    for (const line of command?.split(' && ') ?? []) {
+      const [, program, rest = ''] = /^(\w+) (.*)/.exec(line) ?? [];
+      const operator = copy.at(host ?? copy.leader() ?? copy.managers()[0] ?? 'manager1');
+      const detached = rest.replace(/^service (update|rollback|scale)/, '$& -d');
+      const refusal = copy.rejection(() =>
+        program === 'sleep' ? copy.wait(`${rest}s`) : operator.docker(detached),
+      );
+      findings.check('advice for a history', refusal === undefined, `"${line}" is refused: ${refusal}`);
+    }
+  }
+}
+
+/** The step that a line names as the cause of an outage must be necessary for it, or enough to produce one. */
+function checkCause(findings: Findings, { history, past }: Truth, { subject, line }: Draft): void {
+  const input = messagesIn(line).find(({ id }) => id === 'afterInput')?.args[1];
+  const [named] = messagesIn(input).map((each) => render(each, english).replace(/^"docker |"$/g, ''));
+  if (named === undefined) return;
+  const machines = named.match(/(manager|worker)\d/g) ?? [];
+  const isNamed = (code: string) =>
+    code.includes(named) || (code.startsWith('lab.') && machines.some((name) => code.includes(name)));
+  const blamed = history.steps.filter(({ code }) => isNamed(code));
+  const secondsDown = (states: readonly Snapshot[]) =>
+    pollSeconds *
+    states.filter(
+      ({ isExtra, containers }) =>
+        !isExtra && !containers.some((each) => each.service === subject && each.serves),
+    ).length;
+  const downWithout = (omitted: History['steps']) =>
+    secondsDown(runHistory(withoutSteps(history, omitted)).past);
+  const real = secondsDown(past);
+  findings.check(
+    'cause in a history',
+    Math.abs(real - downWithout(blamed)) >= Math.min(3, real / 2) ||
+      downWithout(history.steps.filter((step) => !blamed.includes(step))) >= real / 2,
+    `${subject} is down for as long without "${named}"`,
+  );
+}
+
+/** @returns the explanations that have a false claim, and a script that repeats the history */
+export async function auditSubjects(findings: Findings, history: History): Promise<string> {
+  const truth = truthOf(history);
+  const record = RunRecord.of(truth.world);
+  const said: string[] = [];
+  const followed = new Set<string>();
+  const request = truth.reply ? ['request'] : [];
+  for (const subject of [
+    '',
+    'leader',
+    ...truth.hosts,
+    'web',
+    'db',
+    'mon',
+    'web.1',
+    'db.1',
+    '8080',
+    ...request,
+  ]) {
+    const known = findings.falseClaims.length;
+    const draft = draftExplanation(record, subject);
+    // The swarm and a port are explained by way of another subject.
+    const about = draft.subject === '8080' ? 'web' : draft.subject;
+    checkLine(findings, truth, about, draft.line);
+    checkCause(findings, truth, draft);
+    if (draft.next) checkForecast(findings, draft.next, truth.future(), viewOf(about));
+    if (isDegraded(truth, subject)) findings.check('degraded', !draft.isWell, `"${subject}" is called well`);
+    const advice = JSON.stringify(draft.youCan);
+    if (!followed.has(advice)) checkAdvice(findings, truth, draft);
+    followed.add(advice);
+    if (findings.falseClaims.length > known)
+      said.push(`lab explain ${subject}\n${explanationText(localize(draft, english))}`);
+  }
+  return [...said, historyFile(history)].join('\n');
+}

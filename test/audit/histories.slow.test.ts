@@ -1,0 +1,85 @@
+// A fixed history has only true claims, and each check of a history reports a claim that is false by construction.
+
+import { expect, test } from 'vitest';
+import { type Message, msg } from '../../src/lab/explain/catalogue/message.ts';
+import { checkForecast } from './checks/forecast.ts';
+import { checkLine, viewOf } from './checks/subjects.ts';
+import { Findings } from './findings.ts';
+import { auditFailedScript, checkReport, reportOf } from './front-ends/failed-script.ts';
+import { auditSubjects } from './front-ends/subjects.ts';
+import type { History } from './history.ts';
+import { truthOf } from './truth.ts';
+
+const newSwarm = "lab.crash('manager3'); lab.wipe('manager3'); lab.restart('manager3'); lab.wait('20s');";
+const history: History = {
+  ...{ seed: '1', managers: 3, workers: 2, replicas: 2, constraint: 'node.role==worker' },
+  steps: [
+    { code: "lab.crash('manager2');", wait: 2 },
+    { code: "lab.crash('worker1');", wait: 60 },
+  ],
+  asked: 'worker2',
+  ending: 'check of db',
+};
+const truth = truthOf(history);
+
+async function findingsOf(audit: (findings: Findings) => unknown) {
+  const findings = new Findings();
+  await audit(findings);
+  return findings;
+}
+
+test.each<[string, History['steps'], string]>([
+  ['two lost machines', history.steps, 'line nodeDownAfterSilence'],
+  [
+    'a new swarm',
+    [{ code: `${newSwarm} docker('swarm init', 'manager3');`, wait: 30 }],
+    'line knownAsOldEntry',
+  ],
+])('every claim about %s is true', async (_, steps, kind) => {
+  const { falseClaims, checked } = await findingsOf((each) => auditSubjects(each, { ...history, steps }));
+  expect([falseClaims, checked.has(kind)]).toEqual([[], true]);
+});
+
+test.each<[History['ending'], string]>([
+  ['check of db', 'listed fault'],
+  ['error', 'no reason for error'],
+])('the report of "%s" is true', async (ending, kind) => {
+  const { falseClaims, checked } = await findingsOf((each) =>
+    auditFailedScript(each, { ...history, ending }),
+  );
+  expect([falseClaims, checked.has(kind)]).toEqual([[], true]);
+});
+
+test.each<Message>([
+  msg('nodeRegistered', 'worker1'),
+  msg('quorumLost', 1, 3, 2),
+  msg('serviceSummary', 'db', 1, 1),
+  msg('serviceSummary', 'mon', 1, 2),
+  msg('converged', msg('serviceSummary', 'db', 0, 1)),
+  msg('hasNoTaskOn', 'worker2'),
+  msg('unknownTo', 'web', ''),
+  msg('wouldFailAgain', ''),
+  msg('nothingWrong'),
+])('a false line is reported: $id', async (line) => {
+  const { falseClaims } = await findingsOf((each) => checkLine(each, truth, '', line));
+  expect(falseClaims).toEqual([expect.stringContaining(`line ${line.id}`)]);
+});
+
+test('a false forecast is reported', async () => {
+  const next = msg('inTime', msg('duration', 5_000_000, 1), msg('willLead', 'manager2'));
+  const { falseClaims } = await findingsOf((each) =>
+    checkForecast(each, next, truth.future(), viewOf('leader')),
+  );
+  expect(falseClaims).toEqual([expect.stringContaining('forecast inTime')]);
+});
+
+test.each<[History['ending'], string, string]>([
+  ['error', 'why    db runs 0 of 1 tasks.', 'no reason for error'],
+  ['check of db', 'why    web is new.', 'subject of why'],
+  ['check of db', 'why    The managers have no quorum.', 'why'],
+  ['check of db', 'fault  manager2 loses power at 00:40.000', 'listed fault'],
+])('a report of "%s" with the row "%s" is false', async (ending, row, kind) => {
+  const report = `  ${row}\n\n${await reportOf({ ...history, ending })}`;
+  const { falseClaims } = await findingsOf((each) => checkReport(each, { ...history, ending }, report));
+  expect(falseClaims).toContainEqual(expect.stringMatching(`^${kind}:`));
+});
