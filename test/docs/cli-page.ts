@@ -18,7 +18,7 @@ Exit code 0 means that the verdict was a pass, and that it was written. A test t
 
 | Event | What a test does |
 | --- | --- |
-| Ctrl-C, SIGTERM or SIGHUP | It finishes the runs in progress, prints and writes the report so far, and exits with 1. It no longer shrinks, counts odds or looks for a fix, and a note says so. \`check\` lists the findings so far. A single run that has not failed yet ends at once, with 128 plus the number of the signal |
+| Ctrl-C, SIGTERM or SIGHUP | It lets the runs in progress finish, but after Ctrl-C for only 2 s. It then prints and writes the report so far, and exits with 1. It no longer shrinks, counts odds or looks for a fix, and a note says so. \`check\` lists the findings so far. A single run that has not failed yet ends at once, with 128 plus the number of the signal |
 | A second Ctrl-C | It ends without a report. [Counterexamples](campaigns.md#saved-counterexamples) have been saved already |
 | The reader closes the pipe, as \`head\` does | It stops as after a signal, and writes its files. \`--help\`, the tour and \`learn\` still exit with 0, without a message |
 | A write fails, as on a full disk | It stops as after a signal, and says why on stderr |
