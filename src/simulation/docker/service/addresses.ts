@@ -2,7 +2,7 @@
 
 import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { formatIpv4, type Ip, parseIp } from '../../model/networking/ip.ts';
+import { formatIp, parseIp } from '../../model/networking/ip.ts';
 
 const domainLengthLimit = 255;
 /** The address that stands for the node itself. */
@@ -57,24 +57,4 @@ function splitHost(text: string): { readonly name: string; readonly address: str
   const name = text.slice(0, at);
   // A name that contains a colon is invalid.
   return { name: name.includes(':') ? '' : name, address: text.slice(at + 1) };
-}
-
-/**
- * Dotted decimal for IPv4, including mapped addresses. Otherwise hexadecimal groups, with the first longest
- * run of two or more zeros compressed to `::`.
- */
-function formatIp(ip: Ip): string {
-  const mapped = ip.slice(0, 12).every((byte, index) => byte === (index < 10 ? 0 : 255));
-  if (mapped) return formatIpv4(ip.slice(12).reduce((number, byte) => number * 256 + byte, 0));
-  const groups = Array.from({ length: 8 }, (_, i) => (ip[2 * i] ?? 0) * 256 + (ip[2 * i + 1] ?? 0));
-  let longest = { start: 0, length: 1 };
-  for (let start = 0; start < groups.length; start++) {
-    const end = groups.findIndex((group, index) => index >= start && group !== 0);
-    const length = (end < 0 ? groups.length : end) - start;
-    if (length > longest.length) longest = { start, length };
-  }
-  const words = groups.map((group) => group.toString(16));
-  if (longest.length < 2) return words.join(':');
-  const after = longest.start + longest.length;
-  return `${words.slice(0, longest.start).join(':')}::${words.slice(after).join(':')}`;
 }

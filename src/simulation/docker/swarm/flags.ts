@@ -3,7 +3,7 @@
 import type { ExternalCa } from '../../engine/api.ts';
 import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseCidr } from '../../model/networking/ip.ts';
+import { formatIp, isIpv4, maskIp, parseCidr } from '../../model/networking/ip.ts';
 import { readCsvFields, readCsvRecord } from '../command-line/csv.ts';
 import { duration, type Flag, type FlagType, int, uint } from '../command-line/flag.ts';
 import { type DockerHost, FileError } from '../process.ts';
@@ -106,30 +106,11 @@ export function readPools(given: readonly string[]): string[] {
   return plain.flatMap(readCsvFields).map((pool) => readPool(pool.trim()));
 }
 
-/** The prefix of IPv4-mapped IPv6 addresses. */
-const mappedPrefix: readonly number[] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255];
-
 function readPool(pool: string): string {
   const cidr = parseCidr(pool);
   if (cidr === undefined) throw new ParseFailure(`invalid string being converted to CIDR: ${pool}`);
-  const bytes = cidr.ip.map((byte, i) => byte & (0xff00 >> Math.min(8, Math.max(0, cidr.prefix - i * 8))));
-  const isMapped = cidr.prefix >= 96 && mappedPrefix.every((byte, i) => bytes[i] === byte);
-  if (isMapped) return `${bytes.slice(12).join('.')}/${cidr.prefix - 96}`;
-  const groups = Array.from({ length: 8 }, (_, i) => ((bytes[i * 2] ?? 0) << 8) | (bytes[i * 2 + 1] ?? 0));
-  return `${writeIpv6(groups)}/${cidr.prefix}`;
-}
-
-/** Compresses the longest run of zeros to `::`, or the first such run on a tie. */
-function writeIpv6(groups: readonly number[]): string {
-  let best = { at: 0, length: 1 };
-  for (let at = 0; at < groups.length; at++) {
-    const end = groups.findIndex((group, index) => index >= at && group !== 0);
-    const length = (end < 0 ? groups.length : end) - at;
-    if (length > best.length) best = { at, length };
-  }
-  const hex = groups.map((group) => group.toString(16));
-  if (best.length < 2) return hex.join(':');
-  return `${hex.slice(0, best.at).join(':')}::${hex.slice(best.at + best.length).join(':')}`;
+  const first = maskIp(cidr);
+  return `${formatIp(first)}/${isIpv4(first) ? cidr.prefix - 96 : cidr.prefix}`;
 }
 
 /** What `swarm init` and `swarm update` can both set. */

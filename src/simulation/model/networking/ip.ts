@@ -100,7 +100,7 @@ export function formatSubnet({ base, prefix }: Subnet): string {
   return `${formatIpv4(base)}/${prefix}`;
 }
 
-function isIpv4(ip: Ip): boolean {
+export function isIpv4(ip: Ip): boolean {
   return mappedPrefix.every((byte, index) => byte === ip[index]);
 }
 
