@@ -4,6 +4,7 @@
 import { ConstraintError, parseConstraints } from './constraint.ts';
 import { defaultClusterSpec } from './defaults.ts';
 import { formatDuration, hour, millisecond } from './duration.ts';
+import { formatFloat } from './encoding/float.ts';
 import { CallFailure, ParseFailure } from './failure.ts';
 import { tryParseImage } from './images/image.ts';
 import { isJob } from './job.ts';
@@ -125,7 +126,7 @@ function validateTaskSpec(spec: TaskSpec): void {
 function validateResources({ nanoCpus, memoryBytes }: Resources): void {
   check(
     nanoCpus === 0 || nanoCpus >= minNanoCpus,
-    `invalid cpu value ${formatCpus(nanoCpus)}: Must be at least 0.001`,
+    `invalid cpu value ${formatFloat(nanoCpus / 1e9)}: Must be at least 0.001`,
   );
   check(
     memoryBytes === 0 || memoryBytes >= minMemory,
@@ -286,14 +287,6 @@ function validateFileName(name: string): void {
 /** The number of bytes that a Base64 string encodes. */
 function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/=+$/, '').length * 3) / 4);
-}
-
-/** CPUs in Go's `%g` format: the shortest decimals, with an exponent below 1e-4 (R-G2). */
-function formatCpus(nanoCpus: number): string {
-  const [digits = '', exponent = ''] = (nanoCpus / 1e9).toExponential().split('e');
-  const power = Number(exponent);
-  if (power >= -4 && power < 6) return String(nanoCpus / 1e9);
-  return `${digits}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`;
 }
 
 /** Throws a `CallFailure` unless the condition holds. */

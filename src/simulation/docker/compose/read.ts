@@ -1,7 +1,7 @@
 // Typed accessors for a decoded config. A missing key gives the type's zero value or undefined.
 
 import { type Integer, integerOf } from '../../model/encoding/integer.ts';
-import { isMapping, isNumber, isSequence, type Mapping, type Value } from './value.ts';
+import { isMapping, isNumber, isSequence, type Mapping, numberOf, type Value } from './value.ts';
 
 export function stringAt(source: Mapping, key: string): string {
   const value = source.get(key);
@@ -21,9 +21,7 @@ export function integerAt(source: Mapping, key: string): Integer | undefined {
 
 /** Undefined if the key is missing. */
 export function numberAt(source: Mapping, key: string): number | undefined {
-  const value = source.get(key);
-  if (!isNumber(value)) return undefined;
-  return value.kind === 'integer' ? Number(value.digits) : value.value;
+  return numberOf(source.get(key));
 }
 
 export function stringsAt(source: Mapping, key: string): readonly string[] {

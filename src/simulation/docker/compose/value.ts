@@ -1,6 +1,8 @@
 // The value tree of a compose file, with the types that Go's YAML decoder produces. Each loading step builds
 // a new tree; none mutates its input.
 
+import { formatFloat } from '../../model/encoding/float.ts';
+
 export type Value =
   | null
   | boolean
@@ -57,6 +59,11 @@ export function isNumber(value: Value | undefined): value is Integer | Float {
   return value.kind === 'integer' || value.kind === 'float';
 }
 
+export function numberOf(value: Value | undefined): number | undefined {
+  if (!isNumber(value)) return undefined;
+  return value.kind === 'integer' ? Number(value.digits) : value.value;
+}
+
 /** The Go type of a decoded value, as error messages name it. */
 export function goType(value: Value): string {
   if (value === null) return '<nil>';
@@ -104,15 +111,9 @@ function printEntries(entries: readonly (readonly [string, Value])[]): string {
   return `map[${entries.map(([key, item]) => `${key}:${printValue(item)}`).join(' ')}]`;
 }
 
-/** Go's `%g`: the shortest exact decimal, with an exponent if that is below -4 or above 5. */
+/** Go's `%g`. A YAML file can hold a negative zero, which keeps its sign. */
 export function printFloat(value: number): string {
-  if (Number.isNaN(value)) return 'NaN';
-  if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
-  if (value === 0) return Object.is(value, -0) ? '-0' : '0';
-  const [mantissa = '', power = ''] = value.toExponential().split('e');
-  const exponent = Number(power);
-  if (exponent >= -4 && exponent <= 5) return String(value);
-  return `${mantissa}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
+  return Object.is(value, -0) ? '-0' : formatFloat(value);
 }
 
 function printInstant(text: string): string {

@@ -11,8 +11,8 @@ import type {
 } from '../../engine/api.ts';
 import { parseInstant } from '../../engine/encoding/time.ts';
 import { formatNanoseconds, humanDuration } from '../../model/duration.ts';
+import { formatFloat } from '../../model/encoding/float.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
-import { formatFloat } from '../../model/template/print.ts';
 import { entriesOf } from '../maps.ts';
 import { binarySize } from '../output/format.ts';
 

@@ -22,3 +22,17 @@ export function parseFloat64(text: string): number {
 export function floatFailure(text: string, why: 'invalid syntax' | 'value out of range'): ParseFailure {
   return new ParseFailure(`strconv.ParseFloat: parsing ${quote(text)}: ${why}`);
 }
+
+/** Go's `%v` and `%g`: the shortest exact decimal, with an exponent if that is below -4 or above 5. */
+export function formatFloat(value: number): string {
+  if (Number.isNaN(value)) return 'NaN';
+  if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
+  const [, exponent = '0'] = value.toExponential().split('e');
+  if (Number(exponent) >= -4 && Number(exponent) < 6) return String(value);
+  return exponential(value.toExponential());
+}
+
+/** Pads the exponent to two digits as Go does: `1e+6` becomes `1e+06`. */
+export function exponential(text: string): string {
+  return text.replace(/e([+-])([0-9])$/, 'e$10$2');
+}

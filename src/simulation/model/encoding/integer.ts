@@ -13,3 +13,12 @@ export function integerOf(value: bigint): Integer {
 export function increment(value: Integer): Integer {
   return integerOf(BigInt.asUintN(64, BigInt(value) + 1n));
 }
+
+/** Parses an optionally signed integer in any Go base; undefined if invalid. */
+export function parseInteger(text: string): Integer | undefined {
+  const [, sign = '', digits = ''] = /^([+-]?)(.*)$/.exec(text.replaceAll('_', '')) ?? [];
+  if (!/^(?:[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$/.test(digits)) return undefined;
+  if (/^0[0-9]*[89]/.test(digits)) return undefined;
+  const size = BigInt(digits.replace(/^0(?=[0-7])/, '0o'));
+  return integerOf(sign === '-' ? -size : size);
+}

@@ -1,6 +1,6 @@
 // Template parser that follows Go's text/template, with the same error messages.
 
-import { type Integer, integerOf } from '../encoding/integer.ts';
+import { parseInteger } from '../encoding/integer.ts';
 import { quote } from '../encoding/quote.ts';
 import { builtins, type TemplateFunctions } from './builtins.ts';
 import { describeToken, lex, type Token, type TokenKind } from './lexer.ts';
@@ -359,12 +359,3 @@ const operandKinds: ReadonlySet<TokenKind> = new Set([
   'variable',
   'leftParen',
 ]);
-
-/** Parses an optionally signed integer in any Go base; undefined if invalid. */
-function parseInteger(text: string): Integer | undefined {
-  const [, sign = '', digits = ''] = /^([+-]?)(.*)$/.exec(text.replaceAll('_', '')) ?? [];
-  if (!/^(?:[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$/.test(digits)) return undefined;
-  if (/^0[0-9]*[89]/.test(digits)) return undefined;
-  const size = BigInt(digits.replace(/^0(?=[0-7])/, '0o'));
-  return integerOf(sign === '-' ? -size : size);
-}

@@ -3,6 +3,7 @@
 import { formatNanoseconds } from '../duration.ts';
 import { decodeBase64 } from '../encoding/base64.ts';
 import { formatFixed } from '../encoding/decimal.ts';
+import { exponential, formatFloat } from '../encoding/float.ts';
 import type { Integer } from '../encoding/integer.ts';
 import { quote } from '../encoding/quote.ts';
 import { isRune } from './unquote.ts';
@@ -69,20 +70,6 @@ function structText({ type, fields }: GoStruct, named: boolean): string {
   if (type === 'swarm.Version') return fields.map(({ value }) => formatValue(value)).join('');
   const texts = fields.map(({ name, value }) => (named ? `${name}:` : '') + nested(value, named));
   return `{${texts.join(' ')}}`;
-}
-
-/** A float as Go's `%v`. */
-export function formatFloat(value: number): string {
-  if (Number.isNaN(value)) return 'NaN';
-  if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
-  const [, exponent = '0'] = value.toExponential().split('e');
-  if (Number(exponent) >= -4 && Number(exponent) < 6) return String(value);
-  return exponential(value.toExponential());
-}
-
-/** Pads the exponent to two digits as Go does: `1e+6` becomes `1e+06`. */
-function exponential(text: string): string {
-  return text.replace(/e([+-])([0-9])$/, 'e$10$2');
 }
 
 /** `print`: adds a space between two operands if neither is a string. */

@@ -6,9 +6,9 @@ import { ParseFailure } from '../../../model/failure.ts';
 import { parsePorts } from '../ports.ts';
 import {
   isMapping,
-  isNumber,
   isSequence,
   type Mapping,
+  numberOf,
   type Sequence,
   sortedEntries,
   type Value,
@@ -223,11 +223,6 @@ function typeOf(value: Value): TypeName {
 
 function listTypes(types: readonly TypeName[]): string {
   return types.length === 1 ? (types[0] ?? '') : `[${types.join(',')}]`;
-}
-
-function numberOf(value: Value): number | undefined {
-  if (!isNumber(value)) return undefined;
-  return value.kind === 'integer' ? Number(value.digits) : value.value;
 }
 
 /** Canonical JSON with sorted keys, for comparing values. */

@@ -2,6 +2,7 @@
 // This is the YAML 1.2 core schema plus parts of 1.1 (leading-zero octal, underscores in numbers, dates);
 // `yes` and `no` are strings.
 
+import { parseInteger } from '../../../model/encoding/integer.ts';
 import type { Float, Integer, Value } from '../value.ts';
 
 const keywords: ReadonlyMap<string, Value> = new Map<string, Value>([
@@ -49,19 +50,9 @@ function float(value: number): Float {
 }
 
 function readInteger(text: string): Integer | undefined {
-  const [, sign = '', digits = ''] = /^([-+]?)(.+)$/.exec(text) ?? [];
-  const literal = integerLiteral(digits);
-  if (literal === undefined) return undefined;
-  const value = sign === '-' ? -BigInt(literal) : BigInt(literal);
+  const value = parseInteger(text);
+  if (value === undefined) return undefined;
   return value < minInteger || value > maxInteger ? undefined : { kind: 'integer', digits: String(value) };
-}
-
-/** Converts an unsigned Go integer literal to a JavaScript one. */
-function integerLiteral(digits: string): string | undefined {
-  if (/^(?:0|[1-9][0-9]*)$/.test(digits)) return digits;
-  if (/^0[0-7]+$/.test(digits)) return `0o${digits.slice(1)}`;
-  if (/^0(?:[xX][0-9a-fA-F]+|[bB][01]+|[oO][0-7]+)$/.test(digits)) return digits.toLowerCase();
-  return undefined;
 }
 
 /** Normalizes a YAML date or timestamp to RFC 3339; undefined if the text is neither. */
