@@ -2,7 +2,7 @@
 // instant is an integer count of microseconds since 1970, UTC.
 
 import { assert } from '../../sim/assert.ts';
-import { civilFromDays, daysFromCivil } from '../../text/civil-date.ts';
+import { civilFromDays, daysFromCivil, daysInMonth } from '../../text/civil-date.ts';
 
 const microsecondsPerDay = 86_400_000_000;
 
@@ -39,7 +39,7 @@ export function parseInstant(text: string): number | undefined {
   if (match === null) return undefined;
   const [year = 0, month = 0, day = 0, hours = 0, minutes = 0, seconds = 0] = match.slice(1, 7).map(Number);
   const [fraction = '', sign = '+', offsetHours = '0', offsetMinutes = '0'] = match.slice(7);
-  if (month < 1 || month > 12 || day < 1 || day > daysIn(year, month)) return undefined;
+  if (month < 1 || month > 12 || day < 1 || day > daysInMonth(year, month)) return undefined;
   if (hours > 23 || minutes > 59 || seconds > 59) return undefined;
   const offset = (Number(offsetHours) * 60 + Number(offsetMinutes)) * (sign === '-' ? -1 : 1);
   const whole = (daysFromCivil(year, month, day) * 24 + hours) * 3_600 + (minutes - offset) * 60 + seconds;
@@ -59,9 +59,4 @@ export const zeroInstant = '0001-01-01T00:00:00Z';
 
 function digits(value: number, length: number): string {
   return String(value).padStart(length, '0');
-}
-
-function daysIn(year: number, month: number): number {
-  if (month === 2) return year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0) ? 29 : 28;
-  return [4, 6, 9, 11].includes(month) ? 30 : 31;
 }

@@ -3,6 +3,7 @@
 // `yes` and `no` are strings.
 
 import { parseInteger } from '../../../model/encoding/integer.ts';
+import { daysInMonth } from '../../../text/civil-date.ts';
 import type { Float, Integer, Value } from '../value.ts';
 
 const keywords: ReadonlyMap<string, Value> = new Map<string, Value>([
@@ -66,9 +67,8 @@ function readInstant(text: string): string | undefined {
   const [fraction = '', zone] = match.slice(8);
   // A `T` separator requires a time zone; a space separator forbids one.
   if (match[5] !== undefined && (letter === undefined) !== (zone === undefined)) return undefined;
-  if (Number(month) < 1 || Number(month) > 12 || Number(day) < 1 || Number(day) > daysOf(year, month)) {
-    return undefined;
-  }
+  if (Number(month) < 1 || Number(month) > 12) return undefined;
+  if (Number(day) < 1 || Number(day) > daysInMonth(Number(year), Number(month))) return undefined;
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return undefined;
   const pad = (part: string) => part.padStart(2, '0');
   const nanoseconds = fraction.slice(0, 9).replace(/0+$/, '');
@@ -77,12 +77,4 @@ function readInstant(text: string): string | undefined {
     `${year}-${pad(month)}-${pad(day)}T${pad(hour)}:${pad(minute)}:${pad(second)}` +
     `${nanoseconds === '' ? '' : `.${nanoseconds}`}${offset}`
   );
-}
-
-function daysOf(year: string, month: string): number {
-  if (Number(month) === 2) {
-    const leap = Number(year) % 4 === 0 && (Number(year) % 100 !== 0 || Number(year) % 400 === 0);
-    return leap ? 29 : 28;
-  }
-  return [4, 6, 9, 11].includes(Number(month)) ? 30 : 31;
 }
