@@ -2,45 +2,21 @@
 // they were started, so a seed always gives the same run. The caller advances time when none is ready.
 
 import type { Fiber, Wait } from '../../simulation/engine/fiber.ts';
+import { parseSignal, signalNames } from '../../simulation/model/signal.ts';
 import { LimitExceeded } from './errors.ts';
 import { ShellMemory } from './memory.ts';
 import { StatusCauses } from './status-causes.ts';
 
-export const signals = {
-  HUP: 1,
-  INT: 2,
-  QUIT: 3,
-  ILL: 4,
-  TRAP: 5,
-  ABRT: 6,
-  BUS: 7,
-  FPE: 8,
-  KILL: 9,
-  USR1: 10,
-  SEGV: 11,
-  USR2: 12,
-  PIPE: 13,
-  ALRM: 14,
-  TERM: 15,
-  STKFLT: 16,
-  CHLD: 17,
-  CONT: 18,
-  STOP: 19,
-  TSTP: 20,
-  TTIN: 21,
-  TTOU: 22,
-  URG: 23,
-  XCPU: 24,
-  XFSZ: 25,
-  VTALRM: 26,
-  PROF: 27,
-  WINCH: 28,
-  IO: 29,
-  PWR: 30,
-  SYS: 31,
-} as const;
+export type Signal = (typeof signalNames)[number];
 
-export type Signal = keyof typeof signals;
+export function isSignal(name: string): name is Signal {
+  return signalNames.some((each) => each === name);
+}
+
+/** The exit status of a command that this signal has ended. */
+export function signalStatus(signal: Signal): number {
+  return 128 + parseSignal(signal);
+}
 
 /** They would suspend a process, which is not simulated. */
 export const stopSignals: readonly string[] = ['STOP', 'TSTP', 'TTIN', 'TTOU'];
@@ -61,7 +37,7 @@ export class Killed extends Error {
 
   /** The exit status that a shell reports. */
   get status(): number {
-    return 128 + signals[this.signal];
+    return signalStatus(this.signal);
   }
 }
 

@@ -2,17 +2,18 @@
 
 import { attempt, ParseFailure } from './failure.ts';
 
-const names: readonly string[] = [
-  ...['HUP', 'INT', 'QUIT', 'ILL', 'TRAP', 'ABRT', 'BUS', 'FPE', 'KILL', 'USR1', 'SEGV', 'USR2', 'PIPE'],
-  ...['ALRM', 'TERM', 'STKFLT', 'CHLD', 'CONT', 'STOP', 'TSTP', 'TTIN', 'TTOU', 'URG', 'XCPU', 'XFSZ'],
-  ...['VTALRM', 'PROF', 'WINCH', 'IO', 'PWR', 'SYS'],
-];
+/** The standard signals, in the order of their numbers, from 1. */
+export const signalNames = [
+  ...(['HUP', 'INT', 'QUIT', 'ILL', 'TRAP', 'ABRT', 'BUS', 'FPE', 'KILL', 'USR1', 'SEGV', 'USR2'] as const),
+  ...(['PIPE', 'ALRM', 'TERM', 'STKFLT', 'CHLD', 'CONT', 'STOP', 'TSTP', 'TTIN', 'TTOU', 'URG'] as const),
+  ...(['XCPU', 'XFSZ', 'VTALRM', 'PROF', 'WINCH', 'IO', 'PWR', 'SYS'] as const),
+] as const;
 /** The first and the last real-time signal that programs may use. */
 const firstRealTime = 34;
 const lastRealTime = 64;
 
 const numbers: ReadonlyMap<string, number> = new Map([
-  ...names.map((name, i): [string, number] => [name, i + 1]),
+  ...signalNames.map((name, i): [string, number] => [name, i + 1]),
   ['IOT', 6],
   ['CLD', 17],
   ['POLL', 29],

@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { BuiltinError } from '../errors.ts';
-import { Killed, type Process, type Signal, signals, stopSignals, turn, until } from '../processes.ts';
+import { isSignal, Killed, type Process, signalStatus, stopSignals, turn, until } from '../processes.ts';
 import type { Job, Shell } from '../shell.ts';
 import { runWords } from '../simple-command.ts';
 import { builtinOptions } from './arguments.ts';
@@ -45,7 +45,7 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
     yield until(() => shell.pendingSignals.length > 0 || proc.status !== undefined);
     // A trapped signal interrupts the wait.
     const [signal] = shell.pendingSignals;
-    if (proc.status === undefined && signal !== undefined) return 128 + signals[signal];
+    if (proc.status === undefined && signal !== undefined) return signalStatus(signal);
     if (i === words.length - 1) status = shell.proc.adoptStatus(proc);
     forget(shell, proc);
   }
@@ -107,10 +107,6 @@ export function* disown(shell: Shell, args: readonly string[]): Fiber<number> {
     if (proc !== undefined) forget(shell, proc);
   }
   return 0;
-}
-
-function isSignal(name: string): name is Signal {
-  return name in signals;
 }
 
 function stateOf({ proc: { status } }: Job): string {

@@ -5,7 +5,7 @@ import { BuiltinError } from '../errors.ts';
 import { separators } from '../expand.ts';
 import { startShell } from '../lifecycle.ts';
 import { checkSize } from '../memory.ts';
-import { type Process, signals, until } from '../processes.ts';
+import { type Process, signalStatus, until } from '../processes.ts';
 import { inputOf } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
 import { parseShortOptions, type ShortOptions } from '../short-options.ts';
@@ -58,7 +58,7 @@ function* withTimeout(shell: Shell, seconds: string, reading: Fiber<number>): Fi
         new Descriptors(),
       );
       yield until(() => isReady() || timer?.status !== undefined);
-      if (!isReady()) return 128 + signals.ALRM;
+      if (!isReady()) return signalStatus('ALRM');
     }
   } finally {
     reading.return(0);

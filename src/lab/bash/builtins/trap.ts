@@ -1,14 +1,15 @@
 // `trap`, and the names of signals.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { signalNames } from '../../../simulation/model/signal.ts';
 import { BuiltinError } from '../errors.ts';
-import { signals } from '../processes.ts';
+import { isSignal } from '../processes.ts';
 import { singleQuoted } from '../quote.ts';
 import type { Shell } from '../shell.ts';
 import { builtinOptions } from './arguments.ts';
 
 /** Each at the index of its number. */
-export const numberedSignals: readonly string[] = ['EXIT', ...Object.keys(signals)];
+export const numberedSignals: readonly string[] = ['EXIT', ...signalNames];
 const trapNames = [...numberedSignals, 'DEBUG', 'ERR', 'RETURN'];
 
 /** Normalises `SIGINT`, `int` and `2` to `INT`. @throws BuiltinError */
@@ -20,8 +21,8 @@ export function signalName(text: string): string {
 }
 
 export function* listSignals(shell: Shell): Fiber<number> {
-  const cells = Object.entries(signals).map(
-    ([name, number]) => `${String(number).padStart(2)}) SIG${name}${number % 5 === 0 ? '\n' : '\t'}`,
+  const cells = signalNames.map(
+    (name, index) => `${String(index + 1).padStart(2)}) SIG${name}${(index + 1) % 5 === 0 ? '\n' : '\t'}`,
   );
   yield* shell.write(1, `${cells.join('')}\n`);
   return 0;
@@ -54,7 +55,7 @@ function* showTraps(shell: Shell, names: readonly string[]): Fiber<number> {
   for (const name of names.length === 0 ? trapNames : names) {
     const text = (shell.parentTraps ?? shell.traps).get(name);
     if (text !== undefined)
-      yield* shell.write(1, `trap -- ${singleQuoted(text)} ${name in signals ? 'SIG' : ''}${name}\n`);
+      yield* shell.write(1, `trap -- ${singleQuoted(text)} ${isSignal(name) ? 'SIG' : ''}${name}\n`);
   }
   return 0;
 }

@@ -1,10 +1,11 @@
 // `sleep` and `timeout`, in virtual time.
 
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import { signalNames } from '../../../simulation/model/signal.ts';
 import { parseInterval } from '../../../simulation/text/date.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { startShell } from '../../bash/lifecycle.ts';
-import { type Signal, signals, stopSignals, until } from '../../bash/processes.ts';
+import { type Signal, signalStatus, stopSignals, until } from '../../bash/processes.ts';
 import type { ShellProgram } from '../../bash/shell.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { type ToolCall, tool } from '../../bash/tools/tool.ts';
@@ -60,7 +61,7 @@ export function timePrograms({ session }: ProgramContext): readonly (readonly [s
       yield* waitForChild(kill);
       if (child.status !== undefined) return options.has('p') ? child.status : timedOut;
       child.kill('KILL');
-      return 128 + signals.KILL;
+      return signalStatus('KILL');
     } finally {
       shell.proc.adoptStatus(child);
       child.kill('KILL');
@@ -77,13 +78,7 @@ export function timePrograms({ session }: ProgramContext): readonly (readonly [s
 
 function signalOf(text: string): Signal {
   const name = text.toUpperCase().replace(/^SIG/, '');
-  const found = Object.entries(signals).find(
-    ([each, number]) => each === name || String(number) === name,
-  )?.[0];
-  if (found === undefined || !isSignal(found)) throw unsupported(`signal '${text}'`);
+  const found = signalNames.find((each, index) => each === name || String(index + 1) === name);
+  if (found === undefined || stopSignals.includes(found)) throw unsupported(`signal '${text}'`);
   return found;
-}
-
-function isSignal(name: string): name is Signal {
-  return name in signals && !stopSignals.includes(name);
 }
