@@ -1,6 +1,7 @@
 // Shell quoting.
 
 import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
+import { escapesOfControls } from '../../simulation/model/encoding/quote.ts';
 import { readEscapes } from '../../simulation/text/escapes.ts';
 
 /** A control character, or a byte that is not UTF-8. */
@@ -31,14 +32,8 @@ export function backslashed(text: string): string {
 }
 
 const names: ReadonlyMap<string, string> = new Map([
-  ['\x07', '\\a'],
-  ['\b', '\\b'],
+  ...escapesOfControls,
   ['\x1b', '\\E'],
-  ['\f', '\\f'],
-  ['\n', '\\n'],
-  ['\r', '\\r'],
-  ['\t', '\\t'],
-  ['\v', '\\v'],
   ['\\', '\\\\'],
   ["'", "\\'"],
 ]);

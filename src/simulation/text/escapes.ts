@@ -1,15 +1,11 @@
 // Backslash escapes, as echo and printf read them.
 
+import { controlEscapes } from '../model/encoding/quote.ts';
+
 const letters: ReadonlyMap<string, string> = new Map([
-  ['a', '\x07'],
-  ['b', '\b'],
+  ...controlEscapes,
   ['e', '\x1b'],
   ['E', '\x1b'],
-  ['f', '\f'],
-  ['n', '\n'],
-  ['r', '\r'],
-  ['t', '\t'],
-  ['v', '\v'],
   ['\\', '\\'],
   ["'", "'"],
   ['"', '"'],

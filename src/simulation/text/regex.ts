@@ -1,8 +1,9 @@
 // POSIX regular expressions with the GNU extensions, translated to those of JavaScript.
 
+import { controlEscapes } from '../model/encoding/quote.ts';
 import { ToolFailure, unsupported } from './failure.ts';
 import { Matcher } from './matcher/matcher.ts';
-import { controlEscapes, Scanner } from './text.ts';
+import { Scanner } from './text.ts';
 
 export interface Dialect {
   /** ERE instead of BRE. */

@@ -61,11 +61,6 @@ export function compare<T extends string | number | bigint>(a: T, b: T): number 
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** The characters that `\n`, `\t` and their like stand for. */
-export const controlEscapes: ReadonlyMap<string, string> = new Map(
-  Object.entries({ a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }),
-);
-
 /** A cursor for hand-written parsers. */
 export class Scanner {
   readonly text: string;

@@ -1,10 +1,11 @@
 // `tr`. Like the real one, it works on bytes.
 
 import { bytesOfText } from '../model/encoding/bytes.ts';
+import { controlEscapes } from '../model/encoding/quote.ts';
 import { ToolFailure } from './failure.ts';
 import type { Options } from './options.ts';
 import { characterClasses } from './regex.ts';
-import { controlEscapes, fromBytes, Scanner, toBytes } from './text.ts';
+import { fromBytes, Scanner, toBytes } from './text.ts';
 
 const allBytes = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code));
 

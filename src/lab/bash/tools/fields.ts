@@ -1,8 +1,9 @@
 // Tools that select, merge or align fields: `cut`, `paste`, `join`, `column`.
 
+import { controlEscapes } from '../../../simulation/model/encoding/quote.ts';
 import { cutterOf } from '../../../simulation/text/cut.ts';
 import { ToolFailure } from '../../../simulation/text/failure.ts';
-import { compare, controlEscapes, joinLines, splitLines } from '../../../simulation/text/text.ts';
+import { compare, joinLines, splitLines } from '../../../simulation/text/text.ts';
 import { forEachLine } from './line-reader.ts';
 import { type Tool, tool } from './tool.ts';
 

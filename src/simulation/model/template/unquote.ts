@@ -1,13 +1,9 @@
 // Reads Go's quoted strings, raw strings and character constants.
 
+import { controlEscapes } from '../encoding/quote.ts';
+
 const simple: ReadonlyMap<string, string> = new Map([
-  ['a', '\u0007'],
-  ['b', '\b'],
-  ['f', '\f'],
-  ['n', '\n'],
-  ['r', '\r'],
-  ['t', '\t'],
-  ['v', '\v'],
+  ...controlEscapes,
   ['\\', '\\'],
   ["'", "'"],
   ['"', '"'],

@@ -1,6 +1,7 @@
 // JSON values as jq reads, orders and prints them. Objects are Maps, which keep the order of all keys.
 
-import { compare, controlEscapes, Scanner } from '../../../../simulation/text/text.ts';
+import { controlEscapes } from '../../../../simulation/model/encoding/quote.ts';
+import { compare, Scanner } from '../../../../simulation/text/text.ts';
 
 export type Json = null | boolean | number | string | JsonArray | JsonObject;
 export type JsonArray = readonly Json[];
