@@ -95,3 +95,6 @@ export function cleanPath(path: string): string {
 
 /** The label of anonymous volumes. */
 export const anonymousLabel = 'com.docker.volume.anonymous';
+
+/** The propagation modes of a bind mount. */
+export const propagations = ['private', 'rprivate', 'shared', 'rshared', 'slave', 'rslave'];

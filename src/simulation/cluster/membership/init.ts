@@ -23,7 +23,7 @@ import {
 import { isStoppedLocked, lockedError } from './lock.ts';
 import { awaitsRestart } from './restart.ts';
 
-const notInSwarm =
+export const notInSwarm =
   'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
 const notManager =
   "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.";

@@ -38,7 +38,7 @@ const maxRedial = 4 * second;
 /** How long the daemon blocks the client. The join then continues in the background (R-R123). */
 const joinTimeout = 20 * second;
 
-const timeoutMessage =
+export const joinTimeoutMessage =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 
 export function beginJoin(
@@ -360,5 +360,5 @@ export function refuseConnection(
 /** Reports the timeout to the client. The join continues. */
 export function joinTimedOut(context: NodeContext, memory: NodeMemory, command: number): void {
   if (memory.joining?.command !== command) return;
-  answerError(context, command, { code: 'Unavailable', message: timeoutMessage });
+  answerError(context, command, { code: 'Unavailable', message: joinTimeoutMessage });
 }

@@ -66,3 +66,11 @@ export const logFlags: readonly Flag[] = [
   },
   { name: 'timestamps', shorthand: 't', kind: bool, usage: 'Show timestamps' },
 ];
+
+/** `--platform` of commands that may pull an image. */
+export const platformFlag: Flag = {
+  name: 'platform',
+  kind: string,
+  usage: 'Set platform if server is multi-platform capable',
+  version: '1.32',
+};

@@ -5,7 +5,8 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { canonicalImage, type ImageReference, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { call, parseResponse } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
-import { bool, string } from '../command-line/flag.ts';
+import { platformFlag } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
 import { registryAuth } from '../service/auth.ts';
@@ -30,12 +31,7 @@ export const imagePull: Command = {
       usage: 'Skip image verification',
       defaultValue: 'true',
     },
-    {
-      name: 'platform',
-      kind: string,
-      usage: 'Set platform if server is multi-platform capable',
-      version: '1.32',
-    },
+    platformFlag,
     { name: 'quiet', shorthand: 'q', kind: bool, usage: 'Suppress verbose output' },
   ],
   run,

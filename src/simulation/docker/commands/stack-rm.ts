@@ -4,6 +4,7 @@ import type { Config, Network, Secret, Service, Task } from '../../engine/api.ts
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { isOlder } from '../../model/engine-versions.ts';
+import { isTerminal, TaskState, taskStateName } from '../../model/state.ts';
 import { type ApiClient, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
@@ -113,15 +114,9 @@ export function* removeAll(
   return succeeded;
 }
 
-/** Terminal task states. */
-const terminalStates: ReadonlySet<string> = new Set([
-  'complete',
-  'shutdown',
-  'failed',
-  'rejected',
-  'remove',
-  'orphaned',
-]);
+const terminalStates: ReadonlySet<string> = new Set(
+  Object.values(TaskState).filter(isTerminal).map(taskStateName),
+);
 
 /** The exit code after Ctrl-C: 128 + SIGINT. */
 const interruptedCode = 130;

@@ -1,17 +1,9 @@
 // Parses the short volume syntax, `[SOURCE:]TARGET[:OPTIONS]`, to the long form.
 
+import { propagations } from '../../model/volume-options.ts';
 import type { Mapping, Value } from './value.ts';
 
 export type Mount = { readonly value: Mapping } | { readonly problem: string };
-
-const propagations: ReadonlySet<string> = new Set([
-  'rprivate',
-  'private',
-  'rshared',
-  'shared',
-  'rslave',
-  'slave',
-]);
 
 export function readMount(spec: string): Mount {
   if (spec === '') return { problem: 'invalid empty volume spec' };
@@ -53,7 +45,7 @@ function readOptions(section: string, mount: Map<string, Value>): void {
   for (const option of section.split(',')) {
     if (option === 'ro' || option === 'rw') mount.set('read_only', option === 'ro');
     else if (option === 'nocopy') mount.set('volume', new Map([['nocopy', true]]));
-    else if (propagations.has(option)) mount.set('bind', new Map([['propagation', option]]));
+    else if (propagations.includes(option)) mount.set('bind', new Map([['propagation', option]]));
     // Others are ignored.
   }
 }

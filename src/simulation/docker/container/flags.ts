@@ -3,6 +3,7 @@
 import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { splitPair } from '../../model/labels.ts';
+import { platformFlag } from '../command-line/common-flags.ts';
 import { bool, duration, type Flag, type FlagType, int, labels, list, string } from '../command-line/flag.ts';
 import {
   bytes,
@@ -124,12 +125,7 @@ export const containerFlags: readonly Flag[] = [
   { name: 'no-healthcheck', kind: bool, usage: 'Disable any container-specified HEALTHCHECK' },
   { name: 'oom-score-adj', kind: int, usage: "Tune host's OOM preferences (-1000 to 1000)" },
   { name: 'pids-limit', kind: int, usage: 'Tune container pids limit (set -1 for unlimited)' },
-  {
-    name: 'platform',
-    kind: string,
-    usage: 'Set platform if server is multi-platform capable',
-    version: '1.32',
-  },
+  platformFlag,
   { name: 'privileged', kind: bool, usage: 'Give extended privileges to this container' },
   { name: 'publish', shorthand: 'p', kind: list, usage: "Publish a container's port(s) to the host" },
   { name: 'publish-all', shorthand: 'P', kind: bool, usage: 'Publish all exposed ports to random ports' },

@@ -5,6 +5,7 @@ import { invalidMountError } from '../../agent/mounts.ts';
 import { quote } from '../../model/encoding/quote.ts';
 import { attempt } from '../../model/failure.ts';
 import type { Mount } from '../../model/spec.ts';
+import { propagations } from '../../model/volume-options.ts';
 import { absolute } from '../../text/path.ts';
 import type * as api from '../api.ts';
 import { notSimulatedOption, RequestFailure } from '../failure.ts';
@@ -13,7 +14,6 @@ import { fromMount } from '../wire/container-spec.ts';
 import { findContainer } from './local-containers.ts';
 import type { AdjustedRequest } from './request-versions.ts';
 
-const propagations = ['private', 'rprivate', 'shared', 'rshared', 'slave', 'rslave'];
 /** A mode has at most one word of each group. */
 const modeGroups = [
   ['ro', 'rw'],

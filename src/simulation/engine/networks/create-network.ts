@@ -9,6 +9,7 @@ import {
   withSubnets,
 } from '../../agent/network/local-network.ts';
 import { takenSubnets } from '../../agent/network/task-networks.ts';
+import { notInSwarm } from '../../cluster/membership/init.ts';
 import { hexOf } from '../../model/encoding/hex.ts';
 import { formatIp, parseIp } from '../../model/networking/ip.ts';
 import type { IpamConfig } from '../api/network.ts';
@@ -42,10 +43,7 @@ export function* createNetwork(
   }
   const { manager, agent, localNetworks } = volatileStateOf(engine);
   if (body.Driver === 'overlay' && manager === undefined) {
-    throw new RequestFailure(
-      403,
-      'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.',
-    );
+    throw new RequestFailure(403, notInSwarm);
   }
   checkIpamConfig(body);
   if (body.Name.trim() === '') throw new RequestFailure(400, 'invalid name: name is empty');

@@ -1,7 +1,9 @@
 // The routes that init, join, leave, update, unlock and inspect the swarm.
 
 import { machineNamed } from '../../cluster/machine-named.ts';
+import { alreadyInSwarm } from '../../cluster/membership/identity.ts';
 import { notManagerError, notManagerNode } from '../../cluster/membership/init.ts';
+import { joinTimeoutMessage } from '../../cluster/membership/join.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
 import {
@@ -63,15 +65,11 @@ const joinWait = 20 * second;
 const clusterAttempts = 10;
 const clusterRetryDelay = 200 * millisecond;
 
-const alreadyInSwarm =
-  'This node is already part of a swarm. Use "docker swarm leave" to leave this swarm and join another one.';
-const joinTimeoutMessage =
-  'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 const notInSwarm = 'This node is not part of a swarm';
 
 function requireNoSwarm(engine: Engine): void {
   const { state } = swarmState(volatileStateOf(engine));
-  if (state !== 'inactive') throw new RequestFailure(503, alreadyInSwarm);
+  if (state !== 'inactive') throw new RequestFailure(503, alreadyInSwarm.message);
 }
 
 function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {

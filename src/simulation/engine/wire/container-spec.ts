@@ -1,6 +1,7 @@
 // Converts container specs between the model and the API.
 
 import type { ContainerSpec, FileReference, HealthCheck, Mount, Settings } from '../../model/spec.ts';
+import { propagations } from '../../model/volume-options.ts';
 import { containerSpec } from '../api/container-spec.ts';
 import type * as api from '../api.ts';
 import { invalid } from '../failure.ts';
@@ -177,7 +178,6 @@ function checkCredentialSpec({ Config, File, Registry }: api.CredentialSpec): vo
 }
 
 const mountTypes: readonly Mount['type'][] = ['bind', 'volume', 'tmpfs', 'npipe', 'cluster'];
-const propagations: readonly string[] = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 
 /** Of the bind options, the daemon passes only these two to SwarmKit (daemon/cluster/convert/container.go). */
 function fromServiceMount(mount: api.Mount): Mount {
