@@ -1,6 +1,7 @@
 // The build context of `docker build`: finds its Dockerfile, and hashes the files that `.dockerignore` leaves.
 
 import { hexOf } from '../model/encoding/hex.ts';
+import { attempt } from '../model/failure.ts';
 import { Matcher } from '../text/matcher/matcher.ts';
 import { CommandFailure } from './failure.ts';
 import { type DockerHost, FileError, type FolderEntry, omit } from './process.ts';
@@ -56,12 +57,7 @@ function absolute({ cwd }: DockerHost, path: string): string {
 }
 
 function tryRead(host: DockerHost, path: string): string | undefined {
-  try {
-    return host.readFile(path);
-  } catch (error) {
-    if (error instanceof FileError) return undefined;
-    throw error;
-  }
+  return attempt(FileError, () => host.readFile(path));
 }
 
 function readDockerfile(host: DockerHost, context: string, file: string): string {

@@ -4,6 +4,7 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Release } from '../model/engine-versions.ts';
 import { ParseFailure } from '../model/failure.ts';
+import { splitAt } from '../model/labels.ts';
 import type { ErrorResponse } from './api.ts';
 import { deployRace } from './deploy-race.ts';
 import { parseQuery, unescapePart } from './encoding/query.ts';
@@ -68,11 +69,6 @@ function* dispatch(engine: Engine, request: Request, release: Release): Fiber<Re
   const call: RouteCall = { request, query: parseQuery(search), params: found.params, version };
   const reply = found.route.handle(engine, call);
   return 'next' in reply ? yield* reply : reply;
-}
-
-function splitAt(text: string, separator: string): readonly [before: string, after: string] {
-  const at = text.indexOf(separator);
-  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
 function headersOf({ type, headers }: Reply, { version, api }: Release): Headers {

@@ -34,6 +34,11 @@ export function removeLabel(labels: Labels, key: string): Labels {
 
 /** Splits `key=value` at the first `=`. Without one, the value is empty. */
 export function splitPair(text: string): readonly [key: string, value: string] {
-  const at = text.indexOf('=');
+  return splitAt(text, '=');
+}
+
+/** Splits at the first occurrence of a character. Without one, the second part is empty. */
+export function splitAt(text: string, separator: string): readonly [before: string, after: string] {
+  const at = text.indexOf(separator);
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }

@@ -102,9 +102,9 @@ function isRecord(data: object): data is Readonly<Record<string, unknown>> {
   return !(Array.isArray(data) || data instanceof Map || data instanceof Set);
 }
 
-/** FNV-1a over UTF-16 code units. */
-export function hashText(text: string): number {
-  let hash = 0x811c9dc5 | 0;
+/** FNV-1a over UTF-16 code units. @param initial the hash of a preceding text, to continue it */
+export function hashText(text: string, initial = 0x811c9dc5 | 0): number {
+  let hash = initial;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash;
 }

@@ -98,6 +98,6 @@ function printAny(value: Value): Value {
   return isMapping(value) ? mapSorted(value, printAny) : value;
 }
 
-function mapSorted<T>(mapping: ReadonlyMap<string, T>, print: (item: T) => Value): Mapping {
+export function mapSorted<T>(mapping: ReadonlyMap<string, T>, print: (item: T) => Value): Mapping {
   return new Map([...mapping].sort(([a], [b]) => compareKeys(a, b)).map(([key, item]) => [key, print(item)]));
 }

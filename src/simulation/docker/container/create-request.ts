@@ -6,7 +6,7 @@ import type { TypeOf } from '../../engine/api/schema.ts';
 import type { ContainerEndpoint, HealthConfig, HostConfig } from '../../engine/api.ts';
 import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { splitPair } from '../../model/labels.ts';
+import { splitAt, splitPair } from '../../model/labels.ts';
 import { absolute } from '../../text/path.ts';
 import type { Invocation } from '../command-line/command.ts';
 import type { Flags } from '../command-line/flags.ts';
@@ -107,7 +107,7 @@ function hostSettings(flags: Flags, host: DockerHost): HostConfig {
     Privileged: flags.on('privileged'),
     PublishAllPorts: flags.on('publish-all'),
     ReadonlyRootfs: flags.on('read-only'),
-    Tmpfs: flags.ifGiven('tmpfs', (name) => sortedMap(flags.list(name).map(splitAtColon))),
+    Tmpfs: flags.ifGiven('tmpfs', (name) => sortedMap(flags.list(name).map((text) => splitAt(text, ':')))),
     ShmSize: size('shm-size'),
     Sysctls: flags.ifGiven('sysctl', (name) => sortedMap(flags.list(name).map(splitPair))),
     CpuShares: flags.integer('cpu-shares'),
@@ -140,7 +140,7 @@ function parseVolumes(
   for (const text of new Set(given)) {
     const mount = readMount(text);
     if ('problem' in mount) throw new ParseFailure(mount.problem);
-    const [source, rest] = splitAtColon(text);
+    const [source, rest] = splitAt(text, ':');
     if (!mount.value.has('source')) anonymous.push(text);
     else binds.push(source.startsWith('.') ? `${absolute(source, cwd)}:${rest}` : text);
   }
@@ -149,7 +149,7 @@ function parseVolumes(
 
 /** `on-failure:3`. The engine validates the name. */
 export function parseRestartPolicy(text: string): HostConfig['RestartPolicy'] {
-  const [name, count] = splitAtColon(text);
+  const [name, count] = splitAt(text, ':');
   if (text.startsWith(':'))
     throw new ParseFailure('invalid restart policy format: no policy provided before colon');
   if (!/^(?:[+-]?\d{1,15})?$/.test(count)) {
@@ -190,11 +190,6 @@ function healthcheck(flags: Flags): HealthConfig | undefined {
 function capabilities(names: readonly string[]): readonly string[] | null {
   const full = names.map((name) => name.toUpperCase().replace(/^(?!ALL$|CAP_)/, 'CAP_'));
   return orNull([...new Set(full)].sort(compareText));
-}
-
-function splitAtColon(text: string): readonly [before: string, after: string] {
-  const at = text.indexOf(':');
-  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
 /** Go encodes a set as an object whose values are empty. */

@@ -15,6 +15,7 @@ import type { DockerHost } from '../process.ts';
 import { pollActiveNodes } from '../swarm/nodes.ts';
 import { checkService, checkTasks, initialConvergenceState, type PollResult } from './convergence.ts';
 import { findService } from './find.ts';
+import type { TaskSnapshot } from './task-progress.ts';
 
 const pollInterval = 200 * millisecond;
 /** Older API versions do not report update progress. */
@@ -100,11 +101,7 @@ export function* waitOnService(
   }
 }
 
-interface TaskListing {
-  readonly tasks: readonly Task[];
-  /** Nodes that are not down. */
-  readonly activeNodes: ReadonlySet<string>;
-}
+type TaskListing = Omit<TaskSnapshot, 'rollingBack'>;
 
 function* fetchTasks(client: ApiClient, service: string): Fiber<readonly Task[]> {
   const filters = encodeFilters(

@@ -1,7 +1,7 @@
 // Applies the flags of `docker service update` to a container spec, for fields that need no engine lookup.
 
 import type { ContainerSpec, Mount } from '../../engine/api.ts';
-import { splitPair } from '../../model/labels.ts';
+import { splitAt, splitPair } from '../../model/labels.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
 import { compareText } from '../output/format.ts';
@@ -143,8 +143,6 @@ export function updateHosts(
 }
 
 function matchesEntry(entry: string, name: string, ip: string): boolean {
-  const at = entry.indexOf(':');
-  const host = at < 0 ? entry : entry.slice(0, at);
-  const address = at < 0 ? '' : entry.slice(at + 1);
+  const [host, address] = splitAt(entry, ':');
   return host === name && (address === '' || address === ip);
 }

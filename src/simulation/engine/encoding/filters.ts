@@ -1,7 +1,7 @@
 // Parses and matches the `filters` parameter of list requests (R-D6).
 
 import { ParseFailure } from '../../model/failure.ts';
-import { makeLabels } from '../../model/labels.ts';
+import { makeLabels, splitPair } from '../../model/labels.ts';
 import type { Labels } from '../../model/spec.ts';
 import { RequestFailure } from '../failure.ts';
 import { parseJson } from './parse.ts';
@@ -99,12 +99,7 @@ export function booleanFilter(filters: Filters, key: string, fallback: boolean):
  * the label to exist.
  */
 export function matchesLabels(filters: Filters, key: string, labels: Labels): boolean {
-  const wanted = makeLabels(
-    valuesFor(filters, key).map((value) => {
-      const [name, content] = splitLabel(value);
-      return [name, content ?? ''] as const;
-    }),
-  );
+  const wanted = makeLabels(valuesFor(filters, key).map(splitPair));
   return wanted.every(([name, value]) =>
     labels.some(([present, content]) => present === name && (value === '' || content === value)),
   );
@@ -114,8 +109,8 @@ export function matchesLabels(filters: Filters, key: string, labels: Labels): bo
 export function hasLabels(filters: Filters, key: string, labels: Readonly<Record<string, string>>): boolean {
   const present = new Map(Object.entries(labels));
   return valuesFor(filters, key).every((value) => {
-    const [name, content] = splitLabel(value);
-    return present.has(name) && (content === undefined || present.get(name) === content);
+    const [name, content] = splitPair(value);
+    return present.has(name) && (!value.includes('=') || present.get(name) === content);
   });
 }
 
@@ -124,11 +119,6 @@ export function isPrunedByLabels(filters: Filters, labels: Readonly<Record<strin
   return (
     hasLabels(filters, 'label', labels) && !(filters.has('label!') && hasLabels(filters, 'label!', labels))
   );
-}
-
-function splitLabel(text: string): readonly [name: string, value: string | undefined] {
-  const equals = text.indexOf('=');
-  return equals < 0 ? [text, undefined] : [text.slice(0, equals), text.slice(equals + 1)];
 }
 
 /**

@@ -1,10 +1,11 @@
 // The routes that create, inspect, list, update, roll back and remove services. Checks run in the daemon's
 // order (R-D5).
 
+import { groupTasks } from '../../manager/orchestrator/slot.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { equalData } from '../../model/equal.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
-import type { Network, Service, Task } from '../../model/objects.ts';
+import type { Network, Service } from '../../model/objects.ts';
 import type { ServiceSpec } from '../../model/spec.ts';
 import { slice } from '../api/schema.ts';
 import { serviceSpec, service as serviceType } from '../api/service.ts';
@@ -57,7 +58,7 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
       slice(serviceType),
       found.map((each) => toService(each, engine.view)),
     );
-  const tasks = byService(task);
+  const tasks = groupTasks(task, ({ serviceId }) => serviceId);
   return typedJson(
     slice(serviceType),
     found.map((each) => ({
@@ -76,16 +77,6 @@ function matches(service: Service, filters: Filters): boolean {
     matchesExactly(filters, 'mode', spec.mode.kind) &&
     matchesExactly(filters, 'runtime', 'container')
   );
-}
-
-function byService(tasks: readonly Task[]): ReadonlyMap<string, Task[]> {
-  const found = new Map<string, Task[]>();
-  for (const task of tasks) {
-    const others = found.get(task.serviceId);
-    if (others === undefined) found.set(task.serviceId, [task]);
-    else others.push(task);
-  }
-  return found;
 }
 
 function* inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {

@@ -1,5 +1,7 @@
 // Hexadecimal hashes of strings, for image digests and the IDs of a machine's local objects.
 
+import { hashText } from '../../sim/digest.ts';
+
 const bytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** Four digits for the low 16 bits of a number. */
@@ -11,15 +13,8 @@ export function hex16(value: number): string {
 export function hexOf(text: string, length: number): string {
   let digits = '';
   for (let part = 0; digits.length < length; part++) {
-    const hash = fnv1a(text, fnv1a(`${part}/`, 0x811c9dc5));
+    const hash = hashText(text, hashText(`${part}/`));
     digits += hex16(hash >>> 16) + hex16(hash);
   }
   return digits;
-}
-
-/** Continues a 32-bit FNV-1a hash with a text's UTF-16 code units. */
-function fnv1a(text: string, initial: number): number {
-  let hash = initial | 0;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash;
 }

@@ -1,5 +1,6 @@
 // Prints a project as `docker compose config` does.
 
+import { mapSorted } from '../print.ts';
 import { type FieldType, isZero, type Shape } from '../shape.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../value.ts';
 import { compareKeys, emitYaml } from '../yaml/emit.ts';
@@ -36,9 +37,7 @@ function ordered(value: Value, type: FieldType | undefined): Value {
 }
 
 function orderedMap(map: Mapping, values: FieldType | undefined): Mapping {
-  return new Map(
-    [...map].sort(([a], [b]) => compareKeys(a, b)).map(([key, item]) => [key, ordered(item, values)]),
-  );
+  return mapSorted(map, (item) => ordered(item, values));
 }
 
 function orderedPart(part: Mapping, shape: Shape): Mapping {
