@@ -76,7 +76,8 @@ function* locateAndRun(shell: Shell, name: string, args: readonly string[]): Fib
   );
 }
 
-function callOf(shell: Shell, args: readonly string[], env = shell.variables.exported): Call {
+function callOf(shell: Shell, args: readonly string[]): Call {
+  const env = shell.variables.exported;
   const input = shell.descriptors.get(0);
   const output = (descriptor: number): Output => {
     const stream = shell.descriptors.get(descriptor);

@@ -17,7 +17,6 @@ export interface Command {
   readonly long?: string;
   /** The "Aliases" line of help: `docker node ls, docker node list`. */
   readonly aliasesHelp?: string;
-  readonly examples?: string;
   /** The allowed number of arguments. Default: any number. */
   readonly arity?: Arity;
   readonly flags?: readonly Flag[];

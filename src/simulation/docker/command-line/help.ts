@@ -46,7 +46,6 @@ function commandHelp(path: string, command: Command, abilities: DaemonFeatures, 
     : usageLine(path, command);
   const blocks = [`Usage:  ${usage}`, (command.long ?? command.short).trim()];
   if (command.aliasesHelp !== undefined) blocks.push(`Aliases:\n  ${command.aliasesHelp}`);
-  if (command.examples !== undefined) blocks.push(`Examples:\n${command.examples}`);
   if (options.length > 0) blocks.push(`Options:\n${flagUsages(options, given)}`);
   blocks.push(...commandBlocks(command, abilities));
   if (groups) blocks.push(`Run '${path} COMMAND --help' for more information on a command.`);

@@ -48,8 +48,6 @@ interface ObjectKind {
   readonly schema?: Schema<unknown>;
   /** Looked up only on managers, unless `--type` selects it. */
   readonly managerOnly?: true;
-  /** The client decodes and re-encodes the response. */
-  readonly typed?: true;
 }
 
 /** In docker's lookup order. */

@@ -72,10 +72,9 @@ export function* pullImage(
 
 /** A pull or push message. Transfer progress, which docker shows only on a terminal, is omitted. */
 interface Progress extends PullProgress {
-  readonly progress?: string;
   /** A result for programs. */
   readonly aux?: unknown;
-  readonly progressDetail?: { readonly current?: number; readonly total?: number };
+  readonly progressDetail?: { readonly current?: number };
 }
 
 /** @throws CommandFailure if the message reports an error */
