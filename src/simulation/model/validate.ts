@@ -124,6 +124,7 @@ function validateTaskSpec(spec: TaskSpec): void {
 
 /** Limits are checked before reservations. A reservation above its limit is accepted (R-G2). */
 function validateResources({ nanoCpus, memoryBytes }: Resources): void {
+  // The message has the CPUs in Go's `%g` format (R-G2).
   check(
     nanoCpus === 0 || nanoCpus >= minNanoCpus,
     `invalid cpu value ${formatFloat(nanoCpus / 1e9)}: Must be at least 0.001`,
