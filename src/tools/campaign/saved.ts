@@ -25,6 +25,7 @@ import {
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import { type SavedRace, savedRaces } from '../../simulation/model/races.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { CheckedRun } from '../run/check-test.ts';
@@ -217,10 +218,5 @@ function runsOn({ world }: Swarm, machine: string, service: string): boolean {
 
 /** Undefined for a failure of the workload, and for a condition in TypeScript. */
 function propertyOf(text: string): Property | undefined {
-  try {
-    return parseProperty(text);
-  } catch (error) {
-    if (error instanceof ScenarioFailure) return undefined;
-    throw error;
-  }
+  return attempt(ScenarioFailure, () => parseProperty(text));
 }

@@ -11,6 +11,7 @@ import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isFault } from '../../simulation/faults/records.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { WorldError } from '../../simulation/sim/world.ts';
 
@@ -40,13 +41,9 @@ export function needlessFaults(
   const textsOf = (all: readonly Cause[]) => all.map((cause) => causeText(cause));
   const isSameWithout = (faults: readonly TimedFault[]): boolean => {
     const omitted = faults.map(({ fault }) => fault);
-    try {
-      return equalData(textsOf(causesIn(replayWithout(world, omitted, time), names)), textsOf(causes));
-    } catch (error) {
-      // A later input may need an omitted fault, as a wipe needs a crash.
-      if (error instanceof WorldError) return false;
-      throw error;
-    }
+    // A later input may need an omitted fault, as a wipe needs a crash.
+    const texts = attempt(WorldError, () => textsOf(causesIn(replayWithout(world, omitted, time), names)));
+    return texts !== undefined && equalData(texts, textsOf(causes));
   };
   const faults = world.journal.flatMap(({ at, input }) =>
     at <= time && input.kind === 'fault' && isFault(input.fault) ? { at, fault: input.fault } : [],

@@ -3,6 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Condition } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import type { Sentence } from './catalogue/sentence.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
 import type { Language } from './lesson.ts';
@@ -28,12 +29,7 @@ export function goalText(command: string, language: Language): Sentence {
 /** The condition of a `lab expect` command, with or without `--not`. */
 export function conditionOf(command: string): Condition | undefined {
   const words = expectation.exec(command)?.[3];
-  try {
-    return words === undefined ? undefined : parseCondition([words]);
-  } catch (error) {
-    if (error instanceof ScenarioFailure) return undefined;
-    throw error;
-  }
+  return words === undefined ? undefined : attempt(ScenarioFailure, () => parseCondition([words]));
 }
 
 function ofExpectation(command: string, t: Texts): Sentence | undefined {

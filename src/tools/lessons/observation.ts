@@ -6,6 +6,7 @@ import { nearestWord } from '../../lab/base/validate.ts';
 import { type Condition, nodeOf, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
 import type { Language } from './lesson.ts';
 
@@ -15,7 +16,7 @@ export type Observation = Readonly<Record<Language, string>>;
 export function observationIn(session: Session): Observation | 'malformed' | undefined {
   if (session.unmetExpectation === undefined) return undefined;
   const { words, found, isNegated } = session.unmetExpectation;
-  const condition = tryParse(words);
+  const condition = attempt(ScenarioFailure, () => parseCondition(words));
   if (condition === undefined) return 'malformed';
   const missing = missingName(condition, session);
   if (missing !== undefined) return missing;
@@ -27,15 +28,6 @@ export function observationIn(session: Session): Observation | 'malformed' | und
 
 function inEachLanguage(text: (t: LessonTexts) => string): Observation {
   return { en: text(lessonTexts.en), zh: text(lessonTexts.zh) };
-}
-
-function tryParse(words: readonly string[]): Condition | undefined {
-  try {
-    return parseCondition(words);
-  } catch (error) {
-    if (error instanceof ScenarioFailure) return undefined;
-    throw error;
-  }
 }
 
 /** A name at the start keeps its case. */

@@ -8,6 +8,7 @@ import { explanationText } from '../../lab/explain/text.ts';
 import { storyText } from '../../lab/observe/story/story-text.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import type { WholeOutage } from '../diagnosis/outage.ts';
 
 const maxEvents = 12;
@@ -39,14 +40,9 @@ export function section(heading: string, text: string): string {
 }
 
 function explained(world: SwarmWorld, subject: string): string | undefined {
-  try {
-    return escapeControls(explanationText(explain(world, subject)));
-  } catch (error) {
-    // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
-    // explanation.
-    if (error instanceof Error) return undefined;
-    throw error;
-  }
+  // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
+  // explanation.
+  return attempt(Error, () => escapeControls(explanationText(explain(world, subject))));
 }
 
 function indented(text: string): string {

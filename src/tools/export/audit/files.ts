@@ -3,6 +3,7 @@
 import { decodeFile } from '../../../lab/base/file-text.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { FileSystemError, type FileTree } from '../../../lab/bash/files.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
 import { type Context, onMachine, Unsafe } from './context.ts';
 import {
   anyName,
@@ -59,15 +60,12 @@ export class ScratchFiles {
     if (path === undefined || !isWithin(scratchFolder, path) || wildcard.test(path)) return undefined;
     const written = this.#writesTo(path);
     if (written.includes(undefined) || this.#kindOf(path) === 'folder') return undefined;
-    try {
+    return attempt(FileSystemError, () => {
       const text = this.#kindOf(path) && this.#originals.read(original(path));
       if (isWithin(startFolder, path)) this.checked.set(relative(path), text);
       this.include(path);
       return [text && decodeFile(text), ...written].flatMap((each) => each || []);
-    } catch (error) {
-      if (error instanceof FileSystemError) return undefined;
-      throw error;
-    }
+    });
   }
 
   /** Notes that a text of `textsOf` is run. The real bash has to read it as swarmlab's does. @throws Unsafe */
