@@ -67,7 +67,7 @@ function* fewerLines(plan: Plan): Generator<Plan, void, void> {
   for (let size = Math.ceil(lines.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let end = lines.length; end > 0; end -= size) {
       const start = Math.max(0, end - size);
-      yield { ...plan, lines: [...lines.slice(0, start), ...lines.slice(end)] };
+      yield { ...plan, lines: lines.toSpliced(start, end - start) };
     }
   }
 }
@@ -160,15 +160,8 @@ function* fewerWords(plan: Plan): Generator<Plan, void, void> {
       // Without it the command would wait, and later lines would seem to depend on that.
       if (/^(?:-d|--detach)$/.test(words[word] ?? '')) continue;
       const isOption = words[word]?.startsWith('-') === true && words[word + 1]?.startsWith('-') === false;
-      if (isOption)
-        yield withLine(plan, i, {
-          ...line,
-          type: [...words.slice(0, word), ...words.slice(word + 2)].join(' '),
-        });
-      yield withLine(plan, i, {
-        ...line,
-        type: [...words.slice(0, word), ...words.slice(word + 1)].join(' '),
-      });
+      if (isOption) yield withLine(plan, i, { ...line, type: words.toSpliced(word, 2).join(' ') });
+      yield withLine(plan, i, { ...line, type: words.toSpliced(word, 1).join(' ') });
     }
   }
 }
@@ -233,5 +226,5 @@ function* plainTimes(plan: Plan): Generator<Plan, void, void> {
 }
 
 function withLine(plan: Plan, i: number, line: PlanLine): Plan {
-  return { ...plan, lines: plan.lines.map((each, j) => (j === i ? line : each)) };
+  return { ...plan, lines: plan.lines.with(i, line) };
 }

@@ -2,6 +2,7 @@
 // interleaved in one file, so the evidence is the summary lines: each says which runs its shard was to make, and
 // into how many shards the sweep is split.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import type { Gap } from './gaps.ts';
 import type { RunOutcome } from './outcome.ts';
 import { type Shard, type ShardRecord, seedsIn, seedsOfShard, seedsText, shardName } from './shard.ts';
@@ -83,15 +84,8 @@ interface Summary extends ShardRecord {
 
 /** Groups the summary lines of runs that split the same seeds into the same number of shards. */
 function groupBySplit(lines: readonly SummaryLine[]): readonly (readonly Summary[])[] {
-  const groups = new Map<string, Summary[]>();
-  for (const { seeds, run } of lines) {
-    if (run === undefined) continue;
-    const key = JSON.stringify([run.requested, run.shard.of]);
-    const group = groups.get(key) ?? [];
-    groups.set(key, group);
-    group.push({ ...run, seeds });
-  }
-  return [...groups.values()];
+  const summaries = lines.flatMap(({ seeds, run }) => (run === undefined ? [] : { ...run, seeds }));
+  return groupsOf(summaries, ({ requested, shard }) => [requested, shard.of]);
 }
 
 interface ShardState {

@@ -2,11 +2,10 @@
 // version of its stack, so that version is removed from the description of the swarm.
 
 import type { ApiObject, ClusterRequest, SwarmContent } from '../../../lab/setup/cluster.ts';
+import { namespaceLabel } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { objectsOf } from '../cluster/externals.ts';
 import { openStack, type StackFile } from './stack-file.ts';
-
-const stackLabel = 'com.docker.stack.namespace';
 
 /** Returns the file under the name of its deployed stack, and the swarm without that stack's services. */
 export function inSwarm(
@@ -68,6 +67,6 @@ function remainingSecretsAndConfigs(
 }
 
 function stackOf({ Labels }: ApiObject): string | undefined {
-  const stack = isRecord(Labels) ? Labels[stackLabel] : undefined;
+  const stack = isRecord(Labels) ? Labels[namespaceLabel] : undefined;
   return typeof stack === 'string' ? stack : undefined;
 }

@@ -5,6 +5,7 @@ import type { Change } from '../../../lab/fixes/change.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { isMapping, isSequence, type Value } from '../../../simulation/docker/compose/value.ts';
+import { splitPair } from '../../../simulation/model/labels.ts';
 import { virtualIpLabel } from '../../../simulation/model/proxy/traefik-1.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { definitionsOf } from '../../project/load/written.ts';
@@ -142,8 +143,5 @@ function written({ service, stack }: FixContext, key: string, parent?: string): 
 
 function pairsIn(labels: Value | undefined): readonly (readonly [string, string])[] {
   if (isMapping(labels)) return [...labels].map(([key, value]) => [key, String(value ?? '')]);
-  return (isSequence(labels) ? labels : []).map((label) => {
-    const [key = '', value = ''] = String(label).split(/=(.*)/s);
-    return [key, value];
-  });
+  return (isSequence(labels) ? labels : []).map((label) => splitPair(String(label)));
 }
