@@ -9,7 +9,7 @@ export type TaskEntry = Extract<Entry, { readonly what: 'task' }>;
 
 type Kinds = readonly SwarmEvent['what'][];
 
-const faults: Kinds = [
+export const faults: Kinds = [
   'power-lost',
   'power-back',
   'daemon-stopped',

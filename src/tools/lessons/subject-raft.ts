@@ -1,22 +1,14 @@
 // The states of the subjects `vote` and `entry`.
 
-import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
+import type { SwarmEvent } from '../../lab/observe/timeline/swarm-event.ts';
 import type { LogCopy, SplitVote, ViewModel } from '../../lab/observe/view-model/view-model.ts';
 import type { VoteRefusal } from '../../simulation/manager/context.ts';
 
 /** What a picture of the present does not show. `at` is virtual time, in microseconds. */
-export type RaftEvent = { readonly at: number } & (
-  | { readonly what: 'no-leader' }
-  | { readonly what: 'asks' | 'leads'; readonly machine: string; readonly term: number }
-  | {
-      readonly what: 'refused';
-      readonly machine: string;
-      readonly candidate: string;
-      readonly term: number;
-      readonly refusal: VoteRefusal;
-    }
-  | ({ readonly what: 'discarded'; readonly machine: string; readonly leader: string } & DiscardedEntries)
-);
+export type RaftEvent = Extract<
+  SwarmEvent,
+  { readonly what: 'no-leader' | 'asks' | 'leads' | 'refused' | 'discarded' }
+>;
 
 /** One manager's attempt to lead one term. */
 export interface Candidacy {

@@ -9,6 +9,7 @@ import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { compareStrings } from '../../../lab/base/wording.ts';
 import { isInProgress } from '../../../lab/observe/view-model/update-view.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
+import { faults } from '../entries.ts';
 import { isEntryEvent, isTaskEvent, type StepEvent } from './step.ts';
 
 type Kinds = readonly StepEvent['what'][];
@@ -16,16 +17,8 @@ type Kinds = readonly StepEvent['what'][];
 /** With its caption at the start and the end, a chapter has at most 16 steps. */
 export const maxGroups = 14;
 
-export const faults: Kinds = [
-  'power-lost',
-  'power-back',
-  'daemon-stopped',
-  'daemon-started',
-  'cut-off',
-  'healed',
-  'fault',
-];
-const faultEffects: Kinds = [
+const faultsAndEffects: Kinds = [
+  ...faults,
   'higher-term',
   'steps-down',
   'no-leader',
@@ -112,7 +105,7 @@ function isRemarkable(event: StepEvent): boolean {
 /** Events of one kind can share a step. */
 function kindOf(event: StepEvent): string {
   const { what } = event;
-  if (faults.includes(what) || faultEffects.includes(what)) return 'fault';
+  if (faultsAndEffects.includes(what)) return 'fault';
   if (what === 'timeout' || what === 'leads' || what === 'result') return JSON.stringify(event);
   const isAnyService = [
     'checking',

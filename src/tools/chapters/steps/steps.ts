@@ -4,14 +4,15 @@ import type { Group } from '../../../lab/base/groups.ts';
 import { compareStrings } from '../../../lab/base/wording.ts';
 import type { Chapter } from '../../../lab/session/plan/narration.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { faults } from '../entries.ts';
 import { chosenGroups, exampleEntries, progressOf } from './choice.ts';
 import { type Write, withCommands } from './commands.ts';
-import { faults, lastOf, merge } from './merge.ts';
+import { lastOf, merge } from './merge.ts';
 import { type EntryEvent, isEntryEvent, type Step, type StepEvent } from './step.ts';
 import { captionSubjects, existingSubjects, subjectsOf } from './subjects.ts';
 
-/** They start a part of a run without chapters, as faults do. */
-const commands: readonly StepEvent['what'][] = ['line', 'timed-out', 'initialized', 'forced'];
+/** These commands and faults start a part of a run without chapters. */
+const actions: readonly StepEvent['what'][] = ['line', 'timed-out', 'initialized', 'forced', ...faults];
 /** A chapter that ends this long after its last step shows its end too. */
 const quietEnd = 2 * second;
 
@@ -76,7 +77,7 @@ function partsOf(events: readonly StepEvent[]): readonly (readonly StepEvent[])[
   const parts: StepEvent[][] = [];
   for (const event of events) {
     const part = parts.at(-1);
-    const isAction = commands.includes(event.what) || faults.includes(event.what);
+    const isAction = actions.includes(event.what);
     if (part === undefined || (isAction && event.at > (part.at(-1)?.at ?? 0))) parts.push([event]);
     else part.push(event);
   }
