@@ -21,20 +21,28 @@ export function sessionOutput(path: string | undefined): OutputFile | undefined 
   return path === undefined ? undefined : new OutputFile('--save', path, outputKinds.session);
 }
 
-/** @throws ScenarioFailure if the file is missing or is not a saved session */
-export function loadSession(session: Session, path: string): void {
+/**
+ * Reads the file that a flag names, and passes its text to `use`.
+ * @throws ScenarioFailure that starts with the flag and the path, if the file cannot be read or `use` refuses it
+ */
+export function withFileOfFlag<R>(flag: string, path: string, use: (text: string) => R): R {
   let text: string;
   try {
     text = readSessionFile(path);
   } catch (error) {
-    throw new ScenarioFailure(`--load ${path}: ${messageOf(error)}`);
+    throw new ScenarioFailure(`${flag} ${path}: ${messageOf(error)}`);
   }
   try {
-    session.load(text);
+    return use(text);
   } catch (error) {
-    if (error instanceof ScenarioFailure) throw new ScenarioFailure(`--load ${path}: ${error.message}`);
+    if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);
     throw error;
   }
+}
+
+/** @throws ScenarioFailure if the file is missing or is not a saved session */
+export function loadSession(session: Session, path: string): void {
+  withFileOfFlag('--load', path, (text) => session.load(text));
 }
 
 /**

@@ -1,10 +1,9 @@
 // Imports a real swarm from a file of docker output, for `--from` and `--swarm`.
 
-import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { readRealSwarm } from '../../lab/setup/real-swarm/cluster.ts';
 import { printError } from './output.ts';
-import { messageOf, readSessionFile } from './session-file.ts';
+import { withFileOfFlag } from './session-file.ts';
 
 /**
  * Prints a note for each value that had to be guessed.
@@ -15,18 +14,9 @@ export function swarmFromFile(
   path: string,
   flag = '--from',
 ): { readonly cluster: ClusterRequest; readonly text: string } {
-  let text: string;
-  try {
-    text = readSessionFile(path);
-  } catch (error) {
-    throw new ScenarioFailure(`${flag} ${path}: ${messageOf(error)}`);
-  }
-  try {
+  return withFileOfFlag(flag, path, (text) => {
     const { cluster, notes } = readRealSwarm(text);
     for (const note of notes) printError(`note: ${note}`);
     return { cluster, text };
-  } catch (error) {
-    if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);
-    throw error;
-  }
+  });
 }

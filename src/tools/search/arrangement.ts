@@ -163,7 +163,7 @@ function needsOf(swarm: Swarm, result: PropertyResult, losesRegistry: boolean): 
   ];
 }
 
-function hostsOf(swarm: Swarm, service: string): readonly string[] {
+export function hostsOf(swarm: Swarm, service: string): readonly string[] {
   return ContainerTracker.of(swarm)
     .list(service)
     .map(({ machine }) => machine);

@@ -1,11 +1,11 @@
 // Gives every machine the sources of all bind mounts before the trials. Which machines have a path is a guess, and
 // rejected tasks would make every other verdict rest on it. A task that runs on such a machine is a finding instead.
 
-import { quoted } from '../../lab/base/shell-words.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
+import { directoryLines } from '../project/deploy/lines.ts';
 import type { TrialBase } from './trials/workload.ts';
 
 export interface SuppliedPaths {
@@ -28,10 +28,7 @@ export async function supplyPaths(base: Omit<TrialBase, 'addresses'>): Promise<S
       return lacking.length === 0 ? [] : [[name, lacking] as const];
     }),
   );
-  const commands = [...byMachine].map(([on, lacking]) => ({
-    on,
-    type: `mkdir -p ${lacking.map(quoted).join(' ')}`,
-  }));
+  const commands = directoryLines(byMachine);
   const { session } = base;
   const terminals = new Terminals({ session, print: () => {} });
   for (const { on, type } of commands) terminals.type(on, type);

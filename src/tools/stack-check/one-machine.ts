@@ -5,7 +5,7 @@ import type { Settings } from '../project/load/settings.ts';
 import type { AddressAnswer, Availability } from '../project/routes/answers.ts';
 import { inEnglish, msg } from './catalogue/message.ts';
 import { gradeOf, isAboutSize, oneMachineGuess, secondMachineGuesses } from './judge/guesses.ts';
-import { isSame } from './remedies/compare.ts';
+import { isSame, sameCell } from './remedies/compare.ts';
 import type { Cell } from './result.ts';
 import type { Trials } from './trials/run-trials.ts';
 
@@ -38,7 +38,7 @@ export function withOneMachine(several: Trials, single: Trials, settings: Settin
     .filter((finding) => !several.findings.some((other) => isSame(finding, other)))
     .map((finding) => ({ ...finding, ...gradeOf([...oneMachineGuess(settings), ...finding.guesses]) }));
   const merged = (cell: Cell): Cell => {
-    const other = single.cells.find(({ service, group }) => service === cell.service && group === cell.group);
+    const other = sameCell(cell, single.cells);
     const names = other?.findings.filter((name) =>
       added.some((each) => each.name === name && each.service === cell.service),
     );

@@ -9,6 +9,7 @@ import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
 import { blocked } from './judge/violation.ts';
+import { sameCell } from './remedies/compare.ts';
 import type { Cell } from './result.ts';
 
 type SwarmSettings = Required<Pick<Settings, 'managers' | 'workers' | 'labels'>> & Pick<Settings, 'ingress'>;
@@ -61,9 +62,7 @@ function isSame(old: Finding, { name, service, severity }: Finding): boolean {
 export function withMissingCells(original: readonly Cell[], repaired: readonly Cell[]): readonly Cell[] {
   if (original.some(({ group }) => group !== 'deploy')) return original;
   return repaired.map(
-    ({ service, group }) =>
-      original.find((cell) => cell.service === service && cell.group === group) ??
-      cellOf(service, group, [blocked(msg('neverUp'))]),
+    (cell) => sameCell(cell, original) ?? cellOf(cell.service, cell.group, [blocked(msg('neverUp'))]),
   );
 }
 
@@ -82,9 +81,7 @@ export function withRepaired(original: Evaluation, repaired: Evaluation): Evalua
     (finding) => waiting.has(finding.service) && !original.findings.some((old) => isSame(old, finding)),
   );
   const merged = (cell: Cell): Cell => {
-    const other = repaired.cells.find(
-      ({ service, group }) => service === cell.service && group === cell.group,
-    );
+    const other = sameCell(cell, repaired.cells);
     if (other === undefined || isStopped(cell.service)) return cell;
     if (cell.isBlocked) return other;
     const added = other.findings.filter((name) =>

@@ -8,7 +8,7 @@ import { folder, type OpenStack, sourcesOf } from '../load/stack-file.ts';
 /** Directory paths by machine. */
 export type Directories = ReadonlyMap<string, readonly string[]>;
 
-type Line = Pick<PlanLine, 'on' | 'type'>;
+type Line = Required<Pick<PlanLine, 'on' | 'type'>>;
 
 export function directoryLines(directories: Directories): readonly Line[] {
   return [...directories]

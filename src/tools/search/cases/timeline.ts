@@ -11,6 +11,7 @@ import { type Layout, layoutOf } from '../../../lab/setup/layout.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import { hostsOf } from '../arrangement.ts';
 import { commandTimes } from '../evidence.ts';
 import { machineClasses } from '../machine-classes.ts';
 import { type FollowerReport, recordFollowerReports } from './lost-leader.ts';
@@ -108,11 +109,7 @@ function machinesBehind(condition: Condition, swarm: Swarm): FirstCheck['needs']
   if (isAboutManagers(condition)) return [[swarm.leader() ?? '']];
   if (condition.kind === 'node') return [[condition.node]];
   return (servicesBehind(condition, swarm) ?? []).flatMap((service) => {
-    const hosts = new Set(
-      ContainerTracker.of(swarm)
-        .list(service)
-        .map(({ machine }) => machine),
-    );
+    const hosts = new Set(hostsOf(swarm, service));
     hosts.delete(swarm.machines[0]?.name ?? '');
     return hosts.size > 1 ? [[...hosts]] : [];
   });

@@ -22,7 +22,7 @@ function violatedCells({ service, name }: Finding, { cells }: StackResult): read
   return cells.filter((cell) => cell.service === service && cell.findings.includes(name));
 }
 
-function sameCell({ service, group }: Cell, { cells }: StackResult): Cell | undefined {
+export function sameCell({ service, group }: Cell, cells: readonly Cell[]): Cell | undefined {
   return cells.find((cell) => cell.service === service && cell.group === group);
 }
 
@@ -41,7 +41,7 @@ export function isFixed(finding: Finding, before: StackResult, after: StackResul
   if (after.findings.some((other) => isSame(finding, other))) return false;
   // A new volume turns a missing password into a condition, which an empty volume cannot meet.
   if (finding.name === 'never-comes-up' && finding.cause[0] === 'environment') return false;
-  const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after) ?? []);
+  const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after.cells) ?? []);
   const untested = cells.filter((cell) => !wasJudged(cell));
   // The loss after rolling reboots runs only if they leave all replicas on one machine.
   if (cells.length === 0) return violatedCells(finding, before).every(({ group }) => group === 'rebooted');
@@ -65,7 +65,7 @@ export function worseCells(
   const blocked = ['never-comes-up', 'network-full'];
   return after.cells.filter((cell) => {
     const { service, group, verdict, findings } = cell;
-    const old = sameCell(cell, before);
+    const old = sameCell(cell, before.cells);
     if (!wasJudged(cell)) return old?.verdict === 'held' && group !== 'leader lost during an update';
     const wasHidden = known.has('no-majority ') || blocked.some((name) => known.has(`${name} ${service}`));
     if (wasHidden && (old === undefined || !wasJudged(old))) return false;
