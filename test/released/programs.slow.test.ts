@@ -8,9 +8,8 @@ import { openWorld } from '../../src/apps/web/worker/worlds.ts';
 import { readLink } from '../../src/lab/session/plan/link.ts';
 import { checkPlan, readPlan } from '../../src/lab/session/plan/read.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
-import { runPlan } from '../../src/tools/run/plan.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { runScript } from '../support/run-script.ts';
+import { runPlan, runScript } from '../support/run-script.ts';
 import { inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));

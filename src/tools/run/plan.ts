@@ -1,4 +1,4 @@
-// Runs a plan: with a transcript of its terminals, to compare it with its run, or to find the moment of its violation.
+// Runs a plan: in an existing session, to compare it with its run, or to find the moment of its violation.
 
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { verdictsLine } from '../../lab/properties/lines.ts';
@@ -12,20 +12,6 @@ import { formatDuration, minute, parseDuration } from '../../simulation/model/du
 import { type CheckedRun, type CheckOptions, checkTest } from './check-test.ts';
 import { differenceOf } from './difference.ts';
 import { planWorkload, typeLines } from './plan-workload.ts';
-import { runAndPrint, type ScriptOptions, type ScriptOutcome } from './session-run.ts';
-import type { Fill } from './workload.ts';
-
-export interface PlanOptions extends ScriptOptions {
-  readonly fill?: Fill;
-}
-
-/** The exit code is 1 if an assertion or property fails, or if a line cannot be run. */
-export function runPlan(plan: Plan, { onPlan, ...options }: PlanOptions): Promise<ScriptOutcome> {
-  return runAndPrint(
-    { workload: planWorkload(plan, options.fill), seed: options.seed },
-    { ...options, ...(onPlan && { onPlan: (recorded) => onPlan(withEndOf(plan, recorded)) }) },
-  );
-}
 
 /**
  * Runs a plan in an existing session, and gives its properties their verdicts.

@@ -60,11 +60,6 @@ const checkRun = options<RunOptions>({
  * `assertScenario` of `swarmlab/testing`.
  */
 export function runScenario(scenario: Scenario, given: Partial<RunOptions> = {}): Outcome {
-  return runScenarioIn('.', scenario, given);
-}
-
-/** @param folder where the files that the scenario reads are looked up first */
-function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOptions>): Outcome {
   // An outcome needs the seed, so it cannot carry this error.
   if (given === null) checkRun('runScenario', given);
   const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
@@ -76,7 +71,6 @@ function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOpt
     checkRun('runScenario', given);
     const workload = scenarioWorkload(scenario, {
       locate: () => scenario.title,
-      folder,
       recordsWaits,
       staysOpen: true,
     });

@@ -16,8 +16,6 @@ export interface ScriptOptions extends TestOptions {
   readonly err: (text: string) => void;
   /** Called after the run with a plan that replays it. */
   readonly onPlan?: (plan: Plan) => void;
-  /** Ends the process if a single command computes without end. Default: false. */
-  readonly watchdog?: boolean;
 }
 
 /** `seed` is that of the last world: `lab cluster --seed`, `lab seed` and `lab load-world` override the option. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { fileKindOf } from '../../../src/tools/io/file-kind.ts';
-import { runPlan } from '../../../src/tools/run/plan.ts';
+import { runPlan } from '../../support/run-script.ts';
 
 type Line = readonly [at: string, on: string, type: string];
 

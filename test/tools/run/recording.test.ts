@@ -14,12 +14,11 @@ import { Session } from '../../../src/lab/session/session.ts';
 import { dockerHost } from '../../../src/lab/session/terminal.ts';
 import { InteractiveShell } from '../../../src/lab/shell/shell-loop.ts';
 import { docker } from '../../../src/simulation/docker/docker.ts';
-import { runPlan } from '../../../src/tools/run/plan.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 import type { ScriptOutcome } from '../../../src/tools/run/session-run.ts';
 import { quietTerminal } from '../../lab/api/terminal.ts';
 import { FakeConsole } from '../../lab/shell/fake-console.ts';
-import { runScript } from '../../support/run-script.ts';
+import { runPlan, runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-taking-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
