@@ -300,12 +300,10 @@ export interface Branch {
   readonly isLesson?: boolean;
   readonly trial?: TrialFocus;
   readonly narration?: Narration;
-  readonly end: number;
 }
 
 /** Two branches at the same moment, at most the end of the shorter one. */
 export interface Comparison {
-  readonly at: number;
   readonly parted: number;
   /** The first line that was typed in only one of them. Both are undefined if they started differently. */
   readonly lines: readonly [a: string | undefined, b: string | undefined];

@@ -573,6 +573,6 @@ function requireMachine(names: readonly string[], name: string): string {
 const maxListed = 20;
 
 /** The address of a machine's engine, for docker clients both inside and outside the simulation. */
-function engineAddress(machine: string, port = 2375): string {
-  return `tcp://127.0.0.1:${port}/${machine}`;
+function engineAddress(machine: string): string {
+  return `tcp://127.0.0.1:2375/${machine}`;
 }

@@ -212,13 +212,12 @@ test('a request goes by name, DNS, virtual IP and tunnel, with the addresses tha
   const [, dns, , choice, tunnel] = trace?.steps ?? [];
   if (dns?.kind !== 'dns' || choice?.kind !== 'choice' || tunnel?.kind !== 'tunnel')
     throw new Error('other steps');
-  const { outer, inner, vni } = tunnel.packet;
+  const { outer, inner } = tunnel.packet;
   expect(await type(run, 'docker service inspect web')).toContain(`"Addr": "${dns.address}/24"`);
   expect(await type(run, `docker inspect ${choice.task.id}`)).toContain(`"${inner.to}/24"`);
   expect(await type(run, `docker node inspect -f '{{.Status.Addr}}' ${choice.task.host}`)).toBe(
     `${outer.to}\n`,
   );
-  expect(await type(run, 'docker network inspect front')).toContain(`vxlanid_list": "${vni}"`);
   expect(outer.port).toBe('4789/udp');
 });
 

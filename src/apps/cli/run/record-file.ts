@@ -10,7 +10,7 @@ import { planListText } from '../../../lab/session/plan/plan-list.ts';
 import { planText } from '../../../lab/session/plan/read.ts';
 import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
-import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
+import { ChapterRecorder } from '../../../tools/chapters/record.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
 import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
@@ -58,7 +58,6 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
 
 interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
   readonly plan: Plan;
-  readonly chapters: readonly RecordedChapter[];
 }
 
 async function recordRun(file: string, program: Runnable, flags: RunFlags): Promise<RecordedRun> {
@@ -94,6 +93,6 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   const { difference } = await replay(shown, checked, settings);
   if (difference !== undefined)
     printError(differenceWarning('the page', difference, replayOf(request, flags)));
-  if (!isViolated) return { plan: shown, chapters, hasFailed: !result.passed };
-  return { plan: (await planToVerdict(recorded, settings)).plan, chapters, hasFailed: true };
+  if (!isViolated) return { plan: shown, hasFailed: !result.passed };
+  return { plan: (await planToVerdict(recorded, settings)).plan, hasFailed: true };
 }

@@ -125,10 +125,9 @@ export class Branches {
   /** Sends the list of branches to the page. */
   send(): void {
     const branches = this.all.map(
-      ({ name, run, parted, line, isLesson, trial, narration }, id): Branch => ({
+      ({ name, parted, line, isLesson, trial, narration }, id): Branch => ({
         id,
         name,
-        end: run.now,
         ...(parted && { parted }),
         ...(isLesson && { isLesson }),
         ...(trial && { trial }),

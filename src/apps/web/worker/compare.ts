@@ -2,7 +2,6 @@
 
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import { totalTasks, type ViewModel } from '../../../lab/observe/view-model/view-model.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type {
   Comparison,
   ComparisonRow,
@@ -15,7 +14,6 @@ import type { Run, TypedLine } from './run.ts';
 /** A branch at the moment of the comparison. */
 interface Side {
   readonly run: Run;
-  readonly world: SwarmWorld;
   readonly picture: ViewModel;
   /** The machine of each running task, where the branches diverge and now. */
   readonly before: ReadonlyMap<string, string>;
@@ -35,7 +33,6 @@ export function compare(a: Run, b: Run, now: number): Comparison {
   const [sideA, sideB] = [sideOf(a, parted, at), sideOf(b, parted, at)];
   const rows = rowsOf(sideA, sideB, parted, at);
   return {
-    at,
     parted,
     lines: beganAlike ? [lineA?.text, lineB?.text] : [undefined, undefined],
     rows,
@@ -56,7 +53,6 @@ function sideOf(run: Run, parted: number, at: number): Side {
   const before = run.past.at(run.swarm.world, Math.max(0, parted - 1));
   return {
     run,
-    world,
     picture,
     before: placesOf(new ViewModelBuilder().take(run.swarm.at(before))),
     places: placesOf(picture),

@@ -60,13 +60,13 @@ export function specChangeOf(
   return after.previousSpec === undefined ? 'automatic rollback' : 'manual rollback';
 }
 
-function serviceUpdateText(before: ServiceSpec | undefined, spec: ServiceSpec): string {
+function serviceUpdateText(before: ServiceSpec, spec: ServiceSpec): string {
   const flags: string[] = [];
   const image = spec.task.container.image;
-  if (before?.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
-  if (before !== undefined && before.task.forceUpdate !== spec.task.forceUpdate) flags.push('--force');
+  if (before.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
+  if (before.task.forceUpdate !== spec.task.forceUpdate) flags.push('--force');
   const replicas = spec.mode.kind === 'replicated' ? spec.mode.replicas : undefined;
-  const previous = before?.mode.kind === 'replicated' ? before.mode.replicas : undefined;
+  const previous = before.mode.kind === 'replicated' ? before.mode.replicas : undefined;
   if (replicas !== previous) {
     if (flags.length === 0) return `docker service scale ${spec.name}=${replicas}`;
     flags.push(`--replicas ${replicas}`);
@@ -74,13 +74,13 @@ function serviceUpdateText(before: ServiceSpec | undefined, spec: ServiceSpec): 
   return ['docker service update', ...flags, spec.name].join(' ');
 }
 
-function nodeUpdateText(before: Node['spec'] | undefined, spec: Node['spec'], name: string): string {
+function nodeUpdateText(before: Node['spec'], spec: Node['spec'], name: string): string {
   const flags: string[] = [];
-  if (before?.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
-  const previous = new Map(before?.labels);
+  if (before.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
+  const previous = new Map(before.labels);
   const has = new Map(spec.labels);
   for (const [key, value] of has) if (previous.get(key) !== value) flags.push(`--label-add ${key}=${value}`);
   for (const key of previous.keys()) if (!has.has(key)) flags.push(`--label-rm ${key}`);
-  if (before !== undefined && before.role !== spec.role) flags.push(`--role ${spec.role}`);
+  if (before.role !== spec.role) flags.push(`--role ${spec.role}`);
   return ['docker node update', ...flags, name].join(' ');
 }

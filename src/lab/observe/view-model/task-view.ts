@@ -91,11 +91,7 @@ function liveState({ container, isHealthy, isToldToStop }: LiveContainer): TaskS
 function healthOf(container: Container): HealthViewModel | undefined {
   const { health, healthCheck } = container;
   if (health.status === 'none' || healthCheck === undefined || !isProbed(healthCheck)) return undefined;
-  return {
-    status: health.status,
-    failures: [health.failures, healthCheck.retries],
-    command: healthCheck.test.slice(1).join(' '),
-  };
+  return { status: health.status, failures: [health.failures, healthCheck.retries] };
 }
 
 const withoutContainer: Readonly<Record<TaskState, TaskStateWord>> = {

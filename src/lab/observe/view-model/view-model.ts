@@ -354,7 +354,6 @@ export interface HealthViewModel {
   readonly status: 'starting' | 'healthy' | 'unhealthy';
   /** Consecutive failed checks, and how many make it unhealthy. */
   readonly failures: Share;
-  readonly command: string;
 }
 
 export type TaskStateWord =

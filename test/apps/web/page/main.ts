@@ -51,7 +51,7 @@ else if (root !== null) {
       }
     },
   });
-  take({ kind: 'branches', branches: scene.branches ?? [{ id: 0, name: 'main', end: frame.end }], shown: 0 });
+  take({ kind: 'branches', branches: scene.branches ?? [{ id: 0, name: 'main' }], shown: 0 });
   take({ kind: 'frame', frame });
   take({ kind: 'output', machine, text: scene.terminal, all: true });
   for (const [, { name: at }] of frame.machines ?? [])

@@ -543,11 +543,10 @@ export const cut: Scene = {
 };
 
 const branches: Branch[] = [
-  { id: 0, name: 'main', end: 66 * s, line: 'lab crash manager1' },
+  { id: 0, name: 'main', line: 'lab crash manager1' },
   {
     id: 1,
     name: 'worker2 instead',
-    end: 66 * s,
     line: 'lab crash worker2',
     parted: { from: 0, at: 26.45 * s },
   },
@@ -628,7 +627,6 @@ export const compare: Scene = {
   }),
   terminal: '01:06 manager2 $ docker service ps web --filter name=web.1\n',
   comparison: {
-    at: 66 * s,
     parted: 26.45 * s,
     lines: ['lab crash manager1', 'lab crash worker2'],
     rows: [

@@ -13,7 +13,6 @@ interface Label {
 
 interface Flag {
   readonly key: string;
-  readonly at: number;
   readonly x: number;
   readonly bad: boolean;
   /** The label of a newer flag covers it. */
@@ -30,7 +29,6 @@ interface Band {
   readonly width: number;
   /** Undefined: there is no leader. */
   readonly term: Marks['terms'][number] | undefined;
-  readonly lasts: number;
   readonly text?: string;
 }
 
@@ -101,7 +99,6 @@ function bandsOf({ terms }: Marks, end: number, xOf: (at: number) => number, wor
       x,
       width: Math.max(1, width - 2),
       term,
-      lasts: to - from,
       ...(fits && { text }),
     });
   };
@@ -172,7 +169,6 @@ function flagsOf(
         : { x: anchor === 'start' ? x + 6 : x - 6, text, anchor };
     flags.push({
       key: `${timelineEvent.at} ${timelineEvent.what} ${i}`,
-      at: timelineEvent.at,
       x,
       bad: bad.has(timelineEvent.what),
       isCovered: x > free + 8,

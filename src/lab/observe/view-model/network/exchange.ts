@@ -276,8 +276,7 @@ export class Exchange {
     if (body.kind === 'overlay.request') {
       const known = daemonOf(this.#world, from)?.network.known.get(body.networkId);
       const inner = { from: body.client, to: body.address, port: body.port };
-      const vni = known?.ipam?.vxlanId;
-      this.#tunnel = { outer, network: known?.spec.name ?? '', ...(vni !== undefined && { vni }), inner };
+      this.#tunnel = { outer, network: known?.spec.name ?? '', inner };
       return { kind: 'tunnel', isReply: false, packet: this.#tunnel };
     }
     if (body.kind === 'overlay.answered' && this.#tunnel !== undefined) {

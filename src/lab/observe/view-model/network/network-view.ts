@@ -149,8 +149,6 @@ export interface TunnelPacket {
   /** The addresses of two machines, and a port such as `4789/udp`. */
   readonly outer: { readonly from: string; readonly to: string; readonly port: string };
   readonly network: string;
-  /** The VXLAN network identifier; absent if the sender does not know the network any more. */
-  readonly vni?: number;
   /** Addresses on the overlay network. `port` is the server's. */
   readonly inner: { readonly from: string; readonly to: string; readonly port: number };
 }

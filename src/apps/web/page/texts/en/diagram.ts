@@ -191,7 +191,6 @@ export const diagramTexts = {
   orMore: (n: number) => `${n} or more`,
   down: (n: number) => `down: ${n}`,
   allMachines: 'All machines',
-  enter: (group: string) => `Enter ${group}`,
   find: 'Find a machine, task or service',
   nothingFound: 'Nothing has this name.',
 

@@ -205,7 +205,6 @@ export const diagramTexts: typeof english = {
   orMore: (n) => `至少 ${n} 个`,
   down: (n) => `下线：${n}`,
   allMachines: '所有机器',
-  enter: (group) => `进入 ${group}`,
   find: '查找机器、任务或服务',
   nothingFound: '没有这个名称。',
 
