@@ -6,15 +6,8 @@ import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../raft/groups.ts';
 import { SplitVotes } from '../raft/split-vote.ts';
 import { hasQuorum } from '../view-model/view-model.ts';
-import type { SwarmMarks } from './swarm-event.ts';
+import type { SwarmMarks, Term } from './swarm-event.ts';
 import type { ExtraEvent, TimelineLog } from './timeline-log.ts';
-
-interface Term {
-  readonly from: number;
-  to?: number;
-  readonly term: number;
-  readonly leader: string;
-}
 
 export class ElectionTimeline<Extra extends ExtraEvent> {
   readonly #swarm: Swarm;

@@ -11,12 +11,7 @@ import type { MachineViewModel, SplitVote } from '../view-model/view-model.ts';
 /** The timeline of a run. `Extra` is the type of the events that a subclass of `SwarmTimeline` adds. */
 export interface SwarmMarks<Extra> {
   /** Terms with their leaders, oldest first. Between two terms there was no leader. */
-  readonly terms: readonly {
-    readonly from: number;
-    readonly to?: number;
-    readonly term: number;
-    readonly leader: string;
-  }[];
+  readonly terms: readonly Readonly<Term>[];
   readonly timelineEvents: readonly (SwarmEvent | Extra)[];
   /** Periods in which an update is in progress or tasks are starting. */
   readonly busy: readonly Span[];
@@ -24,6 +19,13 @@ export interface SwarmMarks<Extra> {
   readonly missing: readonly Span[];
   /** Those that have ended, oldest first. Default: none. */
   readonly downtimes?: readonly Downtime[];
+}
+
+export interface Term {
+  readonly from: number;
+  to?: number;
+  readonly term: number;
+  readonly leader: string;
 }
 
 /** A period in which a service had no healthy container. */

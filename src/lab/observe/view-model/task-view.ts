@@ -7,7 +7,7 @@ import { startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
-import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import type { RunningContainer } from '../running.ts';
 import type { HealthViewModel, ShortDigest, TaskStateWord, TaskViewModel } from './view-model.ts';
 
@@ -57,7 +57,7 @@ export function taskView(task: Task, live?: LiveContainer): TaskViewModel {
     name: cardName(task),
     service: serviceId,
     wanted: shouldRun(task) ? 'run' : 'stop',
-    state: live === undefined ? withoutContainer[status.state] : liveState(live),
+    state: live === undefined ? stateWithoutContainer(status.state) : liveState(live),
     since: status.timestamp,
     image: shortImage(spec.container.image),
     ...(live?.digest !== undefined && { digest: shortDigest(live.digest) }),
@@ -94,19 +94,6 @@ function healthOf(container: Container): HealthViewModel | undefined {
   return { status: health.status, failures: [health.failures, healthCheck.retries] };
 }
 
-const withoutContainer: Readonly<Record<TaskState, TaskStateWord>> = {
-  [TaskState.New]: 'new',
-  [TaskState.Pending]: 'pending',
-  [TaskState.Assigned]: 'assigned',
-  [TaskState.Accepted]: 'accepted',
-  [TaskState.Preparing]: 'preparing',
-  [TaskState.Ready]: 'ready',
-  [TaskState.Starting]: 'starting',
-  [TaskState.Running]: 'silent',
-  [TaskState.Complete]: 'complete',
-  [TaskState.Shutdown]: 'shutdown',
-  [TaskState.Failed]: 'failed',
-  [TaskState.Rejected]: 'rejected',
-  [TaskState.Remove]: 'remove',
-  [TaskState.Orphaned]: 'orphaned',
-};
+function stateWithoutContainer(state: TaskState): TaskStateWord {
+  return state === TaskState.Running ? 'silent' : taskStateName(state);
+}

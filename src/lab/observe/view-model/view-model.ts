@@ -3,6 +3,7 @@
 
 import type { Rejection } from '../../../simulation/manager/scheduler/filter.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
+import type { TaskStateName, UpdateState } from '../../../simulation/model/state.ts';
 
 /** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
 export interface ViewModel extends SwarmView {
@@ -356,26 +357,8 @@ export interface HealthViewModel {
   readonly failures: Share;
 }
 
-export type TaskStateWord =
-  | 'new'
-  | 'pending'
-  | 'assigned'
-  | 'accepted'
-  | 'preparing'
-  | 'ready'
-  | 'starting'
-  | 'running'
-  | 'unhealthy'
-  /** By `docker pause`. */
-  | 'paused'
-  | 'silent'
-  | 'stopping'
-  | 'complete'
-  | 'shutdown'
-  | 'failed'
-  | 'rejected'
-  | 'remove'
-  | 'orphaned';
+/** `paused`: by `docker pause`. */
+export type TaskStateWord = TaskStateName | 'unhealthy' | 'paused' | 'silent' | 'stopping';
 
 export interface ServiceViewModel {
   readonly id: string;
@@ -397,13 +380,7 @@ export interface ServiceViewModel {
   readonly formerImage?: string;
   /** Published ports, such as `8080`. */
   readonly ports: readonly number[];
-  readonly update?:
-    | 'updating'
-    | 'paused'
-    | 'completed'
-    | 'rollback_started'
-    | 'rollback_paused'
-    | 'rollback_completed';
+  readonly update?: UpdateState;
   /** The update and rollback settings of its spec; each is absent if the spec has no such block. */
   readonly updateConfig?: UpdateConfig;
   readonly rollbackConfig?: UpdateConfig;
