@@ -59,3 +59,11 @@ export function alignedLines(rows: readonly (readonly string[])[], gap = 2): str
     row.map((cell, i) => (i === row.length - 1 ? cell : padded(cell, widths[i] ?? 0))).join(''),
   );
 }
+
+/** Shortens a text that is wider than `width`, and ends it with an ellipsis. */
+export function clipped(text: string, width: number): string {
+  if (widthOf(text) <= width) return text;
+  const characters = [...text].slice(0, width);
+  while (characters.length > 0 && widthOf(characters.join('')) >= width) characters.pop();
+  return `${characters.join('')}…`;
+}

@@ -4,6 +4,7 @@
 import { managersPort } from '../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmState } from '../../simulation/cluster/swarm-view.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Member } from '../../simulation/model/calls.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { NodeState, UpdateState } from '../../simulation/model/state.ts';
@@ -29,6 +30,11 @@ export function isAbleToVote(swarm: SwarmState, member: Member): boolean {
   return manager === undefined
     ? swarm.memoryOf(host)?.joining !== undefined
     : manager.raft.id === member.raftId;
+}
+
+/** Whether the link between two machines is cut in neither direction. */
+export function areLinked(world: SwarmWorld, one: string, other: string): boolean {
+  return !world.isCut(one, other) && !world.isCut(other, one);
 }
 
 /** Whether a machine can connect to the manager on another. */

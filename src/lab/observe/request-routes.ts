@@ -9,6 +9,7 @@ import { parseWebAddress, type WebAddress } from '../../simulation/model/network
 import type { PortConfig } from '../../simulation/model/spec.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { type RouteFacts, siteAt, sitesOf, tcpPortsOf, unknownAddressText, withNeeds } from './addresses.ts';
+import { areLinked } from './blockers.ts';
 import { publishedRoute, type Route } from './client.ts';
 import { ContainerTracker, type RunningContainer, runningContainersOn } from './running.ts';
 
@@ -146,8 +147,7 @@ function routesFrom(
 
 /** A container that no other machine reaches, or that the managers have replaced, has no users. */
 function isCutOff({ machine, task }: RunningContainer, swarm: Swarm): boolean {
-  const isCutFrom = (other: string): boolean =>
-    swarm.world.isCut(machine, other) || swarm.world.isCut(other, machine);
+  const isCutFrom = (other: string): boolean => !areLinked(swarm.world, machine, other);
   const others = swarm.machines.map(({ name }) => name).filter((name) => name !== machine);
   const isReplaced = (swarm.state()?.get('task', task.id) ?? task).desiredState > TaskState.Running;
   return isReplaced ? others.some(isCutFrom) : others.every(isCutFrom);
@@ -182,15 +182,13 @@ function usableMachines(service: string, { publishMode }: PortConfig, swarm: Swa
       .list(service)
       .map(({ machine }) => machine),
   );
-  const isLinked = (one: string, other: string): boolean =>
-    !world.isCut(one, other) && !world.isCut(other, one);
   const serves = (name: string): boolean =>
     hosts.has(name) ||
-    (publishMode !== 'host' && (hosts.size === 0 || [...hosts].some((host) => isLinked(name, host))));
+    (publishMode !== 'host' && (hosts.size === 0 || [...hosts].some((host) => areLinked(world, name, host))));
   return swarm.machines
     .map(({ name }) => name)
     .filter((name) => swarm.memoryOf(name)?.agent !== undefined && !world.isPaused(name))
-    .filter((name) => isLinked(clientName, name) && serves(name));
+    .filter((name) => areLinked(world, clientName, name) && serves(name));
 }
 
 /** A machine that is cut off from a service behind the entry fails its health check too, unless all machines are. */
@@ -199,9 +197,7 @@ function withoutCutOff(machines: readonly string[], { service }: Entrance, swarm
   if (!world.hasCutLink()) return machines;
   const tiers = withNeeds(swarm, [service]).map((name) => ContainerTracker.of(swarm).list(name));
   const reachedBy = (name: string): number =>
-    tiers.filter((tier) =>
-      tier.some(({ machine }) => !world.isCut(name, machine) && !world.isCut(machine, name)),
-    ).length;
+    tiers.filter((tier) => tier.some(({ machine }) => areLinked(world, name, machine))).length;
   const most = Math.max(...machines.map(reachedBy));
   return machines.filter((name) => reachedBy(name) === most);
 }

@@ -86,9 +86,14 @@ export function taskView(task: Task, node: Node | undefined): TaskView {
   };
 }
 
+/** The hostname of a node, or its ID until it has described itself. */
+export function nodeName({ description, id }: Node): string {
+  return description?.hostname ?? id;
+}
+
 export function nodeView(node: Node, manager: NodeView['manager']): NodeView {
   return {
-    name: node.description?.hostname ?? node.id,
+    name: nodeName(node),
     id: node.id,
     status: node.status.state,
     availability: node.spec.availability,

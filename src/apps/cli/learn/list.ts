@@ -1,7 +1,7 @@
 // `swarmlab learn` without a name: the course, with the learner's progress.
 
 import type { Screen } from '../../../lab/base/screen.ts';
-import { padded, widthOf } from '../../../lab/base/wrap.ts';
+import { clipped, padded, widthOf } from '../../../lab/base/wrap.ts';
 import { messages } from '../../../tools/lessons/catalogue/texts.ts';
 import { nextItem, scoreOf } from '../../../tools/lessons/final-test.ts';
 import type { Language } from '../../../tools/lessons/lesson.ts';
@@ -86,8 +86,5 @@ function twoColumns(items: readonly Item[], columns: number): string[] {
 function cellOf({ label, title, stop }: Item, width: number): string {
   const status = stop === undefined ? '' : ` [${stop.step}/${stop.of}]`;
   const room = width - widthOf(label + status);
-  if (widthOf(title) <= room) return label + title + status;
-  const characters = [...title];
-  while (characters.length > 0 && widthOf(characters.join('')) >= room) characters.pop();
-  return `${label}${characters.join('')}…${status}`;
+  return label + clipped(title, room) + status;
 }

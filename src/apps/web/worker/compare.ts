@@ -129,9 +129,5 @@ function noticedAfter(timelineEvents: readonly TimelineEvent[], from: number, to
 /** What to explain in each branch, to show why they differ. */
 function subjectsOf(a: Side, b: Side, rows: readonly ComparisonRow[]): Comparison['subjects'] {
   const isOther = rows.some(({ what, same }) => what === 'leader' && !same);
-  return isOther ? ['leader', 'leader'] : [movedTask(a), movedTask(b)];
-}
-
-function movedTask({ places, before }: Side): string | undefined {
-  return [...places].find(([task, machine]) => before.has(task) && before.get(task) !== machine)?.[0];
+  return isOther ? ['leader', 'leader'] : [movedOf(a)[0], movedOf(b)[0]];
 }

@@ -2,6 +2,7 @@
 // and back.
 
 import type { RequestLeg, Stop } from '../../../lab/observe/view-model/view-model.ts';
+import { requestKey } from '../../../simulation/agent/network/serve.ts';
 import { recordsOf } from '../../../simulation/agent/network/state.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Answer } from '../../../simulation/model/networking/traffic.ts';
@@ -25,13 +26,19 @@ export class Requests implements Watcher<SwarmTypes> {
     switch (body.kind) {
       case 'request': {
         const start = this.#isMachine(from) ? { machine: from } : { ...this.#stop(from), port: body.port };
-        this.#add(keyOf(body), 'request', start, this.#stop(to), due);
+        this.#add(requestKey(body), 'request', start, this.#stop(to), due);
         return;
       }
       case 'overlay.request': {
         const task = this.#taskAt(from, body.address);
         const end = { machine: to, ...(task !== undefined && { task }) };
-        this.#add(keyOf(body), 'request', this.#clients.get(keyOf(body)) ?? { machine: from }, end, due);
+        this.#add(
+          requestKey(body),
+          'request',
+          this.#clients.get(requestKey(body)) ?? { machine: from },
+          end,
+          due,
+        );
         return;
       }
       case 'request.answered':
@@ -49,7 +56,7 @@ export class Requests implements Watcher<SwarmTypes> {
 
   note(host: string, note: SwarmTypes['note']): void {
     if (note.kind !== 'request.path') return;
-    const request = keyOf(note);
+    const request = requestKey(note);
     if (note.step === 'sent') {
       this.#clients.set(request, { machine: host, task: note.container });
       // Lost requests would stay for ever.
@@ -69,9 +76,9 @@ export class Requests implements Watcher<SwarmTypes> {
     if (kind !== 'message' || body.kind !== 'request') return;
     // The machine that received it has a task itself.
     const state = this.#world.stateOf(to);
-    const serving = state?.role === 'node' ? state.agent?.network.serving.get(keyOf(body)) : undefined;
+    const serving = state?.role === 'node' ? state.agent?.network.serving.get(requestKey(body)) : undefined;
     if (serving === undefined) return;
-    this.#add(keyOf(body), 'request', { machine: to }, { machine: to, task: serving.taskId }, at);
+    this.#add(requestKey(body), 'request', { machine: to }, { machine: to, task: serving.taskId }, at);
   }
 
   /** The hops that have started since the last call. */
@@ -117,10 +124,6 @@ export class Requests implements Watcher<SwarmTypes> {
     }
     return undefined;
   }
-}
-
-function keyOf({ id, route }: { readonly id: number; readonly route: readonly string[] }): string {
-  return `${route[0] ?? ''}/${id}`;
 }
 
 function kindOf(answer: Answer): RequestLeg['kind'] {

@@ -65,7 +65,7 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
     if (manager === undefined) return;
     this.#catchUp(host, manager, note.index - 1);
     this.#advance(manager, note.index);
-    const entry = entryAt(manager, note.index);
+    const entry = entryAt(manager.raft.log, note.index);
     if (entry !== undefined && !this.#readFromLog.has(entry))
       this.#listener.onCommit({ manager, host, entry, events: note.events });
   }
@@ -80,7 +80,7 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
   /** Reports the entries up to the index `last` that no leader has reported. */
   #catchUp(host: string, manager: ManagerState, last: number): void {
     for (let index = this.#advance(manager, last) + 1; index <= last; index++) {
-      const entry = entryAt(manager, index);
+      const entry = entryAt(manager.raft.log, index);
       if (entry === undefined) continue;
       this.#readFromLog.add(entry);
       this.#listener.onCommit({ manager, host, entry, events: actionsOf(entry) });
@@ -135,6 +135,6 @@ function managerIn(state: SwarmTypes['state'] | undefined): ManagerState | undef
   return state?.role === 'node' ? state.manager : undefined;
 }
 
-function entryAt({ raft: { log } }: ManagerState, index: number): Entry<EntryData> | undefined {
+export function entryAt(log: ManagerState['raft']['log'], index: number): Entry<EntryData> | undefined {
   return log.entries[index - log.baseIndex - 1];
 }

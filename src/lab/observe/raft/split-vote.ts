@@ -3,6 +3,7 @@
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { RaftMessage } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
+import { areLinked } from '../blockers.ts';
 import type { SplitVote } from '../view-model/view-model.ts';
 import { majorityOf } from './groups.ts';
 
@@ -14,10 +15,9 @@ export function splitVoteAt(world: SwarmWorld, host: string): SplitVote | undefi
   const own = runningManager(world, host);
   if (own === undefined || own.raft.leader !== 0) return undefined;
   const { term } = own.raft;
-  const peers = [...own.members.values()].flatMap(({ host: other }) => {
-    const isLinked = !world.isCut(host, other) && !world.isCut(other, host);
-    return (isLinked && runningManager(world, other)) || [];
-  });
+  const peers = [...own.members.values()].flatMap(
+    ({ host: other }) => (areLinked(world, host, other) && runningManager(world, other)) || [],
+  );
   const voters = peers.filter(({ raft }) => raft.term === term);
   const candidates = voters
     .filter(({ raft }) => raft.vote === raft.id)

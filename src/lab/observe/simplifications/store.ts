@@ -7,6 +7,7 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Cluster, Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
+import { areLinked } from '../blockers.ts';
 import { shouldRun } from '../converged.ts';
 
 export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readonly Simplification[] {
@@ -24,7 +25,7 @@ function isAway(swarm: Swarm, { status, description }: Node): boolean {
   const memory = swarm.memoryOf(host);
   if (memory?.agent === undefined || isKilled(memory) || world.isPaused(host)) return true;
   const leaders = machines.filter(({ name }) => name !== host && swarm.memoryOf(name)?.manager?.leadership);
-  return leaders.some(({ name }) => world.isCut(host, name) || world.isCut(name, host));
+  return leaders.some(({ name }) => !areLinked(world, host, name));
 }
 
 function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster): readonly Simplification[] {

@@ -14,6 +14,7 @@ import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { ChangeFeed, type FeedNote, isFeedNote } from '../events/change-feed.ts';
 import { type ContainerChange, PlainContainerChanges } from '../plain-containers.ts';
@@ -21,6 +22,7 @@ import { specChangeOf } from '../raft/entry-command.ts';
 import { summarizeDiscarded } from '../raft/entry-summary.ts';
 import { SplitVotes } from '../raft/split-vote.ts';
 import { discardText, refusalText, votesText } from '../raft/text.ts';
+import { nodeName } from '../views.ts';
 import { isNotable, type TaskChange, taskChanges } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
@@ -369,7 +371,7 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   #tasks(events: readonly StoreEvent<'task'>[]): void {
-    const groups = new Map<string, TaskChange[]>();
+    const changes: TaskChange[] = [];
     for (const event of events) {
       if (event.action === 'remove') {
         this.#taskNames.delete(event.id);
@@ -382,18 +384,12 @@ export class Story implements Watcher<SwarmTypes> {
       if (!isNotable(before, after)) continue;
       const node = this.#nodeOf(after);
       if (isTerminal(after.status.state)) this.#taskNames.set(after.id, taskName(after, node));
-      for (const change of taskChanges(before, after, node)) {
-        const key = `${change.who}/${change.text}`;
-        const group = groups.get(key);
-        if (group === undefined) groups.set(key, [change]);
-        else group.push(change);
-      }
+      changes.push(...taskChanges(before, after, node));
     }
-    for (const group of groups.values()) {
+    for (const group of groupsOf(changes, ({ who, text }) => `${who}/${text}`)) {
       const [change] = group;
-      if (change === undefined) continue;
       const subjects = group
-        .sort((a, b) => a.slot - b.slot || compareStrings(a.subject, b.subject))
+        .toSorted((a, b) => a.slot - b.slot || compareStrings(a.subject, b.subject))
         .map(({ subject }) => subject);
       const text = change.text.replace('%', () => listOf(subjects));
       this.#line(change.trouble ? 'trouble' : 'task', change.who, text);
@@ -429,10 +425,6 @@ function containerText(change: ContainerChange): string {
 
 function seconds(duration: number): string {
   return `${(duration / second).toFixed(1)} s`;
-}
-
-function nodeName(node: Node): string {
-  return node.description?.hostname ?? node.id;
 }
 
 function listOf(names: readonly string[]): string {

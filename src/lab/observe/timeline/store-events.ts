@@ -4,6 +4,7 @@ import { lookupLabel } from '../../../simulation/model/labels.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { predefinedLabel } from '../../../simulation/model/validate.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
+import { nodeName } from '../views.ts';
 import type { SwarmEvent } from './swarm-event.ts';
 
 /** An entry of the timeline without its time. */
@@ -17,9 +18,9 @@ const implicitLabels = ['com.docker.stack.namespace', predefinedLabel];
 
 export function nodeChanges(event: StoreEvent<'node'>): readonly UntimedEvent[] {
   if (event.action === 'create') return [];
-  if (event.action === 'remove') return [{ what: 'node-removed', machine: hostnameOf(event.before) }];
+  if (event.action === 'remove') return [{ what: 'node-removed', machine: nodeName(event.before) }];
   const { before, after } = event;
-  const machine = hostnameOf(after);
+  const machine = nodeName(after);
   const changes: UntimedEvent[] = [];
   const { state } = after.status;
   // After every election all nodes are unknown for some seconds, which is not worth an entry.
@@ -46,10 +47,6 @@ export function objectChanges(
   if (('ingress' in spec && spec.ingress) || spec.labels.some(([key]) => implicitLabels.includes(key)))
     return [];
   return [{ what: 'object', action: event.action, kind: event.kind, name: spec.name }];
-}
-
-function hostnameOf({ description, id }: Node): string {
-  return description?.hostname ?? id;
 }
 
 function labelsOf({ spec }: Node): readonly string[] {

@@ -4,6 +4,7 @@ import type { EntryData } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { type Entry, lastIndex, termAt } from '../../../simulation/raft/index.ts';
 import { lastTerm } from '../../../simulation/raft/log.ts';
+import { entryAt } from '../events/change-feed.ts';
 import { committedThrough } from '../raft/commitment.ts';
 import type { EntryMeaning, LogCopy, LogEntryViewModel } from './view-model.ts';
 
@@ -68,8 +69,4 @@ export class LogTable {
     const log = this.#prevailing;
     return log !== undefined && index >= log.baseIndex && termAt(log, index) !== term;
   }
-}
-
-function entryAt({ entries, baseIndex }: Log, index: number): Entry<EntryData> | undefined {
-  return entries[index - baseIndex - 1];
 }

@@ -2,11 +2,8 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { areLinked } from '../blockers.ts';
 import { majorityOf, type RaftGroup, reachableFrom } from '../raft/groups.ts';
-
-function areConnected(world: SwarmWorld, a: string, b: string): boolean {
-  return a === b || !(world.isCut(a, b) || world.isCut(b, a));
-}
 
 /** The managers that reach a quorum. */
 export function managersWithQuorum(swarm: Swarm, { source, managers }: RaftGroup): readonly string[] {
@@ -20,7 +17,7 @@ export function cutOffTest(swarm: Swarm, group: RaftGroup): (machine: string) =>
   const running = [...group.managers.keys()].filter((host) => world.isUp(host));
   return (machine) => {
     const wanted = able.length > 0 ? able : running.filter((host) => host !== machine);
-    return wanted.length > 0 && !wanted.some((host) => areConnected(world, machine, host));
+    return wanted.length > 0 && !wanted.some((host) => host === machine || areLinked(world, machine, host));
   };
 }
 

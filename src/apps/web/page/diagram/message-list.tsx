@@ -7,7 +7,8 @@ import { previewedLine, typeLine } from '../state/typing.ts';
 import { tell } from '../state/worker-link.ts';
 import { now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { isAnswer, kindOf, lostMessages, slowSpeed } from './messages.tsx';
+import { isAnswer, kindOf, lostMessages } from './messages.tsx';
+import { slowSpeed } from './motion.ts';
 
 export function MessageList({ swarm }: { readonly swarm: SwarmView }): JSX.Element {
   const t = texts.value;

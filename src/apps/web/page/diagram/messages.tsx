@@ -17,15 +17,13 @@ import { prefersReducedMotion } from '../state/preferences.ts';
 import { speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { isCrossedOut } from './log.tsx';
-import { drawn, type Instant, useMotion } from './motion.ts';
+import { drawn, type Instant, maxDrawnSpeed, slowSpeed, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
 
 /** How long a message is shown at 1x, in wall-clock milliseconds. */
 const stretchedDuration = 450;
 /** A reply that would have to wait longer than this for its request's animation is not drawn. */
 const longestWait = 1_500;
-/** Above this speed, messages are counted instead of drawn. */
-const maxDrawnSpeed = 10;
 
 interface ShownFlight {
   readonly flight: Flight;
@@ -155,9 +153,6 @@ export function kindOf(message: RaftMessageFields): FlightKind {
       return message.type;
   }
 }
-
-/** Below this speed, messages are drawn at their real positions. */
-export const slowSpeed = 0.1;
 
 const unlabelledKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
 

@@ -11,6 +11,11 @@ export interface Instant {
   readonly at: number;
 }
 
+/** Below this speed, messages and requests are drawn at their real positions. */
+export const slowSpeed = 0.1;
+/** Above this speed, they are counted instead of drawn. */
+export const maxDrawnSpeed = 10;
+
 /** How long after a frame virtual time is still extrapolated, in milliseconds. */
 const longestGuess = 100;
 

@@ -14,7 +14,7 @@ import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { entryMachines, noteClients } from './clients.ts';
 import { HitArea, Pill } from './messages.tsx';
-import { drawn, type Instant, useMotion } from './motion.ts';
+import { drawn, type Instant, maxDrawnSpeed, slowSpeed, useMotion } from './motion.ts';
 import { isOnTask, pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-paths.ts';
 
 /** How long one hop is shown at 1x, in wall-clock milliseconds. */
@@ -24,10 +24,6 @@ const lostEndDuration = 1_400;
 /** The maximum number of requests drawn at once. A lost request is still added up to `mostLost`. */
 const mostDrawn = 30;
 const mostLost = 60;
-/** Above this speed, requests are counted instead of drawn. */
-const maxDrawnSpeed = 10;
-/** Below this speed, a request is drawn at its real position. */
-const slowSpeed = 0.1;
 /** The duration with which a lost message is drawn, in virtual microseconds. */
 const lostHopDuration = 500;
 /** A request is forgotten after this long without a hop, in virtual microseconds. */

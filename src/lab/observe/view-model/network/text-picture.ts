@@ -1,6 +1,6 @@
 // The network view in text, for a terminal. Each function returns rows of at most 80 columns.
 
-import { alignedLines, padded, widthOf } from '../../../base/wrap.ts';
+import { alignedLines, clipped, padded, widthOf } from '../../../base/wrap.ts';
 import type { Labels } from '../../catalogue/en/network.ts';
 import type { NetworkMap, OverlayViewModel, PathStop, RequestTrace, TraceStep } from './network-view.ts';
 import { mainRequest, outboundSteps, outcomeLines, packetAddresses } from './summary.ts';
@@ -107,11 +107,4 @@ function table(rows: readonly (readonly string[])[]): string[] {
     row.map((cell, i) => (i === row.length - 1 ? cell : clipped(cell, maxCell))),
   );
   return alignedLines(cells).map((line) => clipped(line.trimEnd(), maxColumns));
-}
-
-function clipped(text: string, width: number): string {
-  if (widthOf(text) <= width) return text;
-  const characters = [...text].slice(0, width);
-  while (widthOf(characters.join('')) >= width) characters.pop();
-  return `${characters.join('')}…`;
 }
