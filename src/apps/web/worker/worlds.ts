@@ -16,6 +16,7 @@ import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { printable } from '../../../tools/report/printable.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
@@ -196,14 +197,7 @@ function pageIn(text: string): SavedPage | undefined {
 }
 
 function isPage(content: unknown): content is SavedPage {
-  return (
-    typeof content === 'object' &&
-    content !== null &&
-    'swarmlab' in content &&
-    content.swarmlab === 'page' &&
-    'version' in content &&
-    content.version === 1
-  );
+  return isRecord(content) && content.swarmlab === 'page' && content.version === 1;
 }
 
 export async function saveWorld(

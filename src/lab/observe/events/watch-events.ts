@@ -96,7 +96,7 @@ function isEngineOnly(fault: Fault, { world }: Swarm): boolean {
   return fault.kind === 'stop' && fault.exited === true;
 }
 
-function machinesOf(fault: Fault): readonly string[] {
+export function machinesOf(fault: Fault): readonly string[] {
   if ('host' in fault) return [fault.host];
   if ('groups' in fault) return fault.groups.flat();
   return 'from' in fault ? [...new Set([fault.from, fault.to].flat())] : [];

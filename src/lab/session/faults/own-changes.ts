@@ -9,6 +9,7 @@ import { isFault } from '../../../simulation/faults/records.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
+import { machinesOf } from '../../observe/events/watch-events.ts';
 import type { Session } from '../session.ts';
 
 type Entry = SwarmWorld['journal'][number];
@@ -91,7 +92,7 @@ export class OwnChanges {
     const changes = own
       .slice(links === 'cuts' ? own.findLastIndex((fault) => fault.kind === 'heal') + 1 : 0)
       .filter(
-        (fault) => kinds.includes(fault.kind) && linkedHosts(fault).some((host) => targets.includes(host)),
+        (fault) => kinds.includes(fault.kind) && machinesOf(fault).some((host) => targets.includes(host)),
       );
     return changes.every((fault) => fault.kind === 'mend') ? [] : changes;
   }
@@ -141,9 +142,4 @@ function isSameSetting(one: Fault, other: Fault): boolean {
       'port' in fault && fault.port,
     ].join();
   return 'host' in one && keyOf(one) === keyOf(other);
-}
-
-function linkedHosts(fault: Fault): readonly string[] {
-  if ('groups' in fault) return fault.groups.flat();
-  return 'from' in fault ? [...fault.from, ...fault.to] : [];
 }

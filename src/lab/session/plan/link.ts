@@ -105,7 +105,7 @@ async function pipeThrough(
     .then(() => writer.close())
     .catch(() => {});
   const reader = readable.getReader();
-  const chunks: Uint8Array[] = [];
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   for (;;) {
     const { done, value } = await reader.read();
@@ -118,11 +118,5 @@ async function pipeThrough(
     }
   }
   await written;
-  const all = new Uint8Array(length);
-  let at = 0;
-  for (const chunk of chunks) {
-    all.set(chunk, at);
-    at += chunk.length;
-  }
-  return all;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
