@@ -142,9 +142,6 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
       const ofLosses = hasPhases ? firstLossParts(cause) : undefined;
       return [
         ...(ofLosses ?? shortfallParts(cause)),
-        ...(updateStatus?.state === 'paused' && cause.obstacle.kind === 'no node'
-          ? [msg('updateIsPausedToo')]
-          : []),
         ...otherLossDetails(cause, ofLosses !== undefined),
         ...(cause.lost
           ? [
@@ -248,7 +245,7 @@ function firstLossParts(cause: Shortfall & ServiceCount): Parts | undefined {
 
 /** A loss, with the setting or placement that has let it cause an outage. */
 function titleClause(loss: Loss, names: readonly string[], cause: Shortfall & ServiceCount): Message {
-  if (loss.kind === 'machine' && cause.crowding?.places[1]?.tasks === 0)
+  if (loss.kind === 'machine' && cause.crowding !== undefined)
     return msg('ranAllReplicas', lossClause(loss, ''));
   if (loss.kind !== 'update') return lossClause(loss, names[0] ?? '');
   const clause = lossClause(loss, list(names, 3));
@@ -327,7 +324,6 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       return [msg('waitsForAddress', first, obstacle.address)];
     case 'health check': {
       if (obstacle.mistake) return [msg('testMistake', obstacle.mistake), msg('testForms')];
-      if (obstacle.wasPaused) return [msg('wasPaused', first)];
       if (obstacle.interval !== undefined)
         return obstacleFirst(msg('awaitsProbe', first, timeText(obstacle.interval)));
       const clause = msg(
@@ -371,15 +367,8 @@ function otherLossDetails(cause: Shortfall & ServiceCount, isInTitle: boolean): 
 }
 
 /** Says where the replicas ran, and why there. */
-export function crowdingText({ places, descriptor = '', why }: Crowding): Message {
-  const isZone = descriptor !== '';
-  const [fullest, next] = places;
-  const shares = places.map(({ name, tasks }) => msg('replicasIn', tasks, name, isZone));
-  const where =
-    fullest !== undefined && next?.tasks === 0
-      ? msg('allRanIn', fullest.name, isZone)
-      : msg('ranUnevenly', list(shares, 4));
-  return msg('because', where, msg('whyCrowded', why, descriptor));
+export function crowdingText({ place, descriptor = '', why }: Crowding): Message {
+  return msg('because', msg('allRanIn', place, descriptor !== ''), msg('whyCrowded', why, descriptor));
 }
 
 function noNodeParts(

@@ -25,6 +25,7 @@ export function lackClause(lack: Lack, { spec }: Task, who: string | Message): M
 }
 
 export function lackDetails(lack: Lack, { spec }: Task): readonly Message[] {
+  if (lack.kind === 'memory') return memoryDetails(lack);
   const { holders } = lack;
   const heldBy = (what: string): Message => msg('heldBy', list(holders), holders.length, what);
   switch (lack.kind) {
@@ -35,12 +36,10 @@ export function lackDetails(lack: Lack, { spec }: Task): readonly Message[] {
       return [heldBy(shortImage(spec.container.image)), msg('loginStaysLocal')];
     case 'image':
       return lack.unpushed ? [] : [heldBy(shortImage(spec.container.image))];
-    case 'memory':
-      return memoryDetails(lack);
   }
 }
 
-function memoryDetails({ machine, bytes, users, holders }: Lack & { kind: 'memory' }): readonly Message[] {
+function memoryDetails({ machine, bytes, users }: Lack & { kind: 'memory' }): readonly Message[] {
   const needed = users.reduce((sum, each) => sum + each.bytes, 0);
   // The tasks that had filled the machine may have left since.
   if (needed <= bytes) return [];
@@ -53,7 +52,6 @@ function memoryDetails({ machine, bytes, users, holders }: Lack & { kind: 'memor
   return [
     msg('memoryNeeded', list(names), names.length, formatBytes(needed), machine, formatBytes(bytes)),
     ...moved.slice(0, 2),
-    ...(holders.length > 0 ? [msg('haveRoom', list(holders), holders.length)] : []),
     ...(services.length > 0 ? [msg('reserveTooLittle', list(services), services.length)] : []),
   ];
 }

@@ -1,7 +1,7 @@
 // Explains which nodes have a task of a global service, and why the others do not. The orchestrator decides
 // this before the scheduler does, with fewer checks.
 
-import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { isUnusable } from '../../../simulation/manager/orchestrator/placement.ts';
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
@@ -22,7 +22,15 @@ import type { RunRecord } from '../record.ts';
 import type { Surprise } from '../services/surprises.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { activate, dropConstraints, labelNode, labelsFor, nodeRepairs, withNodeRepairs } from './remedies.ts';
+import {
+  activate,
+  dropConstraints,
+  labelNode,
+  labelsFor,
+  nodeRepairs,
+  unmetConstraints,
+  withNodeRepairs,
+} from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Whether a service is global or a global job, as opposed to replicated. */
@@ -129,11 +137,7 @@ function nodeStatuses(
     const hasJoinedAgain = latestId !== nodeId && view.store.get('node', latestId) !== undefined;
     if (node === undefined || found === undefined || hasJoinedAgain) return [];
     const tasks = [...view.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
-    const rejecting = found.checks.filter(({ verdict }) => verdict === 'rejects');
-    const constraint =
-      found.rejected[rejecting.findIndex(({ filter }) => filter === 'constraints')] ??
-      msg('constraintsUnmet');
-    const nodeStatus = nodeStatusOf(service, node, tasks, constraint);
+    const nodeStatus = nodeStatusOf(service, node, tasks);
     const { ifOnly, ...row } = found;
     return nodeStatus.task === undefined
       ? [
@@ -198,8 +202,8 @@ function remediesOf(
   }
 }
 
-function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: Text): NodeStatus {
-  const { mode, task: wanted } = service.spec;
+function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[]): NodeStatus {
+  const { mode } = service.spec;
   const job = mode.kind === 'global-job';
   const current = tasks.findLast(
     ({ desiredState, jobIteration }) =>
@@ -213,12 +217,8 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
   }
   const { state } = node.status;
   const { availability } = node.spec;
-  if (!meetsConstraints(wanted.placement.constraints, node)) {
-    return {
-      reason: constraint,
-      fixable: 'constraints',
-    };
-  }
+  const unmet = unmetConstraints(service, node).map((each) => msg('constraint', each));
+  if (unmet.length > 0) return { reason: msg('allOf', unmet), fixable: 'constraints' };
   if (isUnusable(node) || (job && (state !== 'ready' || availability !== 'active'))) {
     const up = availability === 'active';
     return {

@@ -125,7 +125,7 @@ export function activate(record: RunRecord, node: Node): Advice | undefined {
   return changeNode(record, msg('activateNode'), node, { availability: 'active' });
 }
 
-function unmetConstraints({ spec }: Service, node: Node): readonly string[] {
+export function unmetConstraints({ spec }: Service, node: Node): readonly string[] {
   return spec.task.placement.constraints.filter((each) => !meetsConstraints([each], node));
 }
 

@@ -120,12 +120,7 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
       };
     }
     default:
-      return explainStopped(
-        record,
-        service,
-        progress,
-        msg(state === 'rollback_paused' ? 'pausesRollback' : 'pausesUpdate', service.spec.name),
-      );
+      return explainStopped(record, service, progress, msg('pausesUpdate', service.spec.name));
   }
 }
 

@@ -47,16 +47,16 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
   if (lack.kind === 'credentials')
     return verifiedAdvice(record, [sendLogin(service)], { serviceId: service.id });
   if (lack.kind === 'path') return undefined;
-  // Reservations protect a service that has stayed. Without room elsewhere, they leave one that has moved pending.
-  if (lack.kind === 'image' || (lack.holders.length === 0 && lack.users[0]?.earlier !== undefined))
-    return verifiedAdvice(record, nodeRepairs(record, service), { serviceId: service.id });
+  const repairs = nodeRepairs(record, service);
+  if (lack.kind === 'image') return verifiedAdvice(record, repairs, { serviceId: service.id });
   const steps = neededReservations(lack.users).map(({ serviceId, edit }, i, all) => {
     const user = record.state()?.get('service', serviceId);
     const step = user && changeService(record, msg('reserveMemory', user.spec.name), user, edit);
     // A service may converge only once the others have their reservations too.
     return step && i < all.length - 1 ? { ...step, command: `${step.command} --detach` } : step;
   });
-  return verifiedAdvice(record, [steps], { serviceId: service.id });
+  // Without room elsewhere, reservations leave a task that has moved pending, and only its old machine helps.
+  return verifiedAdvice(record, [steps, ...repairs], { serviceId: service.id });
 }
 
 /** Undefined for a name without a registry or a namespace, because nobody may push to Docker Hub's official images. */

@@ -1,6 +1,6 @@
 // Explains a task: what it is doing, what it is waiting for, or how it ended.
 
-import { restartRefusalOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
+import { restartRefusalOf, startWaitsOf, type TimedWait } from '../../../simulation/cluster/waits.ts';
 import { formatDuration } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
@@ -10,7 +10,7 @@ import { missingSourceOf } from '../../observe/cause/lacks.ts';
 import { gapOf } from '../../observe/cause/obstacles.ts';
 import { slotsOf } from '../../observe/cause/slots.ts';
 import { hasStarted } from '../../observe/programs.ts';
-import { msg } from '../catalogue/message.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
@@ -289,24 +289,22 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
     .find(({ event }) => event.id === task.id && event.action === 'create');
   const waited = record.world.now - (created?.at ?? last.at);
   const { now } = record.world;
-  const left = delay && (record.world.timerDueAt(delay.timer) ?? now) - now;
   const oldMachine = record.nodeName(record.state()?.get('task', oldTaskId ?? '')?.nodeId ?? '');
   const ends = previousExits(record, task);
   const lastEnd = ends.at(-1);
   const advice =
     (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? failedUpdateAdvice(record, task);
-  const again = left !== undefined ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
+  const delayLine = ({ timer, setting }: TimedWait): Message => {
+    if (ends.length === 0) return msg('waitsForRestartDelay', name, duration(setting));
+    const again = msg('restartsIn', duration((record.world.timerDueAt(timer) ?? now) - now));
+    return fitLine(
+      msg('restarting', name, exitsText(ends), again),
+      msg('restarting', name, msg('endedRepeatedly', repeats(ends.length)), again),
+    );
+  };
   return {
     subject: name,
-    line:
-      ends.length === 0
-        ? delay
-          ? msg('waitsForRestartDelay', name, duration(delay.setting))
-          : msg('waitsForOldTask', name, oldMachine)
-        : fitLine(
-            msg('restarting', name, exitsText(ends), again),
-            msg('restarting', name, msg('endedRepeatedly', repeats(ends.length)), again),
-          ),
+    line: delay ? delayLine(delay) : msg('waitsForOldTask', name, oldMachine),
     chain: chainOf([
       ...causesOf(record, created ?? last),
       ...windowLinks(task, ends),

@@ -11,7 +11,7 @@ import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { type Message, msg, type Text } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
@@ -175,21 +175,20 @@ function networksOf(allocator: AllocatorState, task: Task, service: Service | un
   return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
 }
 
-/** The networks among `networks` that have no free address or no subnet, each with its problem. */
+/** The networks among `networks` that have no free address or no subnet, with their problems. */
 function exhaustedNetworks(
   record: RunRecord,
   allocator: AllocatorState,
   networks: readonly string[],
-): readonly Message[] {
-  return networks.flatMap((id): readonly Message[] => {
+): readonly Text[] {
+  return networks.flatMap((id): readonly Text[] => {
     const network = record.state()?.get('network', id);
     if (network === undefined) return [];
     const known = allocator.networks.get(id);
     const { name } = network.spec;
     if (known === undefined) {
       const holder = overlappingNetwork(record, allocator, network.spec);
-      const why = holder === undefined ? msg('noSubnet') : msg('subnetOverlaps', holder);
-      return [msg('withDetail', name, why)];
+      return [holder === undefined ? name : msg('withDetail', name, msg('subnetOverlaps', holder))];
     }
     const subnets = exhaustedSubnets(allocator, network);
     return subnets === undefined ? [] : [msg('withDetail', name, subnets)];

@@ -110,11 +110,11 @@ export interface Shortfall {
   readonly other?: { readonly loss: Loss; readonly names: readonly string[] } | undefined;
 }
 
-/** The replicas were spread so unevenly that the lost machines had more than their share. */
+/** All replicas ran on one machine or in one zone, although others could have run some. */
 export interface Crowding {
-  /** The machines or zones that could have run replicas, with the number that each ran. The fullest comes first. */
-  readonly places: readonly { readonly name: string; readonly tasks: number }[];
-  /** Set if the places are zones: their label, such as `node.labels.zone`. */
+  /** That machine or zone. */
+  readonly place: string;
+  /** Set if the place is a zone: its label, such as `node.labels.zone`. */
   readonly descriptor?: string;
   /** `preference`: a placement preference divides by zones, and not by machines. `no preference`: none spreads by zones. */
   readonly why: 'start-first' | 'preference' | 'no preference' | 'never moved';
@@ -200,8 +200,6 @@ export type Obstacle =
       /** Set if the program has become ready since the last probe: the microseconds between probes. */
       readonly interval?: number;
       readonly mistake?: TestMistake;
-      /** Set if it was paused, and no probe has passed since. */
-      readonly wasPaused?: true;
     };
 
 export interface NoAddress {

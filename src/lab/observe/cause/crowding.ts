@@ -1,7 +1,6 @@
 // Finds out whether a service has lost too many replicas because they shared a machine or a zone.
 //
-// For example, three replicas on three workers survive the loss of any two. If two replicas are on worker1 and
-// none is on worker3, the loss of worker1 and worker2 takes all three.
+// For example, two replicas on two workers survive the loss of either. If both are on worker1, its loss takes both.
 
 import { isZoneKey } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
@@ -20,10 +19,13 @@ interface Division {
   readonly placeOf: (node: Node) => string | undefined;
 }
 
+/** The machines or zones that could have run replicas, with the number that each ran. The fullest comes first. */
+type Shares = readonly { readonly name: string; readonly tasks: number }[];
+
 const byMachine: Division = { placeOf: ({ description }) => description?.hostname };
 
 /**
- * Undefined unless fewer than `atLeast` replicas are left, and an even spread would have left enough.
+ * Undefined unless all replicas ran in one lost place, and an even spread would have left `atLeast`.
  * @param slots those of the service
  */
 export function crowdingOf(
@@ -44,7 +46,7 @@ export function crowdingOf(
   const nodesOf = (tasks: readonly Task[]) => tasks.flatMap(({ nodeId }) => state.get('node', nodeId) ?? []);
   const available = eligibleNodesOf(state, service).filter((node) => outagesOf(swarm, [node]).length === 0);
   const nodes = [...new Set([...nodesOf(lost), ...available])];
-  const sharesOf = ({ placeOf }: Division): Crowding['places'] => {
+  const sharesOf = ({ placeOf }: Division): Shares => {
     const ran = nodesOf([...lost, ...left]).map(placeOf);
     return [...new Set(nodes.flatMap((node) => placeOf(node) ?? []))]
       .sort(compareStrings)
@@ -61,9 +63,11 @@ export function crowdingOf(
   });
   if (crowded === undefined) return undefined;
   const { descriptor } = crowded;
-  const places = sharesOf(crowded);
+  const [fullest, next] = sharesOf(crowded);
+  if (fullest === undefined || next?.tasks !== 0) return undefined;
+  const place = fullest.name;
   if (descriptor !== undefined && !spread.includes(descriptor))
-    return { places, descriptor, why: 'no preference' };
+    return { place, descriptor, why: 'no preference' };
   const preferred =
     descriptor === undefined ? zones.find((zone) => zone.descriptor === spread[0]) : undefined;
   const why = wasUpdatedStartFirst(service, lost)
@@ -71,10 +75,10 @@ export function crowdingOf(
     : preferred && isEven(sharesOf(preferred))
       ? 'preference'
       : 'never moved';
-  return { places, ...(descriptor !== undefined && { descriptor }), why };
+  return { place, ...(descriptor !== undefined && { descriptor }), why };
 }
 
-function isEven(places: Crowding['places']): boolean {
+function isEven(places: Shares): boolean {
   return (places[0]?.tasks ?? 0) - (places.at(-1)?.tasks ?? 0) <= 1;
 }
 

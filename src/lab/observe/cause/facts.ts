@@ -161,7 +161,6 @@ export function gapFacts(scope: ServiceScope, { task, loss, obstacle }: Gap): re
     case 'dependency':
       return dependencyFacts(scope, obstacle.address);
     case 'health check':
-      if (obstacle.wasPaused) return [{ kind: 'container paused', task }];
       return [...(loss === undefined ? [spec] : lost), ...healthKeys.map((key) => settingFact(service, key))];
     case 'no address':
       return [

@@ -15,22 +15,22 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import { diskContent } from '../../../simulation/sim/disk.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { eligibleNodesOf, shouldRun } from '../converged.ts';
+import { shouldRun } from '../converged.ts';
 import { findUnpushed, type UnpushedImage } from '../unpushed.ts';
-import { hostOf } from './outages.ts';
 import { containerOf, machineOf, type ServiceScope } from './slots.ts';
 
-export type Lack = {
-  readonly machine: string;
-  /** The machines that have it, also if they are off. For `credentials`, those that have the image already. */
-  readonly holders: readonly string[];
-} & (
-  | { readonly kind: 'path'; readonly path: string }
-  | { readonly kind: 'credentials' }
-  | { readonly kind: 'image'; readonly unpushed?: UnpushedImage }
+export type Lack = { readonly machine: string } & (
+  | (Held & { readonly kind: 'path'; readonly path: string })
+  | (Held & { readonly kind: 'credentials' })
+  | (Held & { readonly kind: 'image'; readonly unpushed?: UnpushedImage })
   /** `users`: the killed task first, and then the others that the machine is to run, the largest first. */
   | { readonly kind: 'memory'; readonly bytes: number; readonly users: readonly MemoryUser[] }
 );
+
+interface Held {
+  /** The machines that have it, also if they are off. For `credentials`, those that have the image already. */
+  readonly holders: readonly string[];
+}
 
 export interface MemoryUser {
   readonly task: Task;
@@ -99,30 +99,21 @@ function onDisk({ world }: SwarmState, host: string): Stored {
 }
 
 function memoryLack(scope: ServiceScope, task: Task, machine: string, killed: Container): Lack | undefined {
-  const { swarm, state, service } = scope;
+  const { swarm, state } = scope;
   const daemon = swarm.memoryOf(machine)?.daemon;
   if (!daemon || killed.behaviour.run?.kind === 'out-of-memory' || exceedsMemoryLimit(daemon, killed))
     return undefined;
   // Tasks that kill each other in turns are seldom running at the same time, so those that wait to start count too.
-  const usersOn = (nodeId: string): readonly MemoryUser[] =>
-    state
-      .tasksOfNode(nodeId)
-      .filter((each) => shouldRun(each) && !isSameSlot(each, task))
-      .flatMap((each) => {
-        const container = containerOf(scope, each);
-        return container && statedBytes(container) > 0 ? memoryUser(scope, each, container) : [];
-      })
-      .sort(byDescending(({ bytes }) => bytes));
-  const victim = memoryUser(scope, task, killed);
-  const holders = eligibleNodesOf(state, service).flatMap((node) => {
-    const host = hostOf(swarm, node);
-    if (host === '' || host === machine || !swarm.world.isUp(host)) return [];
-    const used = usersOn(node.id).reduce((sum, { bytes }) => sum + bytes, victim.bytes);
-    return used <= (node.description?.resources.memoryBytes ?? 0) ? host : [];
-  });
+  const others = state
+    .tasksOfNode(task.nodeId)
+    .filter((each) => shouldRun(each) && !isSameSlot(each, task))
+    .flatMap((each) => {
+      const container = containerOf(scope, each);
+      return container && statedBytes(container) > 0 ? memoryUser(scope, each, container) : [];
+    })
+    .sort(byDescending(({ bytes }) => bytes));
   const bytes = state.get('node', task.nodeId)?.description?.resources.memoryBytes ?? 0;
-  const users = [victim, ...usersOn(task.nodeId)];
-  return { kind: 'memory', machine, holders: holders.sort(compareStrings), bytes, users };
+  return { kind: 'memory', machine, bytes, users: [memoryUser(scope, task, killed), ...others] };
 }
 
 function memoryUser(scope: ServiceScope, task: Task, container: Container): MemoryUser {

@@ -101,15 +101,8 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
   if (!isHealthy(container)) {
     const probe = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
     const readyFor = probe?.kind === 'probe' && probe.isReady ? { interval: probe.interval } : undefined;
-    const wasPaused = probe?.kind === 'probe' && probe.wasPaused;
     const isFailing = container.health.failures > 0 && readyFor === undefined;
-    return {
-      kind: 'health check',
-      ...healthTestOf(task, container),
-      isFailing,
-      ...readyFor,
-      ...(wasPaused && { wasPaused }),
-    };
+    return { kind: 'health check', ...healthTestOf(task, container), isFailing, ...readyFor };
   }
   if (hasStarted({ machine: machineOf(scope, task), container }, scope.swarm.world)) return undefined;
   return { kind: 'program starts', time: container.behaviour.serves?.after ?? 0 };

@@ -22,7 +22,6 @@ export const allocator = {
   noVirtualIp: (service: string) => `no virtual IP for ${service}`,
   needsVirtualIp: (service: string, networks: string) =>
     `The allocator needs a virtual IP for ${service} on ${networks}, and has none.`,
-  noSubnet: () => 'without a subnet',
   subnetOverlaps: (other: string) => `its subnet overlaps that of ${other}`,
   waitsForAttachment: (task: string, node: string, network: string) =>
     `${task} is preparing: ${node} waits for an address on ${network}`,

@@ -95,7 +95,6 @@ export const reasons = {
     `${task} is ready, but its health check interval is ${interval}`,
   limitExceeded: (failed: number, slots: number, limit: string) =>
     `With ${failed} of ${count(slots, 'task')} failed, the update exceeds its limit (${limit}).`,
-  updateIsPausedToo: () => 'Its update is paused too, and does not continue by itself.',
   runsOnlyOn: (platforms: string) => `Its image is built only for ${platforms}.`,
   wasKilled: (task: string) => `${task} was killed`,
   runsOutOfMemory: (task: string, limit: string) =>
@@ -112,7 +111,6 @@ export const reasons = {
   memoryNeeded: (tasks: string, n: number, needed: string, machine: string, total: string) =>
     `${n === 1 ? `The task ${tasks} needs` : `Together, ${tasks} need`} ${needed}, and ${machine} has ${total}.`,
   movedFrom: (task: string, machine: string) => `The task ${task} has moved there from ${machine}.`,
-  haveRoom: (machines: string, n: number) => `${machines} ${n === 1 ? 'has' : 'have'} enough free memory.`,
   reserveTooLittle: (services: string, n: number) =>
     `The scheduler counts only reservations, and ${services} ${n === 1 ? 'reserves less than it uses' : 'reserve less than they use'}.`,
   commandEnds: (task: string, isRepeated: boolean, code: number) =>
@@ -147,9 +145,6 @@ export const reasons = {
   policyForbids: (tasks: string, condition: string, maxAttempts: number) =>
     `the restart policy (${condition}${maxAttempts > 0 ? `, at most ${count(maxAttempts, 'attempt')}` : ''}) does not replace ${tasks}`,
   allRanIn: (place: string, isZone: boolean) => `All its replicas ran ${isZone ? 'in' : 'on'} ${place}`,
-  ranUnevenly: (shares: string) => `Its replicas ran unevenly (${shares})`,
-  replicasIn: (n: number, place: string, isZone: boolean) =>
-    `${n || 'none'} ${isZone ? 'in' : 'on'} ${place}`,
   whyCrowded: (why: Crowding['why'], label: string): string =>
     ({
       'start-first': 'a start-first update counts the old task when it places the new one',
@@ -223,6 +218,5 @@ export const reasons = {
   hasNoTaskOn: (hosts: string) => `it has no task on ${hosts}`,
   areElecting: () => 'The managers are electing a leader.',
   nothingWithoutLeader: () => 'Until they have one, Swarm accepts no change and replaces no task.',
-  wasPaused: (task: string) => `${task} was paused, and is unhealthy until a health check passes`,
   awaitsOverlay: (task: string) => `${task} waits until its machine has joined an overlay network`,
 };

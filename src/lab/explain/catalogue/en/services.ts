@@ -17,7 +17,6 @@ export const services = {
   ruleGlobalJob: () => 'A global job is reconciled when it is created or updated, or one of its tasks ends.',
   ruleGlobalService: () =>
     'A global service has one task on every node that is up, not drained, and meets its constraints.',
-  constraintsUnmet: () => 'constraint',
   jobProgress: (complete: number, total: number) =>
     `${complete} of ${total} ${total === 1 ? 'task is' : 'tasks are'} complete`,
   jobDone: (job: string, progress: string) => `${job} is done: ${progress}.`,

@@ -33,7 +33,6 @@ export const tasks = {
   restartCondition: (condition: string) =>
     `The restart supervisor does not replace it: the restart condition is ${condition}.`,
   restartsIn: (left: string) => `it restarts in ${left}`,
-  restartsAfterStop: () => 'it restarts when the old task has stopped',
   waitsForRestartDelay: (task: string, delay: string) => `${task} waits for its restart delay of ${delay}.`,
   waitsForOldTask: (task: string, machine: string) => `${task} waits for the old task on ${machine} to stop.`,
   startsAfterOldTask: () => 'The restart supervisor starts it when the old task has stopped, or after 60 s.',

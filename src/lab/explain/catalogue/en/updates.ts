@@ -23,7 +23,6 @@ export const updates = {
   lastUpdateRolledBack: (failed: number, tasks: number, isManual: boolean) =>
     `its ${isManual ? '' : 'last '}update failed (${failed} of ${tasks} tasks) and was ${isManual ? 'manually ' : ''}rolled back`,
   pausesUpdate: (service: string) => `pauses ${service}`,
-  pausesRollback: (service: string) => `pauses the rollback of ${service}`,
   failuresAndLimit: (failed: number, tasks: string, isExceeded: boolean, limit: string) =>
     `${failed} of ${tasks} failed, ${isExceeded ? 'above' : 'within'} its limit (${limit})`,
   failuresIgnored: (crashes: number) =>

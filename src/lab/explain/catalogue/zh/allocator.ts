@@ -21,7 +21,6 @@ export const allocator: typeof english = {
   noVirtualIp: (service) => zh`没有可供 ${service} 使用的虚拟 IP`,
   needsVirtualIp: (service, networks) =>
     zh`分配器需要在 ${networks} 上为 ${service} 分配虚拟 IP，但已没有可用地址。`,
-  noSubnet: () => '没有子网',
   subnetOverlaps: (other) => zh`子网与 ${other} 重叠`,
   waitsForAttachment: (task, node, network) => zh`${task} 正在准备：${node} 在等待网络 ${network} 上的地址`,
   networkFull: (network, subnet, holders) =>

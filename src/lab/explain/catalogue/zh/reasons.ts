@@ -80,7 +80,6 @@ export const reasons: typeof english = {
   awaitsProbe: (task, interval) => zh`${task} 已就绪，但它的健康检查间隔是 ${interval}`,
   limitExceeded: (failed, slots, limit) =>
     zh`${slots} 个任务中有 ${failed} 个失败，超过了更新的上限（${limit}）。`,
-  updateIsPausedToo: () => '它的更新也已暂停，不会自行继续。',
   runsOnlyOn: (platforms) => zh`它的镜像只为 ${platforms} 构建。`,
   wasKilled: (task) => zh`${task} 被强制终止`,
   runsOutOfMemory: (task, limit) =>
@@ -94,7 +93,6 @@ export const reasons: typeof english = {
   memoryNeeded: (tasks, _n, needed, machine, total) =>
     zh`${tasks} 需要 ${needed}，而 ${machine} 只有 ${total}。`,
   movedFrom: (task, machine) => zh`${task} 是从 ${machine} 迁移过来的。`,
-  haveRoom: (machines) => zh`${machines} 有足够的空闲内存。`,
   reserveTooLittle: (services) => zh`调度器只计算资源预留，而 ${services} 预留的内存少于实际用量。`,
   commandEnds: (task, isRepeated, code) => zh`${task} ${isRepeated ? '反复' : '已'}以退出码 ${code} 结束`,
   exitEndsTask: () => '命令结束时，任务连同后台进程一起结束。只有作业可以结束。',
@@ -122,8 +120,6 @@ export const reasons: typeof english = {
   policyForbids: (tasks, condition, maxAttempts) =>
     zh`重启策略（${maxAttempts > 0 ? zh`${condition}，最多 ${maxAttempts} 次` : condition}）不再替换 ${tasks}`,
   allRanIn: (place) => zh`它的所有副本都在 ${place} 上`,
-  ranUnevenly: (shares) => zh`它的副本分布不均（${shares}）`,
-  replicasIn: (n, place) => zh`${place} 上 ${n} 个`,
   whyCrowded: (why, label) =>
     ({
       'start-first': 'start-first 更新在放置新任务时仍把旧任务计算在内',
@@ -190,6 +186,5 @@ export const reasons: typeof english = {
   hasNoTaskOn: (hosts) => zh`它在 ${hosts} 上没有任务`,
   areElecting: () => '管理节点正在选举领导者。',
   nothingWithoutLeader: () => '选出领导者之前，Swarm 不接受任何更改，也不替换任务。',
-  wasPaused: (task) => zh`${task} 曾被暂停，通过健康检查之前一直不健康`,
   awaitsOverlay: (task) => zh`${task} 在等待它的机器加入 overlay 网络`,
 };

@@ -17,7 +17,6 @@ export const services: typeof english = {
   nodeSkipped: (node, reason) => zh`编排器跳过 ${node}：${reason}。`,
   ruleGlobalJob: () => '全局作业只在创建、更新或某个任务结束时检查节点。',
   ruleGlobalService: () => '全局服务在每个在线、未被排空且满足约束的节点上有一个任务。',
-  constraintsUnmet: () => '不满足约束',
   jobProgress: (complete, total) => zh`${total} 个任务中已完成 ${complete} 个`,
   jobDone: (job, progress) => zh`${job} 已完成：${progress}。`,
   jobStalled: (job, progress) => zh`${job} 已停滞：${progress}，且没有任务在运行。`,

@@ -28,7 +28,6 @@ export const tasks: typeof english = {
     zh`重启管理器不计早于重启窗口（${window}）的尝试，因此计数不到 ${max} 次。`,
   restartCondition: (condition) => zh`重启管理器不会替换它：重启条件是 ${condition}。`,
   restartsIn: (left) => zh`${left}后重启`,
-  restartsAfterStop: () => '旧任务停止后重启',
   waitsForRestartDelay: (task, delay) => zh`${task} 在等待 ${delay}的重启延迟结束。`,
   waitsForOldTask: (task, machine) => zh`${task} 在等待 ${machine} 上的旧任务停止。`,
   startsAfterOldTask: () => '重启管理器会在旧任务停止后启动它，最多等待 60 秒。',

@@ -19,7 +19,6 @@ export const updates: typeof english = {
   lastUpdateRolledBack: (failed, tasks, isManual) =>
     zh`上次更新失败（${tasks} 个任务中有 ${failed} 个），已${isManual ? '手动' : ''}回滚`,
   pausesUpdate: (service) => zh`暂停了 ${service} 的更新`,
-  pausesRollback: (service) => zh`暂停了 ${service} 的回滚`,
   failuresAndLimit: (failed, tasks, isExceeded, limit) =>
     zh`${tasks}中有 ${failed} 个失败，${isExceeded ? '超过' : '未超过'}上限（${limit}）`,
   failuresIgnored: (crashes) => zh`失败动作是 continue，所以更新不计入崩溃（目前 ${crashes} 次）`,
