@@ -239,11 +239,8 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[]): Nod
       fixable: 'restarts',
     };
   }
-  return job
-    ? {
-        reason: msg('joinedAfterJob'),
-      }
-    : { reason: msg('notReconciledYet') };
+  const hasJoinedLater = job && node.meta.createdAt > service.meta.createdAt;
+  return { reason: msg(hasJoinedLater ? 'joinedAfterJob' : 'notReconciledYet') };
 }
 
 /** The origins of what keeps the service off a node, and then the orchestrator's decision. */

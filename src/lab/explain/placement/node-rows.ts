@@ -74,10 +74,12 @@ function rankingRemedy(
   record: RunRecord,
   view: SchedulerView,
   match: FilterInput,
-  { rank }: NodeVerdict,
+  own: NodeVerdict,
   chosen: NodeVerdict,
 ): NodeRemedy | undefined {
-  if (!isRanked(match.task)) return undefined;
+  // A batch that is assigned round-robin passes over nodes that rank first already.
+  if (!isRanked(match.task) || compareVerdicts(own, chosen) < 0) return undefined;
+  const { rank } = own;
   const { serviceId, serviceAnnotations } = match.task;
   const chosenRank = chosen.rank;
   const failing = rank.failures > chosenRank.failures;

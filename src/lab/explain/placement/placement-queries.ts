@@ -84,7 +84,7 @@ function asParticiple(reason: Text): Text {
 
 function whyNot(
   host: string,
-  { subject: name, decidedBy }: Draft,
+  { subject: name, decidedBy, line: placed }: Draft,
   row: NodeFindings | undefined,
   chosen: NodeFindings | undefined,
   rejectedNow: readonly string[] | undefined,
@@ -103,13 +103,13 @@ function whyNot(
   }
   if (chosen === undefined) return msg('qualifiesUnassigned', host, name);
   if (rejectedNow?.length) return msg('rejectedSince', host, name, list(rejectedNow));
+  if (decidedBy === 'turn') return placed;
   return msg('outranked', host, name, chosen.node, comparison(row, chosen, decidedBy));
 }
 
 /** The first key on which the chosen node is better, unless something other than rank decided. */
 function comparison(row: NodeFindings, chosen: NodeFindings, by: Decider | undefined): Message {
   if (by === 'spread') return msg('leadBySpread');
-  if (by === 'turn') return msg('leadByRoundRobin');
   if (row.failures !== chosen.failures) return msg('leadByFailures', chosen.failures, row.failures);
   if (row.serviceTasks !== chosen.serviceTasks) {
     return msg('leadByServiceTasks', chosen.serviceTasks, row.serviceTasks);

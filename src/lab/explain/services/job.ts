@@ -28,18 +28,11 @@ export function explainJob(record: RunRecord, service: Service): Draft {
   const inProgress = tasks.filter(isInProgress);
   const { complete, total, isDone: finished } = jobProgress(service, tasks);
   const done = msg('jobProgress', complete, total);
+  const maxConcurrent = mode.kind === 'replicated-job' ? mode.maxConcurrent : 0;
   const line =
-    finished && inProgress.length === 0
-      ? msg('jobDone', name, done)
-      : inProgress.length === 0
-        ? msg('jobStalled', name, done)
-        : msg(
-            'jobRunning',
-            name,
-            done,
-            inProgress.length,
-            mode.kind === 'replicated-job' ? mode.maxConcurrent : 0,
-          );
+    inProgress.length > 0
+      ? msg('jobRunning', name, done, inProgress.length, maxConcurrent)
+      : msg(finished ? 'jobDone' : 'because', name, done);
   const cause = causeOf(record.swarm, { service: name });
   // A task without a node may only wait for one that runs to complete.
   const running = inProgress.filter(({ status }) => status.state === TaskState.Running);

@@ -14,6 +14,7 @@ import { fitLine, list } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
 import type { RecordedUpdate, RunRecord } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
 
 /**
  * Explains why a running updater makes no progress; undefined if it is not stuck.
@@ -93,6 +94,10 @@ function explainDeadlock(
   const name = record.taskName(waiting);
   const port = waiting.endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
   const text = port === undefined ? '' : `${port.protocol}/${port.publishedPort}`;
+  const holdsPort = ({ id, nodeId }: Task) =>
+    view.scheduler.nodes.get(nodeId)?.tasks.get(id)?.hostPorts.includes(text) === true;
+  if (!state.tasksOfService(service.id).some((old) => isSameSlot(old, waiting) && holdsPort(old)))
+    return undefined;
   const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
     portHolders(record, view, nodeId, text),
   );

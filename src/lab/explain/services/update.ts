@@ -268,7 +268,7 @@ function explainCompleted(
     uncountedCrashes > 0 && !isUnwatched ? withLongerMonitor(record, service, progress) : undefined;
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
-      ? msg('failuresIgnored', crashes.length)
+      ? msg('failuresIgnored')
       : failure
         ? msg('completedDespite', failure.failedTasks, failure.slots, limitText(failure))
         : uncountedCrashes > 0

@@ -192,8 +192,7 @@ export const reasons = {
     `its update waits for a lost ${task}, because ${outage}`,
   updaterAwaitedLost: (task: string, machines: string) =>
     `The updater waited for ${task} on ${machines}. It neither goes on nor rolls back until that machine reports.`,
-  updaterKeepsWaiting: () =>
-    'The updater waits until that machine reports the task, although it has been replaced.',
+  updaterKeepsWaiting: () => 'The updater waits until that machine reports the task.',
   updateInProgress: (rollout: 'update' | 'rollback') => `its ${rollout} is still in progress`,
   updatePace: (tasks: string, delay: string) => `It replaces ${tasks} at a time, and then waits ${delay}.`,
   updateHasStopped: (state: UpdateState): string =>

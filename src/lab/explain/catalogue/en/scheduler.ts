@@ -81,7 +81,6 @@ export const scheduler = {
   outranked: (node: string, task: string, winner: string, reason: string) =>
     `${node} qualified for ${task}, but ${winner} ranked first: ${reason}.`,
   leadBySpread: () => 'placement preferences apply before task counts',
-  leadByRoundRobin: () => 'the batch is assigned round-robin',
   leadByFailures: (winner: number, other: number) => `${winner} failures to ${other}`,
   leadByServiceTasks: (winner: number, other: number) => `${winner} of the service's tasks to ${other}`,
   leadByTotalTasks: (winner: number, other: number) => `${winner} tasks in total to ${other}`,

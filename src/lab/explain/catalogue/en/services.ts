@@ -20,7 +20,6 @@ export const services = {
   jobProgress: (complete: number, total: number) =>
     `${complete} of ${total} ${total === 1 ? 'task is' : 'tasks are'} complete`,
   jobDone: (job: string, progress: string) => `${job} is done: ${progress}.`,
-  jobStalled: (job: string, progress: string) => `${job} is stalled: ${progress}, and none is in progress.`,
   jobRunning: (job: string, progress: string, active: number, maxConcurrent: number) =>
     `${job} is running: ${progress}, ${active} in progress${maxConcurrent > 0 ? ` of at most ${maxConcurrent}` : ''}.`,
   jobQueued: (job: string, progress: string, running: number, queued: number) =>

@@ -25,8 +25,7 @@ export const updates = {
   pausesUpdate: (service: string) => `pauses ${service}`,
   failuresAndLimit: (failed: number, tasks: string, isExceeded: boolean, limit: string) =>
     `${failed} of ${tasks} failed, ${isExceeded ? 'above' : 'within'} its limit (${limit})`,
-  failuresIgnored: (crashes: number) =>
-    `its update ignores crashes (${crashes} so far), with failure action continue`,
+  failuresIgnored: () => 'its update ignores crashes, with failure action continue',
   completedDespite: (failed: number, tasks: number, limit: string) =>
     `its update tolerated ${failed} of ${tasks} failing (${limit})`,
   crashesAfterMonitor: (crashes: number) =>

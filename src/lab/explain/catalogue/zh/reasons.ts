@@ -163,7 +163,7 @@ export const reasons: typeof english = {
   updateAwaitsLost: (task, outage) => zh`更新在等待已丢失的 ${task}，因为 ${outage}`,
   updaterAwaitedLost: (task, machines) =>
     zh`更新器曾等待 ${machines} 上的 ${task}。在那台机器报告之前，它既不继续也不回滚。`,
-  updaterKeepsWaiting: () => '即使该任务已被替换，更新器仍会等到那台机器报告它为止。',
+  updaterKeepsWaiting: () => '更新器会一直等到那台机器报告该任务为止。',
   updateInProgress: (rollout) => `${rollout === 'update' ? '更新' : '回滚'}仍在进行`,
   updatePace: (tasks, delay) => zh`它每次替换 ${tasks}，然后等待 ${delay}。`,
   updateHasStopped: (state) =>

@@ -64,7 +64,6 @@ export const scheduler: typeof english = {
   outranked: (node, task, winner, reason) =>
     zh`${node} 符合 ${task} 的条件，但 ${winner} 排在前面：${reason}。`,
   leadBySpread: () => '先按放置偏好分散，再比较任务数',
-  leadByRoundRobin: () => '这一组任务轮流分配',
   leadByFailures: (winner, other) => zh`失败次数 ${winner} 比 ${other}`,
   leadByServiceTasks: (winner, other) => zh`该服务的任务数 ${winner} 比 ${other}`,
   leadByTotalTasks: (winner, other) => zh`任务总数 ${winner} 比 ${other}`,

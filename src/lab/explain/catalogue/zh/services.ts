@@ -19,7 +19,6 @@ export const services: typeof english = {
   ruleGlobalService: () => '全局服务在每个在线、未被排空且满足约束的节点上有一个任务。',
   jobProgress: (complete, total) => zh`${total} 个任务中已完成 ${complete} 个`,
   jobDone: (job, progress) => zh`${job} 已完成：${progress}。`,
-  jobStalled: (job, progress) => zh`${job} 已停滞：${progress}，且没有任务在运行。`,
   jobRunning: (job, progress, active, maxConcurrent) =>
     zh`${job} 正在运行：${progress}，进行中 ${active} 个${maxConcurrent > 0 ? `，最多同时 ${maxConcurrent} 个` : ''}。`,
   jobQueued: (job, progress, running, queued) =>

@@ -21,7 +21,7 @@ export const updates: typeof english = {
   pausesUpdate: (service) => zh`暂停了 ${service} 的更新`,
   failuresAndLimit: (failed, tasks, isExceeded, limit) =>
     zh`${tasks}中有 ${failed} 个失败，${isExceeded ? '超过' : '未超过'}上限（${limit}）`,
-  failuresIgnored: (crashes) => zh`失败动作是 continue，所以更新不计入崩溃（目前 ${crashes} 次）`,
+  failuresIgnored: () => '失败动作是 continue，所以更新不计入崩溃',
   completedDespite: (failed, tasks, limit) => zh`更新容忍了 ${tasks} 个任务中的 ${failed} 个失败（${limit}）`,
   crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃发生在更新的观察期之后`,
   lastUpdateCompleted: (tasks, settings) =>
