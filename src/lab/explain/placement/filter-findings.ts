@@ -9,7 +9,7 @@ import {
 } from '../../../simulation/manager/scheduler/filter.ts';
 import { hasEnough } from '../../../simulation/manager/scheduler/generic.ts';
 import { activeOf, type NodeInfo } from '../../../simulation/manager/scheduler/nodes.ts';
-import { type Constraint, ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
+import { type Constraint, usableConstraints } from '../../../simulation/model/constraint.ts';
 import { lookupLabel, removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { GenericResource, Platform } from '../../../simulation/model/spec.ts';
@@ -318,17 +318,10 @@ function constraintRemedy(constraint: Constraint): Finding['remedies'][number] {
 
 function withoutConstraint({ task, info }: FilterInput, text: string): FilterInput {
   const { placement } = task.spec;
-  const constraints = placement.constraints.filter((expression) => textOf(expression) !== text);
+  const constraints = placement.constraints.filter(
+    (expression) => usableConstraints([expression]).map(constraintText).join() !== text,
+  );
   return { task: { ...task, spec: { ...task.spec, placement: { ...placement, constraints } } }, info };
-}
-
-function textOf(expression: string): string {
-  try {
-    return parseConstraints([expression]).map(constraintText).join();
-  } catch (error) {
-    if (error instanceof ConstraintError) return expression;
-    throw error;
-  }
 }
 
 function withNode({ task, info }: FilterInput, change: Partial<NodeInfo['node']>): FilterInput {

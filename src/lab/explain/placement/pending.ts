@@ -6,8 +6,10 @@ import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/sch
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { placementFacts } from '../../observe/cause/facts.ts';
+import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft, NodeFindings } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -48,7 +50,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
   // A task of a global service can run only on its own node.
   const verdicts = task.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === task.nodeId);
   const rows = rowsOf(record, view, task, verdicts, '');
-  if (isUnqueued(view, task))
+  if (isUnqueued(record.swarm, task))
     return { subject: name, chain: chainOf(links), nodes: rows, ...explainUnqueued(record, task) };
   const service = view.store.get('service', task.serviceId);
   const conflict = service && conflictOf(record, service);
@@ -147,14 +149,6 @@ function otherRemedies(
   ];
 }
 
-/**
- * Whether a pending task is in no scheduler queue. Either an update made its spec outdated while it had no
- * node (even if the update was rolled back since), or this leader never loaded it.
- */
-function isUnqueued({ scheduler }: SchedulerView, task: Task): boolean {
-  return task.nodeId === '' && scheduler.pass === undefined && !scheduler.queue.has(task.id);
-}
-
 /** Suggests a forced update, if that gets a new task running. */
 function forceAdvice(record: RunRecord, serviceId: string): Pick<Draft, 'youCan'> {
   const service = record.state()?.get('service', serviceId);
@@ -231,19 +225,16 @@ function unavailableText(
   { store }: SchedulerView,
   nodes: readonly NodeVerdict[],
 ): Message {
-  const groups = new Map<string, string[]>();
-  for (const { nodeId } of nodes) {
+  const reasonOf = ({ nodeId }: NodeVerdict) => {
     const node = store.get('node', nodeId);
     const inactive = node?.spec.availability === 'pause' ? 'paused' : 'drained';
-    const reason = node?.status.state === 'ready' ? inactive : (node?.status.state ?? 'unknown');
-    groups.set(reason, [...(groups.get(reason) ?? []), record.nodeName(nodeId)]);
-  }
-  return msg(
-    'semicolonSeparated',
-    [...groups].map(([reason, names]) =>
-      msg('withDetail', list(names.sort(compareStrings), 3), msg('state', reason)),
-    ),
-  );
+    return node?.status.state === 'ready' ? inactive : (node?.status.state ?? 'unknown');
+  };
+  const parts = groupsOf(nodes, reasonOf).map((group) => {
+    const names = group.map(({ nodeId }) => record.nodeName(nodeId)).sort(compareStrings);
+    return msg('withDetail', list(names, 3), msg('state', reasonOf(group[0])));
+  });
+  return msg('semicolonSeparated', parts);
 }
 
 function describeBlocker(

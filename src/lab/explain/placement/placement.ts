@@ -4,11 +4,13 @@
 import { untrackTask } from '../../../simulation/manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../../../simulation/manager/scheduler/state.ts';
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { type Message, msg, type Text } from '../catalogue/message.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
 import { chainOf, type Decider } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { decisionOf } from './decision.ts';
@@ -35,11 +37,8 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Draft 
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(origin.begun);
   const link = (sentence: Message, facts: ChainLink['facts']): ChainLink => ({
-    at: begun.at,
-    actor: 'scheduler',
-    sentence,
+    ...linkAt(begun, 'scheduler', sentence),
     facts,
-    event: origin.begun,
   });
   const rejected = rows.filter((row) => row.rejected.length > 0);
   const rivals = qualifying.map(({ nodeId, rank }) =>
@@ -121,16 +120,17 @@ function ruleOf(by: Decider): CitedRule {
  * manager2 (drain); worker1 (down)`.
  */
 function rejectedText(rows: readonly NodeFindings[]): Message {
-  const groups = new Map<string, { readonly why: Text; readonly nodes: string[] }>();
-  for (const { node, rejected } of rows) {
-    const [why = ''] = rejected;
-    const group = groups.get(JSON.stringify(why)) ?? { why, nodes: [] };
-    groups.set(JSON.stringify(why), group);
-    group.nodes.push(node);
-  }
-  const shown = [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length).slice(0, 2);
-  const parts = shown.map(({ why, nodes }) => msg('withDetail', list(nodes.sort(compareStrings), 3), why));
-  const others = rows.length - shown.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const shown = groupsOf(rows, ({ rejected }) => rejected[0])
+    .toSorted((a, b) => b.length - a.length)
+    .slice(0, 2);
+  const parts = shown.map((group) =>
+    msg(
+      'withDetail',
+      list(group.map(({ node }) => node).sort(compareStrings), 3),
+      group[0].rejected[0] ?? '',
+    ),
+  );
+  const others = rows.length - shown.flat().length;
   return msg('semicolonSeparated', [...parts, ...(others > 0 ? [msg('more', others)] : [])]);
 }
 

@@ -3,7 +3,7 @@
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts';
 import type { NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
-import { type Constraint, ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
+import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { lookupLabel, removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
@@ -131,8 +131,8 @@ export function unmetConstraints({ spec }: Service, node: Node): readonly string
 
 /** The labels with which a node would meet a service's constraints. Undefined if it does, or if labels cannot help. */
 export function labelsFor(service: Service, node: Node): NodeSpec['labels'] | undefined {
-  const unmet = labelConstraints(unmetConstraints(service, node));
-  if (unmet === undefined || unmet.length === 0) return undefined;
+  const unmet = usableConstraints(unmetConstraints(service, node));
+  if (unmet.length === 0 || unmet.some(({ field }) => field !== 'node label')) return undefined;
   return unmet.reduce(
     (has, { label, operator, value }) =>
       operator === '==' ? setLabel(has, label, value) : removeLabel(has, label),
@@ -184,17 +184,6 @@ export function dropConstraints(
   if (unmet.length === 0) return undefined;
   const drop = changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...unmet));
   return { ...drop, isLastResort: true };
-}
-
-/** Parses node label constraints. Returns undefined if any is invalid or is about something else. */
-function labelConstraints(expressions: readonly string[]): readonly Constraint[] | undefined {
-  try {
-    const constraints = parseConstraints(expressions);
-    return constraints.every(({ field }) => field === 'node label') ? constraints : undefined;
-  } catch (error) {
-    if (error instanceof ConstraintError) return undefined;
-    throw error;
-  }
 }
 
 const mebibyte = 2 ** 20;

@@ -12,6 +12,7 @@ import { causeText } from '../cause-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 
@@ -110,15 +111,8 @@ function leakLinks(record: RunRecord, { origin }: Change<'task'>): ChainLink[] {
   const leader = origin && managerOn(record.worldAfter(origin.begun), origin.host);
   if (origin === undefined || leader === undefined) return [];
   const orchestrators = 1 + leader.endedLeaderships;
-  return [
-    {
-      at: record.eventOf(origin.begun).at,
-      actor: origin.host,
-      sentence: msg('leakedOrchestrators', origin.host, orchestrators),
-      facts: { orchestrators },
-      event: origin.begun,
-    },
-  ];
+  const sentence = msg('leakedOrchestrators', origin.host, orchestrators);
+  return [{ ...linkAt(record.eventOf(origin.begun), origin.host, sentence), facts: { orchestrators } }];
 }
 
 function isInProgress({ desiredState, status }: Task): boolean {

@@ -3,13 +3,14 @@
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { rollBack } from '../future/release-advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { fitLine, list } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
@@ -49,7 +50,6 @@ function explainPending(
   const { name } = service.spec;
   const long = msg('updateBlocked', name, task, waiting.status.err);
   const unwanted = waiting.desiredState > TaskState.Running;
-  const { at, seq } = record.last;
   return {
     ...why,
     subject: name,
@@ -59,7 +59,7 @@ function explainPending(
     chain: chainOf([
       ...startLinks,
       ...why.chain.filter(({ root }) => root === undefined).slice(-3),
-      link(at, seq, msg('updaterWaits', task)),
+      linkAt(record.last, 'updater', msg('updaterWaits', task)),
     ]),
     rule: {
       text: msg('rulePendingUpdate'),
@@ -69,17 +69,14 @@ function explainPending(
   };
 }
 
-function link(at: number, event: number, sentence: Message): ChainLink {
-  return { at, actor: 'updater', sentence, facts: {}, event };
-}
-
 /** Start-first with a host port: the new task waits for the old one, which waits for the new one. */
 function explainDeadlock(
   record: RunRecord,
   service: Service,
-  { update, at: seenAt, seq }: RecordedUpdate,
+  recorded: RecordedUpdate,
   startLinks: readonly ChainLink[],
 ): Draft | undefined {
+  const { update } = recorded;
   const state = record.state();
   const leader = record.leader();
   const view = leader && schedulerViewOf(record.world, leader[0]);
@@ -102,8 +99,7 @@ function explainDeadlock(
     portHolders(record, view, nodeId, text),
   );
   const pending = record.changesOf('task').findLast(({ event }) => event.id === waiting.id);
-  const at = pending?.at ?? record.last.at;
-  const event = pending?.seq ?? record.last.seq;
+  const moment = pending ?? record.last;
   const order = changeService(
     record,
     msg('setUpdateOrder'),
@@ -117,16 +113,13 @@ function explainDeadlock(
     line: msg('updateDeadlock', service.spec.name, name),
     chain: chainOf([
       ...startLinks,
-      link(seenAt, seq, msg('startFirst', name)),
+      linkAt(recorded, 'updater', msg('startFirst', name)),
       {
-        at,
-        actor: 'scheduler',
-        sentence: msg('hostPortBusy', text, list(holders)),
+        ...linkAt(moment, 'scheduler', msg('hostPortBusy', text, list(holders))),
         facts: { port: text, holders: holders.length },
-        event,
       },
       ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
-      link(at, event, msg('oldTaskNeverStops', name)),
+      linkAt(moment, 'updater', msg('oldTaskNeverStops', name)),
     ]),
     rule: {
       text: msg('rulePendingUpdate'),

@@ -23,6 +23,7 @@ import { secondsText } from '../phase-text.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
+import { taskOf } from '../tasks/task.ts';
 import { isUpdateGap } from './outages.ts';
 import { explainStuck } from './stuck-update.ts';
 
@@ -65,14 +66,10 @@ export function isUpdating(record: RunRecord, { id }: Service): boolean {
 export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
   const updater = updaterOf(record, service);
   if (updater === undefined || service.updateStatus === undefined) return false;
-  const crashed = progressOf(record, updater).crashes.map(({ event }) => taskOf(event));
+  const crashed = progressOf(record, updater).crashes.map(taskOf);
   return missing.some((task) =>
     crashed.some((old) => isSameSlot(task, old) && old.specVersion === task.specVersion),
   );
-}
-
-function taskOf(event: Change<'task'>['event']): Task {
-  return event.action === 'remove' ? event.before : event.after;
 }
 
 /**
@@ -266,6 +263,7 @@ function explainCompleted(
   const isUnwatched = cause && 'service' in cause && cause.noRollback?.kind === 'unwatched';
   const counterfactual =
     uncountedCrashes > 0 && !isUnwatched ? withLongerMonitor(record, service, progress) : undefined;
+  const youCan = counterfactual && releaseAdvice(record, service);
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
       ? msg('failuresIgnored')
@@ -294,10 +292,8 @@ function explainCompleted(
           reference: 'R-O85',
         },
     ...(crashes.length === 0 && { isWell: true }),
-    ...(counterfactual !== undefined && {
-      ifOnly: counterfactual,
-      youCan: [...(releaseAdvice(record, service) ?? []), { text: msg('lengthenMonitor') }],
-    }),
+    ...(counterfactual && { ifOnly: counterfactual }),
+    ...(youCan && { youCan }),
   };
 }
 

@@ -137,6 +137,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
   const { textWithDuration, cause } = outage;
   const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
   const runs = isContainerRunning(record, task) ? msg('stillRuns') : msg('doesNotRun');
+  const youCan = restoreAdvice(record, host, task.serviceId);
   const placed = record
     .changesOf('task')
     .findLast(({ event }) => event.id === task.id && event.action !== 'remove');
@@ -148,13 +149,8 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
     chain: chainOf(cause ? [cause.link] : placed ? causesOf(record, placed) : []),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
-    ...youCan(record, host, task),
+    ...(youCan && { youCan }),
   };
-}
-
-function youCan(record: RunRecord, host: string, { serviceId }: Task): Pick<Draft, 'youCan'> {
-  const advice = restoreAdvice(record, host, serviceId);
-  return advice === undefined ? {} : { youCan: advice };
 }
 
 /** Explains a task whose slot a command removed, by scaling down or removing the service. */
@@ -172,10 +168,7 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undef
     .changesOf('service')
     .findLast(
       ({ event, index }) =>
-        event.id === task.serviceId &&
-        index < stopped.index &&
-        event.action !== 'create' &&
-        isSpecChangeOrRemoval(event),
+        event.id === task.serviceId && index < stopped.index && isSpecChangeOrRemoval(event),
     );
   const text = decided && removalReason(decided);
   if (decided === undefined || text === undefined) return undefined;

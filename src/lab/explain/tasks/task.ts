@@ -1,6 +1,11 @@
 // Explains a task: what it is doing, what it is waiting for, or how it ended.
 
-import { restartRefusalOf, startWaitsOf, type TimedWait } from '../../../simulation/cluster/waits.ts';
+import {
+  agentWaitOf,
+  restartRefusalOf,
+  startWaitsOf,
+  type TimedWait,
+} from '../../../simulation/cluster/waits.ts';
 import { formatDuration } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
@@ -27,7 +32,6 @@ import { explainPendingTask } from '../placement/pending.ts';
 import { explainPlaced } from '../placement/placement.ts';
 import { type Change, containerOf, type RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
-import { explainLateJoin } from './late-join.ts';
 import { missingSourceAdvice } from './missing-source.ts';
 import { withMistake } from './mistakes.ts';
 import { explainRevived } from './revived.ts';
@@ -190,6 +194,24 @@ function explainByState(
   };
 }
 
+/** Explains why a task is still preparing: its node waits for a peer's reply in joining an overlay. */
+function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
+  const node = record.nodeName(task.nodeId);
+  const wait = agentWaitOf(record.swarm, node, task.id);
+  if (wait?.kind !== 'overlay join') return undefined;
+  const { race } = wait;
+  const name = record.taskName(task);
+  return {
+    subject: name,
+    line: msg('waitsForBulkSync', name, node, race.overlay, race.peer),
+    chain: chainOf(causesOf(record, last)),
+    rule:
+      race.cause === 'collision'
+        ? { text: msg('ruleSyncCollision'), tag: 'src', reference: 'R-N27' }
+        : { text: msg('ruleUnheardName'), tag: 'src', reference: 'R-N26' },
+  };
+}
+
 /** Explains a running task whose program does not listen yet. */
 function explainStartingProgram(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
   const running = runningContainers(record).find((each) => each.task.id === task.id);
@@ -242,12 +264,9 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
       ...(isExhausted
         ? [
             {
-              at: last.at,
-              actor: 'restart supervisor',
-              sentence: msg('attemptsCounted', maxAttempts, maxAttempts),
+              ...linkAt(last, 'restart supervisor', msg('attemptsCounted', maxAttempts, maxAttempts)),
               facts: { attempts: maxAttempts, most: maxAttempts },
-              event: last.seq,
-            } satisfies ChainLink,
+            },
           ]
         : []),
       ...(refusal?.by === 'condition'
@@ -294,6 +313,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const lastEnd = ends.at(-1);
   const advice =
     (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? failedUpdateAdvice(record, task);
+  const reason = delay ? msg('restartDelay', duration(delay.setting)) : msg('startsAfterOldTask');
   const delayLine = ({ timer, setting }: TimedWait): Message => {
     if (ends.length === 0) return msg('waitsForRestartDelay', name, duration(setting));
     const again = msg('restartsIn', duration((record.world.timerDueAt(timer) ?? now) - now));
@@ -309,11 +329,8 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
       ...causesOf(record, created ?? last),
       ...windowLinks(task, ends),
       {
-        at: created?.at ?? last.at,
-        actor: 'restart supervisor',
-        sentence: delay ? msg('restartDelay', duration(delay.setting)) : msg('startsAfterOldTask'),
+        ...linkAt(created ?? last, 'restart supervisor', reason),
         facts: { delay: delay?.setting ?? 0, waited },
-        event: (created ?? last).seq,
       },
     ]),
     rule: {

@@ -9,7 +9,7 @@ import { spacesOf } from '../../../simulation/manager/allocator/state.ts';
 import { parseSubnet } from '../../../simulation/model/networking/ip.ts';
 import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
-import type { NetworkSpec } from '../../../simulation/model/spec.ts';
+import type { NetworkSpec, TaskSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
@@ -84,7 +84,7 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
       sentence: msg('needsIngress', service.spec.name),
     };
   }
-  const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
+  const full = exhaustedNetworks(record, allocator, networksOf(allocator, task.spec, service));
   if (full.length === 0) return undefined;
   return {
     what: msg('noAddress', quantity(full.length, 'network')),
@@ -115,9 +115,7 @@ function serviceShortage(
       sentence: msg('needsDynamicPort', firstDynamicPort, lastDynamicPort, name),
     };
   }
-  const wanted = service.spec.task.networks.map(({ target }) => target);
-  const networks = needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
-  const exhausted = exhaustedNetworks(record, allocator, networks);
+  const exhausted = exhaustedNetworks(record, allocator, networksOf(allocator, service.spec.task, service));
   return {
     what: msg('noVirtualIp', name),
     sentence: msg('needsVirtualIp', name, list(exhausted)),
@@ -170,8 +168,12 @@ function takenPorts(
 }
 
 /** The networks on which a task needs an address (R-A8). */
-function networksOf(allocator: AllocatorState, task: Task, service: Service | undefined): readonly string[] {
-  const wanted = task.spec.networks.map(({ target }) => target);
+function networksOf(
+  allocator: AllocatorState,
+  spec: TaskSpec,
+  service: Service | undefined,
+): readonly string[] {
+  const wanted = spec.networks.map(({ target }) => target);
   return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
 }
 

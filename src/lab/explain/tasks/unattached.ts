@@ -1,12 +1,11 @@
 // Explains why a task is still preparing: its node is waiting for its own address on one of the task's
 // networks, which no docker command shows.
 
-import { missingAttachments } from '../../../simulation/agent/task.ts';
 import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
 import type { AllocatorState } from '../../../simulation/manager/allocator/state.ts';
-import type { Network, Task } from '../../../simulation/model/objects.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import { edits } from '../../fixes/catalogue.ts';
+import { awaitedNetworks } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -16,22 +15,11 @@ import { causesOf } from '../origins/causes.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
-/** The network on which the task's node is waiting for an address, if any. */
-function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
-  const state = record.world.stateOf(record.nodeName(task.nodeId));
-  const agent = state?.role === 'node' ? state.agent : undefined;
-  const local = agent?.tasks.get(task.id);
-  if (agent === undefined || local?.unattachedSince === undefined) return undefined;
-  if (local.task.status.state !== TaskState.Preparing) return undefined;
-  const [first] = missingAttachments(agent, local.task);
-  return first && record.state()?.get('network', first.networkId);
-}
-
 export function explainUnattached(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
-  const network = awaitedNetwork(record, task);
+  const node = record.nodeName(task.nodeId);
+  const [network] = awaitedNetworks(record.swarm, node, task);
   if (network === undefined) return undefined;
   const name = record.taskName(task);
-  const node = record.nodeName(task.nodeId);
   const waits = msg('waitsForAttachment', name, node, network.spec.name);
   const links = causesOf(record, last);
   const allocator = record.leader()?.[1].leadership?.reactors?.allocator;

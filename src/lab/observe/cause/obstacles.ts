@@ -7,12 +7,13 @@
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { missingAttachments } from '../../../simulation/agent/task.ts';
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { agentWaitOf, restartRefusalOf, startWaitsOf } from '../../../simulation/cluster/waits.ts';
 import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
 import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
+import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
@@ -78,7 +79,7 @@ export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obst
   if (isStoppedWithEngine(scope, task)) return { kind: 'not noticed' };
   if (container !== undefined && runs(scope, task)) return containerObstacle(scope, task, container);
   if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
-  if (state === TaskState.Pending && isUnqueued(scope, task)) return { kind: 'not retried' };
+  if (state === TaskState.Pending && isUnqueued(scope.swarm, task)) return { kind: 'not retried' };
   const noAddress = addressObstacle(scope, task);
   if (noAddress !== undefined) return noAddress;
   if (isTerminal(state) || container?.phase === 'exited') return restartObstacle(scope, task);
@@ -89,8 +90,11 @@ export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obst
   return { kind: 'starting', ...(step !== undefined && step !== 'stop' && step !== 'probe' && { step }) };
 }
 
-/** Whether the scheduler has dropped a pending task, because its spec was outdated (R-S38). */
-function isUnqueued({ swarm }: ServiceScope, { id, nodeId }: Task): boolean {
+/**
+ * Whether a pending task is in no scheduler queue. Either an update made its spec outdated while it had no
+ * node (R-S38), even if the update was rolled back since, or this leader never loaded it.
+ */
+export function isUnqueued(swarm: SwarmState, { id, nodeId }: Task): boolean {
   const scheduler = swarm.leadership()?.reactors?.scheduler;
   return nodeId === '' && scheduler !== undefined && scheduler.pass === undefined && !scheduler.queue.has(id);
 }
@@ -165,17 +169,19 @@ function addressObstacle(scope: ServiceScope, task: Task): NoAddress | undefined
     const error = allocator.parkedServices.get(service.id) ?? allocator.parkedTasks.get(task.id) ?? '';
     return { kind: 'no address', error, networks: full };
   }
-  const machine = machineOf(scope, task);
-  const agent = machine === '' ? undefined : swarm.memoryOf(machine)?.agent;
-  const local = agent?.tasks.get(task.id);
-  if (
-    agent === undefined ||
-    local?.unattachedSince === undefined ||
-    local.task.status.state !== TaskState.Preparing
-  )
-    return undefined;
-  const networks = missingAttachments(agent, local.task)
-    .flatMap(({ networkId }) => state.get('network', networkId) ?? [])
-    .map(({ spec: { name } }) => ({ name }));
+  const networks = awaitedNetworks(swarm, machineOf(scope, task), task).map(({ spec: { name } }) => ({
+    name,
+  }));
   return networks.length === 0 ? undefined : { kind: 'no address', error: '', networks };
+}
+
+/** The networks on which a task's machine waits for an address of its own. */
+export function awaitedNetworks(swarm: SwarmState, machine: string, { id }: Task): readonly Network[] {
+  const agent = swarm.world.hasHost(machine) ? swarm.memoryOf(machine)?.agent : undefined;
+  const local = agent?.tasks.get(id);
+  if (agent === undefined || local?.unattachedSince === undefined) return [];
+  if (local.task.status.state !== TaskState.Preparing) return [];
+  return missingAttachments(agent, local.task).flatMap(
+    ({ networkId }) => swarm.state()?.get('network', networkId) ?? [],
+  );
 }

@@ -34,7 +34,6 @@ export const advice = {
   updateService: () => 'Update the service',
   setUpdateOrder: () => 'Change the update order',
   scaleDown: () => 'Scale the service down',
-  lengthenMonitor: () => 'Set --update-monitor to more than the time that the tasks take to fail.',
   sendKeepalives: (minutes: number) =>
     `Send data on the connection every ${minutes} minutes, for example with TCP keepalive.`,
   raiseGracePeriod: () => 'Raise the stop grace period, which makes updates and drains slower',

@@ -37,7 +37,6 @@ export const advice: typeof english = {
   updateService: () => '更新服务',
   setUpdateOrder: () => '更改更新顺序',
   scaleDown: () => '缩容服务',
-  lengthenMonitor: () => '把 --update-monitor 设为大于任务失败所需的时间。',
   sendKeepalives: (minutes) => zh`每 ${minutes} 分钟在连接上发送数据，例如使用 TCP keepalive。`,
   raiseGracePeriod: () => '延长停止宽限期，代价是更新和排空节点会变慢',
   raiseMtu: (bytes, hosts) => zh`让 ${bytes} 字节的数据包能在 ${hosts} 之间通过。`,
