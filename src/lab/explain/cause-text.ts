@@ -291,13 +291,11 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
     case 'no address': {
       const { error } = obstacle;
       const networks = obstacle.networks.map(({ name }) => name);
-      if (networks.length === 0)
-        return [msg('withDetail', msg('about', who, msg('tasksAwaitAllocator', n)), error)];
-      if (error === '') return [msg('about', who, msg('tasksAwaitAttachment', n, list(networks)))];
-      return [
-        msg('about', who, msg('tasksAwaitAddress', n, list(networks))),
-        msg('allocatorSays', quote(error)),
-      ];
+      if (networks.length > 0 && error === '')
+        return [msg('about', who, msg('tasksAwaitAttachment', n, list(networks)))];
+      const waits =
+        networks.length === 0 ? msg('tasksAwaitAllocator', n) : msg('tasksAwaitAddress', n, list(networks));
+      return [msg('about', who, waits), ...(error === '' ? [] : [msg('allocatorSays', quote(error))])];
     }
     case 'not restarted': {
       const { by, policy } = obstacle.refusal;
