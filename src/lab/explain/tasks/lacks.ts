@@ -55,8 +55,9 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
     // A service may converge only once the others have their reservations too.
     return step && i < all.length - 1 ? { ...step, command: `${step.command} --detach` } : step;
   });
-  // Without room elsewhere, reservations leave a task that has moved pending, and only its old machine helps.
-  return verifiedAdvice(record, [steps, ...repairs], { serviceId: service.id });
+  // Without room elsewhere, reservations leave a task pending. The machine from which it has moved has room.
+  const hasMoved = lack.users[0]?.earlier !== undefined;
+  return verifiedAdvice(record, hasMoved ? [...repairs, steps] : [steps], { serviceId: service.id });
 }
 
 /** Undefined for a name without a registry or a namespace, because nobody may push to Docker Hub's official images. */
