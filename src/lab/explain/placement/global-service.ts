@@ -239,8 +239,7 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[]): Nod
       fixable: 'restarts',
     };
   }
-  const hasJoinedLater = job && node.meta.createdAt > service.meta.createdAt;
-  return { reason: msg(hasJoinedLater ? 'joinedAfterJob' : 'notReconciledYet') };
+  return { reason: msg('notReconciledYet') };
 }
 
 /** The origins of what keeps the service off a node, and then the orchestrator's decision. */

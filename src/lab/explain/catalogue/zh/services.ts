@@ -12,7 +12,6 @@ export const services: typeof english = {
   noGlobalTask: (service, node) => zh`编排器不在 ${node} 上保留 ${service} 的任务。`,
   nodeNotInSwarm: (node, service) => zh`${node} 不是集群的节点，所以 ${service} 在那里没有任务。`,
   restartsNotAllowed: () => '它的上一个任务已结束，重启策略不允许再启动',
-  joinedAfterJob: () => '它在作业检查之后才加入',
   notReconciledYet: () => '编排器还没有检查',
   nodeSkipped: (node, reason) => zh`编排器跳过 ${node}：${reason}。`,
   ruleGlobalJob: () => '全局作业只在创建、更新或某个任务结束时检查节点。',
