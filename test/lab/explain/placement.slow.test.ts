@@ -439,11 +439,11 @@ describe('a job', () => {
     });
     const explanation = explain(swarm.world, 'why-not worker2 for job');
     expect(explanation.line).toBe(
-      'The orchestrator keeps no task of job on worker2: the orchestrator has not reconciled it yet.',
+      'The orchestrator keeps no task of job on worker2: the last reconciliation has created none there.',
     );
     expect(explanation.rule?.reference).toBe('R-O65');
     expect(explain(swarm.world, 'placement job').line).toBe(
-      'job has tasks on 2 of 3 nodes, not on worker2 (the orchestrator has not reconciled it yet).',
+      'job has tasks on 2 of 3 nodes, not on worker2 (the last reconciliation has created none there).',
     );
   });
 });

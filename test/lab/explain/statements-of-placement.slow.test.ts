@@ -151,6 +151,6 @@ test('a global service whose task may not be restarted', async () => {
 test.each(['global', 'global-job'])('a new %s service has no task yet, and then gets all', async (mode) => {
   const { record, chain, output } = await staged(`${create} --mode ${mode} app:1`);
   expect(record.state()?.list('task')).toEqual([]);
-  expect(chain('placement app').at(-1)).toMatch(/the orchestrator has not reconciled it yet\.$/);
+  expect(chain('placement app').at(-1)).toMatch(/the last reconciliation has created none there\.$/);
   expect((await output(`sleep 1; ${ps('Node')}`)).split('\n')).toHaveLength(3);
 });

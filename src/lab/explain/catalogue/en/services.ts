@@ -11,7 +11,7 @@ export const services = {
   nodeNotInSwarm: (node: string, service: string) =>
     `${node} is not in the swarm, so ${service} has no task there.`,
   restartsNotAllowed: () => 'its last task ended and the restart policy allows no other',
-  notReconciledYet: () => 'the orchestrator has not reconciled it yet',
+  notReconciledYet: () => 'the last reconciliation has created none there',
   nodeSkipped: (node: string, reason: string) => `The orchestrator skips ${node}: ${reason}.`,
   ruleGlobalJob: () => 'A global job is reconciled when it is created or updated, or one of its tasks ends.',
   ruleGlobalService: () =>
