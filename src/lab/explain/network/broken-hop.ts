@@ -11,8 +11,7 @@ export interface BrokenHop {
   readonly hop: Hop;
   /** A clause. */
   readonly reason: Message;
-  /** One for each step of the request. */
-  readonly links: readonly ChainLink[];
+  readonly link: ChainLink;
   readonly rule?: CitedRule;
 }
 
@@ -30,16 +29,11 @@ export function brokenHopOf(record: RunRecord, { ended }: Request): BrokenHop | 
   if (hop === undefined || (hop.from === undefined && hop.problem === 'no answer')) return undefined;
   const { from = '', service, problem } = hop;
   const reason = msg(reasons[problem], from, service);
-  const passed = hops
-    .slice(0, -1)
-    .flatMap((each) =>
-      each.from ? linkAt(each.noted, each.from, msg('hopCalls', each.from, each.service)) : [],
-    );
   const isAboutProxy = problem !== 'no answer' && problem !== 'too few members';
   return {
     hop,
     reason,
-    links: [...passed, linkAt(hop.noted, from || service, msg('sentence', reason))],
+    link: linkAt(hop.noted, from || service, msg('sentence', reason)),
     ...(isAboutProxy && { rule: { text: msg('ruleProxyPolls'), tag: 'src', reference: 'R-N23' } }),
   };
 }

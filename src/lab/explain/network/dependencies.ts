@@ -10,6 +10,7 @@ import type { ChainLink, CitedRule, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
@@ -60,26 +61,16 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
   const [dnsName = address] = address.split(':');
   const target = serviceAnswering(record.state(), dnsName);
   const gap = target && networkGap(record, task, target);
-  const link = (sentence: Message): ChainLink => ({
-    at: record.world.now,
-    actor: name,
-    sentence,
-    facts: { address },
-    event: record.last.seq,
-  });
-  const reason =
-    target === undefined
-      ? link(msg('noSuchService', name, dnsName))
-      : target.id === task.serviceId
-        ? link(msg('waitsForPeers', name))
-        : link(msg('noResponseYet', name, target.spec.name));
+  const link = (sentence: Message): ChainLink =>
+    linkAt({ at: record.world.now, seq: record.last.seq }, name, sentence, { address });
+  const reason = gap?.link ?? (target?.id === task.serviceId ? link(msg('waitsForPeers', name)) : undefined);
   return {
     subject: name,
     line: msg('waitsForDependency', name, address),
     chain: chainOf([
       ...specLinks(record, task),
       { ...link(msg('imageNeeds', name, address)), root: 'image' },
-      gap?.link ?? reason,
+      ...(reason ? [reason] : []),
     ]),
     rule: nameRule,
     ...(gap?.youCan !== undefined && { youCan: gap.youCan }),

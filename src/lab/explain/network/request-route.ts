@@ -9,7 +9,7 @@ import type {
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { linkAt, rootLink } from '../origins/links.ts';
+import { rootLink } from '../origins/links.ts';
 import { inputBefore } from '../origins/origins.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { requestsOf } from './recorded-requests.ts';
@@ -38,31 +38,40 @@ function explainHops(record: RunRecord, request: string): Draft | undefined {
   );
   const [first] = hops;
   const last = hops.findLast(({ body }) => 'answer' in body);
-  if (first === undefined) return undefined;
+  if (first === undefined || 'answer' in first.body) return undefined;
   const entryHost = first.event.to;
   const answer = last !== undefined && 'answer' in last.body ? last.body.answer : undefined;
-  const by = answer?.kind === 'response' ? answer.by : undefined;
-  const links = hops.flatMap(({ event, body }) => linkOf(record, event, body));
-  const origin = rootLink(record, inputBefore(record, first.event.seq));
-  if (first.body.kind !== 'request') {
-    const outcome = by && msg('respondsOn', by.name, by.host);
-    return explainInnerRoute(
-      record,
-      request,
-      [origin, ...links],
-      outcome ?? msg(answer ? 'innerRefused' : 'innerPending'),
+  const links = [
+    rootLink(record, inputBefore(record, first.event.seq)),
+    ...hops.flatMap(({ event, body }) => linkOf(record, event, body)),
+  ];
+  if (answer?.kind !== 'response') {
+    const { port } = first.body;
+    const address = `${first.body.kind === 'overlay.request' ? first.body.address : entryHost}:${port}`;
+    const outcome = msg(
+      answer === undefined
+        ? 'requestUnanswered'
+        : answer.kind === 'refused'
+          ? 'requestRefused'
+          : 'requestAborted',
     );
+    return {
+      subject: 'request',
+      line: msg('sentence', msg('requestOutcome', address, outcome)),
+      chain: chainOf(links),
+    };
   }
+  const { by } = answer;
+  if (first.body.kind !== 'request')
+    return explainInnerRoute(record, request, links, msg('respondsOn', by.name, by.host));
   const line =
-    by === undefined
-      ? msg('requestPending', entryHost)
-      : by.host === entryHost
-        ? msg('servedLocally', by.name, entryHost)
-        : msg('servedRemotely', by.name, by.host, entryHost);
+    by.host === entryHost
+      ? msg('servedLocally', by.name, entryHost)
+      : msg('servedRemotely', by.name, by.host, entryHost);
   return {
     subject: 'request',
     line,
-    chain: chainOf([origin, ...links]),
+    chain: chainOf(links),
     rule: {
       text: msg('ruleRoutingMesh'),
       tag: 'src',
@@ -90,9 +99,9 @@ function explainInnerRoute(
   if (sent?.note.kind !== 'container.connection' || sent.note.name === sent.note.address) return route;
   const { name, address } = sent.note;
   const found = resolvedName(record, name, address, sent.seq);
-  const lookup = found ? lookupLink(sent, found) : linkAt(sent, 'DNS', msg('nameResolvesTo', name, address));
-  const chain = chainOf(links.toSpliced(1, 0, lookup));
-  if (found === undefined || !isShared(found)) return { ...route, chain };
+  if (found === undefined) return route;
+  const chain = chainOf(links.toSpliced(1, 0, lookupLink(sent, found)));
+  if (!isShared(found)) return { ...route, chain };
   return {
     ...explainSharedName(record, found),
     subject: 'request',
@@ -134,7 +143,7 @@ function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMe
   ];
   switch (body.kind) {
     case 'request':
-      return link(to, msg('requestAccepted', to, body.port));
+      return link(to, msg('requestReceived', to, body.port));
     case 'overlay.request': {
       const task = taskAt(record, body.address);
       return link(from, msg('requestForwarded', from, task ?? body.address, to));
@@ -142,7 +151,7 @@ function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMe
     case 'overlay.answered':
     case 'request.answered': {
       const { answer } = body;
-      if (answer.kind !== 'response') return link(from, msg('requestRefusedBy', from));
+      if (answer.kind !== 'response') return [];
       return answer.by.host === from
         ? link(answer.by.name, msg('taskResponds', answer.by.name))
         : link(from, msg('responseForwarded', from));

@@ -243,7 +243,7 @@ function chainAround(
 }
 
 /** Names the hop at which the request failed, and adds what was wrong with the service or network there. */
-function explainHop(incident: Incident, { hop, reason, links, rule }: BrokenHop, outcome: Message): Draft {
+function explainHop(incident: Incident, { hop, reason, link, rule }: BrokenHop, outcome: Message): Draft {
   const { past, request } = incident;
   const service = serviceAnswering(past.state(), hop.service);
   const trouble = service && incident.troubleOf(service);
@@ -253,7 +253,7 @@ function explainHop(incident: Incident, { hop, reason, links, rule }: BrokenHop,
   const replays = lasting || fault ? undefined : pastCausesOf(past, request, trouble?.chain);
   const changes = service && hop.problem === 'stale address' ? changesBefore(past, service, request) : [];
   const ofRequest = requestLinks(request);
-  const route = [...ofRequest.slice(0, -1), ...links, ...ofRequest.slice(-1)];
+  const route = ofRequest.toSpliced(-1, 0, link);
   const cited = rule ?? lasting?.rule ?? fault?.rule ?? replays?.rule;
   return {
     ...lasting,

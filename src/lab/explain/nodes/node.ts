@@ -21,7 +21,7 @@ import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
 import { heartbeatSilence, timerOrigin } from '../origins/origins.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
-import { duration, list, quantity } from '../phrases.ts';
+import { duration, list } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
 import { explainLeader } from '../raft/election.ts';
@@ -35,7 +35,6 @@ import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 import { explainLeft, explainOldEntry, removalAdvice } from './removal.ts';
 import { explainSilentNode } from './silent-manager.ts';
-import { explainWrongAddress } from './wrong-address.ts';
 
 /** Returns undefined if the machine has no engine. */
 export function explainNode(record: RunRecord, host: string): Draft | undefined {
@@ -54,7 +53,6 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const blocked =
     (record.state() && explainUnknown(record, 'node', id, host)) ??
     explainLeft(record, host, id) ??
-    explainWrongAddress(record, host, id) ??
     explainLocked(record, host) ??
     explainExpiredCertificate(record, host);
   if (blocked !== undefined) return blocked;
@@ -198,6 +196,10 @@ function graceLinks({ host, begun, period, base }: GracePeriod, at: number): rea
   ];
 }
 
+function stateLine(host: string, { status }: Node, { at }: Change<'node'>): Message {
+  return msg('nodeStateSince', host, msg('state', status.state), formatTime(at));
+}
+
 function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Draft {
   const expired = record.lastEvent(
     stateChange.seq,
@@ -209,7 +211,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   if (expired === undefined || grace === undefined) {
     return {
       subject: host,
-      line: msg('nodeDown', host, formatTime(stateChange.at)),
+      line: stateLine(host, node, stateChange),
       chain: chainOf(causesOf(record, stateChange)),
     };
   }
@@ -286,13 +288,14 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
     );
   const wasUnavailable = stateChange.event.action === 'update' && recovery !== undefined;
   if (tasks.length === 0 && services.length > 0 && (wasUnavailable || activated !== undefined)) {
-    return explainEmpty(
+    const empty = explainEmpty(
       record,
       host,
       activated ?? stateChange,
       wasUnavailable ? recovery : undefined,
       services,
     );
+    if (empty !== undefined) return empty;
   }
   const grace = currentGrace(record, node);
   if (grace?.periods === graceUnknown) return explainAwaited(record, host, node, stateChange);
@@ -300,7 +303,9 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const limit = graceNormal * (grace?.period ?? 0);
   return {
     subject: host,
-    line: grace ? msg('nodeReady', host, duration(silent), duration(limit)) : msg('nodeRegistered', host),
+    line: grace
+      ? msg('nodeReady', host, duration(silent), duration(limit))
+      : stateLine(host, node, stateChange),
     chain: chainOf([
       ...returnLinks(record, stateChange),
       ...(grace ? graceLinks(grace, grace.begun.at) : []),
@@ -387,14 +392,14 @@ function explainInactive(
   };
 }
 
-/** Explains why a node got no tasks when it came back. */
+/** Explains why a node got no tasks when it came back. Undefined unless all tasks of the services run. */
 function explainEmpty(
   record: RunRecord,
   host: string,
   change: Change<'node'>,
   recovery: ReturnType<typeof lastRecovery>,
   services: readonly Service[],
-): Draft {
+): Draft | undefined {
   const state = record.state();
   const counts = services.map((service) => {
     const wanted = (state?.tasksOfService(service.id) ?? []).filter(
@@ -411,6 +416,7 @@ function explainEmpty(
   const running = counts.reduce((sum, each) => sum + each.running, 0);
   const wanted = counts.reduce((sum, each) => sum + each.wanted, 0);
   const waiting = counts.reduce((sum, each) => sum + each.waiting, 0);
+  if (running < wanted || waiting > 0) return undefined;
   const names = counts.map(({ name }) => name);
   const [name = ''] = names;
   const [service] = services;
@@ -420,29 +426,17 @@ function explainEmpty(
     serviceId: service?.id,
     isMet: (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun),
   });
-  const { at, seq } = change;
-  const linkOf = (actor: string, sentence: Message, facts: ChainLink['facts']): ChainLink => ({
-    at,
-    actor,
-    sentence,
-    facts,
-    event: seq,
-  });
   return {
     subject: host,
-    line:
-      running >= wanted
-        ? msg('nodeStaysEmpty', host, running, counts.length === 1 ? name : '')
-        : msg('nodeEmpty', host),
+    line: msg('nodeStaysEmpty', host, running, counts.length === 1 ? name : ''),
     chain: chainOf([
       ...(recovery ? [recovery.link] : []),
       ...returnLinks(record, change),
-      linkOf('orchestrator', msg('orchestratorCompares', wanted, running, list(names)), { wanted, running }),
-      linkOf(
-        'scheduler',
-        waiting === 0 ? msg('nothingToSchedule') : msg('tasksNotRunning', quantity(waiting, 'task')),
-        { waiting },
-      ),
+      linkAt(change, 'orchestrator', msg('orchestratorCompares', wanted, running, list(names)), {
+        wanted,
+        running,
+      }),
+      linkAt(change, 'scheduler', msg('nothingToSchedule'), { waiting }),
     ]),
     ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
     rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },

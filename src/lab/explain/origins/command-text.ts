@@ -1,7 +1,6 @@
 // Describes a command from outside the swarm as one sentence of an explanation. If the command line was
 // recorded, the sentence quotes it as the user typed it.
 
-import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -16,16 +15,8 @@ export type Statement = readonly [actor: string, sentence: Message, facts?: Fact
 export function describeCommand(record: RunRecord, event: Event): Statement {
   const { body, to } = event;
   switch (body.kind) {
-    case 'node.write':
-      return ['program', msg('programWrites', to, body.key, volumeText(record, to, body.volume))];
-    case 'node.hang':
-      return ['program', msg('programHangs', record.taskNameOf(body.taskId))];
     case 'node.election-timeout':
       return ['operator', msg('operatorExpiresTimeout', to)];
-    case 'node.look-up':
-      return ['client', msg('clientLooksUpImage', to, body.image)];
-    case 'node.close-logs':
-      return ['client', msg('clientClosesLogs', to)];
     case 'requests.start': {
       const { count, target } = body;
       return record.world.configOf(to).role === 'client'
@@ -58,13 +49,6 @@ function requestOf(record: RunRecord, body: Event['body']): string {
   if ('nodeId' in call) return `${call.method} ${record.nodeName(call.nodeId)}`;
   if ('serviceId' in call) return `${call.method} ${record.nameOf('service', call.serviceId)}`;
   return 'spec' in call ? `${call.method} ${call.spec.name}` : call.method;
-}
-
-/** The name of a volume, followed by the URL of its export if it is on a file server. */
-function volumeText({ world }: RunRecord, host: string, name: string): string {
-  const memory = world.stateOf(host);
-  const backing = memory?.role === 'node' ? backingAt(memory, name) : undefined;
-  return backing?.kind === 'share' ? `${name} (${backing.url})` : name;
 }
 
 /** Formats a request target like `db` or `worker1:8080`. */

@@ -20,22 +20,22 @@ import { describeCommand, injectedClause, type Statement } from './command-text.
 import { commandOutcome } from './container-commands.ts';
 
 /** A link at the time of a change or an event. */
-export function linkAt({ at, seq }: Pick<Event, 'at' | 'seq'>, actor: string, sentence: Message): ChainLink {
-  return { at, actor, sentence, facts: {}, event: seq };
+export function linkAt(
+  { at, seq }: Pick<Event, 'at' | 'seq'>,
+  actor: string,
+  sentence: Message,
+  facts: Facts = {},
+): ChainLink {
+  return { at, actor, sentence, facts, event: seq };
 }
 
-/** The link for a command, a fault or a timer. */
+/** The link for a command or a fault. */
 export function rootLink(record: RunRecord, event: Event): ChainLink {
-  const { at, seq, to } = event;
-  const link = (root: Root | undefined, actor: string, sentence: Message, facts: Facts = {}): ChainLink => ({
-    at,
-    actor,
-    sentence,
-    facts,
-    event: seq,
-    ...(root && { root }),
+  const { seq } = event;
+  const link = (root: Root, actor: string, sentence: Message, facts: Facts = {}): ChainLink => ({
+    ...linkAt(event, actor, sentence, facts),
+    root,
   });
-  const { body } = event;
   if (event.kind === 'fault') {
     const { body: fault } = event;
     const actor = 'host' in fault ? fault.host : 'network';
@@ -43,9 +43,8 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     if (record.registryOutages.has(seq))
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
-    if (fault.kind === 'race') return link('command', actor, msg('raceSet', fault.name, fault.mode));
-    if (fault.kind === 'reseed') return link('command', actor, msg('reseeded', fault.seed));
-    if (fault.kind === 'rephase') return link('command', actor, msg('rephased'));
+    if (fault.kind === 'race' || fault.kind === 'reseed' || fault.kind === 'rephase')
+      return link('command', actor, msg('chanceChanged'));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));
@@ -54,27 +53,22 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
       return link('command', actor, msg('sentence', faultSummary(fault)));
     return link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
-  if (event.kind === 'command') {
-    const [actor, sentence, facts] = describeCommand(record, event);
-    return link('command', actor, sentence, facts);
-  }
+  return link('command', ...describeCommand(record, event));
+}
+
+/** The link for a timer of a container or of the dispatcher; undefined if the timer has decided nothing. */
+export function timerLink(record: RunRecord, event: Event): ChainLink | undefined {
+  const { at, seq, body, cause } = event;
   if (body.kind === 'agent.container') {
-    const name = record.taskNameOf(body.taskId);
-    const ran = at - record.eventOf(event.cause).at;
     const sentence = commandOutcome(record, seq) ?? imageBehaviour(record, event, body.taskId, body.what);
-    if (sentence === undefined && !body.what.startsWith('probe'))
-      return link(undefined, to, msg('timerFires', to));
-    if (sentence === undefined) return link(undefined, name, msg('healthChecked', name, to));
-    return link('image', name, sentence, body.what === 'ended' ? { ran } : {});
+    const facts = body.what === 'ended' ? { ran: at - record.eventOf(cause).at } : {};
+    return sentence && { ...linkAt(event, record.taskNameOf(body.taskId), sentence, facts), root: 'image' };
   }
-  if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
-    const name = record.nodeName(body.timer.nodeId);
-    if (body.timer.isLeaked) return link(undefined, 'dispatcher', msg('leakedTimerFires', name));
-    const silent = at - record.eventOf(event.cause).at;
-    const sentence = msg('heartbeatTimeout', name, duration(silent));
-    return link(undefined, 'dispatcher', sentence, { silent });
-  }
-  return link(undefined, to, msg('timerFires', to));
+  if (body.kind !== 'manager.reactor' || body.timer.kind !== 'expire') return undefined;
+  const name = record.nodeName(body.timer.nodeId);
+  if (body.timer.isLeaked) return linkAt(event, 'dispatcher', msg('leakedTimerFires', name));
+  const silent = at - record.eventOf(cause).at;
+  return linkAt(event, 'dispatcher', msg('heartbeatTimeout', name, duration(silent)), { silent });
 }
 
 /** A fault as a clause, or a command in quotes. */
@@ -239,7 +233,7 @@ function taskText(
   after: Task,
   change: Change,
 ): Statement | undefined {
-  const { host, origin, seq } = change;
+  const { origin, seq } = change;
   const reactor = origin?.job.reactor;
   const name = record.taskName(after);
   const node = record.nodeName(after.nodeId);
@@ -289,10 +283,7 @@ function taskText(
       return ['agent', msg('sentences', [reported, ...pullFailure(record, after, seq)])];
     }
     case TaskState.Orphaned:
-      if (reactor === 'control') {
-        return ['control API', msg('taskOrphanedByRemoval', name)];
-      }
-      return ['dispatcher', msg('taskOrphaned', host, name)];
+      return reactor === 'control' ? ['control API', msg('taskOrphanedByRemoval', name)] : undefined;
     default:
       return undefined;
   }

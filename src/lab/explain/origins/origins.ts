@@ -18,7 +18,7 @@ import {
   managerBefore,
 } from './disruptions.ts';
 import { leakLinks } from './leak.ts';
-import { changeLink, linkAt, rootLink } from './links.ts';
+import { changeLink, linkAt, rootLink, timerLink } from './links.ts';
 import { isTrigger } from './root.ts';
 import { specChange } from './spec-origins.ts';
 
@@ -28,10 +28,8 @@ const faultWindow = 60 * second;
 /** The link of an event, preceded by the user's action if the event is a timer. */
 export function originLinks(record: RunRecord, event: Event): readonly ChainLink[] {
   if (isExternal(event)) return [rootLink(record, event)];
-  const origin = timerOrigin(record, event);
-  // That a periodic timer has fired once more explains nothing.
-  const isPeriodic = event.body.kind === 'manager.tick' || event.body.kind === 'agent.heartbeat';
-  return isPeriodic ? origin : [...origin, rootLink(record, event)];
+  const link = timerLink(record, event);
+  return [...timerOrigin(record, event), ...(link ? [link] : [])];
 }
 
 /** The links from the user's action up to a timer, without the timer itself. */
@@ -43,7 +41,7 @@ export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink
     if (command !== undefined) return [rootLink(record, command)];
     const task = record.taskOf(body.taskId);
     // The spec explains only what the program does by itself.
-    const isOwn = body.what.startsWith('probe') || rootLink(record, event).root === 'image';
+    const isOwn = body.what.startsWith('probe') || timerLink(record, event) !== undefined;
     if (task !== undefined && !isOwn) return [unknownOrigin(event)];
     links = task ? specLinks(record, task) : [];
   } else if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
@@ -85,11 +83,7 @@ function commandBehind(
     what === 'commands'
       ? at === timer.at || runsKill || record.containers.get(timer.seq)?.signalled
       : what === 'quit' || what === 'killed';
-  if (isForContainer && reacts) return input;
-  return record.lastEvent(
-    timer.seq,
-    ({ body: other }) => other.kind === 'node.hang' && other.taskId === taskId,
-  );
+  return isForContainer && reacts ? input : undefined;
 }
 
 /** A tick or a heartbeat matters when something has happened to its machine, or to a manager that it talks to. */

@@ -60,10 +60,12 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
   });
   return {
     subject: name ?? 'discarded',
-    line:
-      command === undefined
-        ? msg('entryDiscarded', host, index)
-        : msg('commandDiscarded', quote(command), host, index),
+    line: msg(
+      'commandDiscarded',
+      command === undefined ? msg('entryNumber', index) : quote(command),
+      host,
+      index,
+    ),
     chain: chainOf(links),
     rule: { text: msg('ruleOverwrite'), tag: 'src', reference: 'R-R70' },
   };

@@ -25,15 +25,13 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
   if (event === undefined) return undefined;
   const from = event.to;
   const { line, rule } = meanings[kind](from, to, record);
-  const silence = lastDisruption(record, to, event.seq);
   return {
     subject: `message from ${from} to ${to}`,
-    line: silence === undefined ? line : msg('messageLost', line),
+    line,
     chain: chainOf([
       ...electionLinks(record, kind, event),
       ...causesBefore(record, event),
       ...(kind === 'no' ? refusalBefore(record, from, to, event.seq) : []),
-      ...(silence === undefined ? [] : [silence.link]),
       { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
     ]),
     ...(rule && { rule }),

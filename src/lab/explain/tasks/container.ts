@@ -1,6 +1,6 @@
 // Explains a standalone container (`docker run`): why it runs, or why it does not.
 
-import { attachTimeout, attachTimeoutError, isPending } from '../../../simulation/agent/attachments.ts';
+import { attachTimeout, attachTimeoutError } from '../../../simulation/agent/attachments.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -10,9 +10,9 @@ import { restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
-import { linkAt, rootLink } from '../origins/links.ts';
+import { linkAt, rootLink, timerLink } from '../origins/links.ts';
 import { faultAround } from '../origins/origins.ts';
-import { fitLine, list, quote, repeats } from '../phrases.ts';
+import { fitLine, quote, repeats } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';
 import { isIdOf } from './task.ts';
@@ -67,15 +67,10 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
 }
 
 function activeLine(container: Container, host: string): Message {
-  const { config, phase, paused, health, restartCount, exitCode, networks } = container;
+  const { config, phase, paused, health, restartCount, exitCode } = container;
   const { name } = config;
   if (phase === 'exited') return msg('containerRestarting', name, exitCode, config.restart.name);
-  if (phase === 'starting') {
-    const awaited = networks.filter(isPending).map((network) => network.name ?? network.networkId);
-    return awaited.length > 0
-      ? msg('containerAwaitsAttachment', name, list(awaited, 2))
-      : msg('containerStarting', name, host);
-  }
+  if (phase === 'starting') return msg('containerStarting', name, host);
   if (paused !== undefined) return msg('containerPaused', name, host);
   const runs = msg('containerRuns', name, host);
   if (health.status === 'unhealthy') return msg('but', runs, msg('containerUnhealthy'));
@@ -153,8 +148,8 @@ function exitLinks(
   { host, container, transitions }: StandaloneContainer,
   exit: Event,
 ): readonly ChainLink[] {
-  const own = rootLink(record, exit);
-  if (own.root === 'image') return [own];
+  const own = timerLink(record, exit);
+  if (own?.root === 'image') return [own];
   const started = transitions.findLast(
     ({ phase, event }) => phase === 'starting' && record.isBefore(event.seq, exit.seq),
   );

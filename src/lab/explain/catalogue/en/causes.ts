@@ -12,12 +12,6 @@ export const causes = {
     `The engine of ${host} leaves the VXLAN device ${device} behind`,
   isolated: (host: string) => `The network cuts off ${host}`,
   networkSplit: (groups: readonly string[]) => `The network splits: ${groups.join(' | ')}`,
-  programWrites: (host: string, key: string, volume: string) =>
-    `The program on ${host} writes ${key} to ${volume}.`,
-  programHangs: (task: string) => `The program of ${task} hangs.`,
-  clientLooksUpImage: (host: string, image: string) =>
-    `The client on ${host} asks the registry for ${image}.`,
-  clientClosesLogs: (host: string) => `The client on ${host} closes its log stream.`,
   clientSendsRequests: (host: string, isSingle: boolean, target: string) =>
     `The client on ${host} sends ${isSingle ? 'a request' : 'requests'} to ${target}.`,
   clientCalls: (host: string, request: string) => `The client on ${host} sends the request ${request}.`,
@@ -25,7 +19,6 @@ export const causes = {
   hostAdded: (host: string) => `${host} is added and boots.`,
   imagesReconfigured: (host: string) => `${host} gets a new behaviour profile for its images.`,
   swarmFolderChanged: (host: string) => `/var/lib/docker/swarm is removed or restored on ${host}.`,
-  healthChecked: (task: string, host: string) => `${task} has a health check on ${host}.`,
   heartbeatTimeout: (node: string, silent: string) =>
     `The dispatcher times out waiting for ${node}: no heartbeat for ${silent}.`,
   imageOutOfMemory: (task: string, after: string, image: string) =>
@@ -58,7 +51,6 @@ export const causes = {
     `${task} runs image ${image}, which passes its health check only after ${after}.`,
   imageNeeds: (task: string, address: string) =>
     `${task} runs an image that needs ${address} before it listens.`,
-  timerFires: (host: string) => `${host} handles a timer that has expired.`,
   taskDeleted: (component: string, task: string) => `The ${component} deletes ${task}.`,
   nodeRemovedBy: (manager: string, node: string) => `The manager ${manager} removes ${node}.`,
   nodeAdmitted: (manager: string, node: string) => `The manager ${manager} admits ${node} to the swarm.`,
@@ -85,7 +77,6 @@ export const causes = {
     `The agent of ${node} reports ${task} as ${state}${error && `: ${error}`}.`,
   taskOrphanedByRemoval: (task: string) =>
     `The control API marks ${task} as orphaned, because its node was removed.`,
-  taskOrphaned: (manager: string, task: string) => `The dispatcher of ${manager} marks ${task} as orphaned.`,
   pullFailed: (error: string) => `The pull failed: ${error}.`,
   theLeave: () => 'leaving the swarm',
   theCrash: () => 'the crash',

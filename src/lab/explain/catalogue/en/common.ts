@@ -16,7 +16,6 @@ export type Noun =
   | 'injected fault';
 
 export const common = {
-  text: (text: string) => text,
   sentence: (clause: string) => `${clause}.`,
   sentences: (all: readonly string[]) => all.join(' '),
   because: (clause: string, reason: string) => `${clause}: ${reason}.`,

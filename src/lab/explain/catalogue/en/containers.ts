@@ -17,8 +17,6 @@ export const containers = {
   containerWasRestarted: (times: string) => `its restart policy has restarted it ${times}`,
   containerPaused: (name: string, host: string) => `${name} is paused on ${host}.`,
   containerStarting: (name: string, host: string) => `${name} is being started on ${host}.`,
-  containerAwaitsAttachment: (name: string, networks: string) =>
-    `${name} does not run yet: it waits for the managers to attach it to ${networks}.`,
   containerRestarting: (name: string, code: number, policy: string) =>
     `${name} has exited with code ${code}, and its restart policy ${policy} starts it again soon.`,
   containerNotAttached: (name: string) =>

@@ -1,7 +1,6 @@
 // English messages for messages between machines.
 
 export const messages = {
-  messageLost: (sentence: string) => `${sentence} The message is lost.`,
   sendsHeartbeat: (from: string, to: string) => `${from} sends ${to} a leader heartbeat.`,
   ruleLeaderHeartbeat: (interval: number, shortest: number, longest: number) =>
     `A leader sends a heartbeat every ${interval === 1 ? 'second' : `${interval} s`}. A follower that gets none for ${shortest} to ${longest} s requests votes.`,

@@ -13,10 +13,8 @@ export const network = {
   noOverlayNetwork: () => 'no overlay network',
   noSharedNetwork: (task: string, networks: string, service: string, serviceNetworks: string) =>
     `${task} is on ${networks}, and ${service} is on ${serviceNetworks}: they share no network.`,
-  noSuchService: (task: string, name: string) => `${task} cannot resolve ${name}: no service has that name.`,
   waitsForPeers: (task: string) =>
     `${task} waits for its own peers: DNS lists only healthy tasks, and none of them listens yet.`,
-  noResponseYet: (task: string, service: string) => `${task} has had no response from ${service} yet.`,
   waitsForDependency: (task: string, address: string) =>
     `${task} does not listen yet: its program waits for ${address}.`,
   ruleNameResolution: () => 'A service name resolves only on networks that the client and the service share.',
@@ -46,17 +44,15 @@ export const network = {
     `responses over ${bytes} bytes were lost between ${hosts}`,
   ruleMtu: () =>
     'Overlay packets have up to 1,500 bytes, unless the network sets com.docker.network.driver.mtu.',
-  requestPending: (host: string) => `${host} has accepted a request, and there is no response yet.`,
   servedLocally: (task: string, host: string) =>
     `${task} responds: it runs on ${host}, which received the request.`,
   servedRemotely: (task: string, host: string, entry: string) =>
     `${task} on ${host} responds, although ${entry} received the request.`,
   ruleRoutingMesh: () =>
     'The routing mesh accepts requests at a published port on every node, and balances them over the tasks.',
-  requestAccepted: (host: string, port: number) => `${host} accepts the request on port ${port}.`,
+  requestReceived: (host: string, port: number) => `${host} receives the request on port ${port}.`,
   requestForwarded: (from: string, task: string, to: string) =>
     `${from} forwards it to ${task} on ${to}, inside a VXLAN packet.`,
-  requestRefusedBy: (host: string) => `${host} refuses it.`,
   taskResponds: (task: string) => `${task} responds.`,
   responseForwarded: (host: string) => `${host} forwards the response.`,
   requestTimedOut: () => 'timed out',
@@ -80,7 +76,6 @@ export const network = {
   imageIsFaulty: () => 'its image fails requests',
   imageFailsRequests: (name: string, image: string, percent: number) =>
     `${name} runs image ${image}, which answers ${percent} % of requests with an error.`,
-  hopCalls: (from: string, service: string) => `${from} calls ${service}.`,
   hopUnanswered: (from: string, service: string) => hopText({ from, service, problem: 'no answer' }),
   hopTooFew: (from: string, service: string) => hopText({ from, service, problem: 'too few members' }),
   hopStale: (from: string, service: string) => hopText({ from, service, problem: 'stale address' }),
@@ -124,7 +119,6 @@ export const network = {
     'A container gets SIGTERM, and SIGKILL after its stop grace period. Docker does not wait for open requests.',
   nameResolves: (name: string, network: string, services: string) =>
     `DNS resolves ${name} on the network ${network} to ${services}.`,
-  nameResolvesTo: (name: string, address: string) => `DNS resolves ${name} to ${address}.`,
   nameShared: (services: string, name: string, network: string) =>
     `${services} share the name ${name} on ${network}`,
   respondsOn: (task: string, host: string) => `${task} on ${host} responds`,
@@ -132,8 +126,6 @@ export const network = {
     'A name that several services share on a network resolves to all of them, in any order.',
   ruleDiscovery: () =>
     "Inside a network, Docker's DNS server resolves the names of services and containers. No port has to be published.",
-  innerRefused: () => 'The request was refused',
-  innerPending: () => 'The request has no response yet',
   publishesPort: (service: string, port: string, target: number, isHostMode: boolean) =>
     `${service} publishes ${port} for its port ${target}, ${isHostMode ? 'only on the machines of its tasks' : 'on every node'}`,
   notPublished: (port: string, wasOnce: boolean) =>

@@ -72,7 +72,7 @@ export const nodes = {
   gracePeriodStarts: (node: string) => `The dispatcher starts the grace period of ${node}.`,
   heartbeatPeriod: (period: string, from: string, to: string) =>
     `The dispatcher uses a random heartbeat period of ${period}, from ${from} to ${to}.`,
-  nodeDown: (node: string, time: string) => `${node} is down since ${time}.`,
+  nodeStateSince: (node: string, state: string, time: string) => `${node} is ${state} since ${time}.`,
   gracePeriodEnds: (periods: number, period: string, limit: string) =>
     `The dispatcher's grace period ends: ${periods} × ${period} = ${limit} without a heartbeat.`,
   nodeDownAfterSilence: (node: string, time: string, silent: string, limit: string) =>
@@ -81,7 +81,6 @@ export const nodes = {
     `${leader} is the new leader and waits for ${node} to register: its state is ${state}.`,
   nodeReady: (node: string, silent: string, limit: string) =>
     `${node} is ready: its last heartbeat is ${silent} old, limit ${limit}.`,
-  nodeRegistered: (node: string) => `${node} is ready: its agent has registered.`,
   nodeInactive: (node: string, isDrained: boolean, time: string, tasks: number) =>
     `${node} is ${isDrained ? 'drained' : 'paused'} since ${time}: it gets no new tasks, and has ${tasks}.`,
   ruleDrain: () =>
@@ -89,11 +88,9 @@ export const nodes = {
   rulePause: () => 'A paused node keeps its tasks and gets no new ones.',
   nodeStaysEmpty: (node: string, running: number, service: string) =>
     `${node} is ready and stays empty: all ${running} ${service && `${service} `}tasks run elsewhere.`,
-  nodeEmpty: (node: string) => `${node} is ready and has no task.`,
   orchestratorCompares: (desired: number, running: number, services: string) =>
     `The orchestrator compares ${desired} desired with ${running} running tasks for ${services}.`,
   nothingToSchedule: () => 'The scheduler has nothing to place: no task is pending.',
-  tasksNotRunning: (tasks: string) => `The scheduler has ${tasks} not running yet.`,
   ruleNoRebalance: () =>
     'Swarm does not move running tasks to rebalance a service. A new task prefers the node with the fewest tasks of its service.',
   agentReconnects: (node: string, attempts: number) =>
@@ -111,10 +108,6 @@ export const nodes = {
     `${host} has joined again, but its old entry is still listed as a manager.`,
   oldEntry: (id: string, host: string, state: string) =>
     `${id} is an old entry of ${host}, and is ${state ? `listed as ${state}` : 'no longer listed'}.`,
-  notAtAddress: (manager: string, recorded: string, actual: string) =>
-    `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
-  ruleRecordedAddress: () =>
-    'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
   leftWithoutQuorum: (host: string, available: number, members: number) =>
     `${host} has left and cannot rejoin: with ${available} of ${members} managers, the swarm has no quorum.`,
 };

@@ -114,8 +114,6 @@ export const raft = {
     `${host} appends entry ${index} in term ${term}, but no majority stores it.`,
   discardsEntry: (host: string, index: number, term: number, leader: string) =>
     `${host} ${discardClause({ first: index, last: index, term }, leader)}.`,
-  entryDiscarded: (host: string, index: number) =>
-    `${host} discarded entry ${index}: it was never committed.`,
   commandDiscarded: (command: string, host: string, index: number) =>
     `${command} is lost: ${host} discarded entry ${index}.`,
   ruleOverwrite: () =>

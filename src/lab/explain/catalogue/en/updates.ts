@@ -87,9 +87,7 @@ export const updates = {
     })[race],
   takesOtherOrder: (stack: string) =>
     `The deploy of ${stack} does not take its services by name, and stops before it has updated them all.`,
-  rephased: () => 'The timers of the new swarm get random phases.',
-  reseeded: (seed: string) => `The run continues with the seed ${seed}.`,
-  raceSet: (race: string, mode: string) => `The operator sets the race ${race} to ${mode}.`,
+  chanceChanged: () => 'The random choices of the run are set anew.',
   ruleRace: (race: string, percent: number) =>
     `Real engines take the harmful side of the race ${race} about ${percent}% of the time.`,
   avoidRace: (race: string, flags: string) => `To avoid the race ${race}, add ${flags} to the next update.`,

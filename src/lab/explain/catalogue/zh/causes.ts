@@ -21,10 +21,6 @@ export const causes: typeof english = {
   vxlanLeftBehind: (host, device) => zh`${host} 的 Docker 引擎遗留了 VXLAN 设备 ${device}`,
   isolated: (host) => zh`${host} 被网络隔断`,
   networkSplit: (groups) => zh`网络分区：${groups.join(' | ')}`,
-  programWrites: (host, key, volume) => zh`${host} 上的程序把 ${key} 写入 ${volume}。`,
-  programHangs: (task) => zh`${task} 的程序卡住了。`,
-  clientLooksUpImage: (host, image) => zh`${host} 上的客户端向镜像仓库查询 ${image}。`,
-  clientClosesLogs: (host) => zh`${host} 上的客户端关闭了日志流。`,
   clientSendsRequests: (host, isSingle, target) =>
     zh`${host} 上的客户端向 ${target} 发送${isSingle ? '一个' : ''}请求。`,
   clientCalls: (host, request) => zh`${host} 上的客户端发送了请求 ${request}。`,
@@ -32,7 +28,6 @@ export const causes: typeof english = {
   hostAdded: (host) => zh`新增机器 ${host}，它正在启动。`,
   imagesReconfigured: (host) => zh`${host} 上镜像的行为配置被更改。`,
   swarmFolderChanged: (host) => zh`${host} 上的 /var/lib/docker/swarm 被删除或从备份恢复。`,
-  healthChecked: (task, host) => zh`${host} 对 ${task} 做健康检查。`,
   heartbeatTimeout: (node, silent) => zh`分发器为 ${node} 设置的定时器到期：${silent}没有心跳。`,
   imageOutOfMemory: (task, after, image) =>
     zh`${task} 运行镜像 ${image} ${after}后内存耗尽：内核将其终止（OOM，退出码 137）。`,
@@ -58,7 +53,6 @@ export const causes: typeof english = {
   imageHangs: (task, image, after) => zh`${task} 运行镜像 ${image}，它在 ${after}后卡住：健康检查超时。`,
   imageHealthyLate: (task, image, after) => zh`${task} 运行镜像 ${image}，它要 ${after}后才能通过健康检查。`,
   imageNeeds: (task, address) => zh`${task} 运行的镜像要先连上 ${address} 才开始监听。`,
-  timerFires: (host) => zh`${host} 的定时器到期。`,
   taskDeleted: (component, task) => zh`${component} 删除 ${task}。`,
   nodeRemovedBy: (manager, node) => zh`管理节点 ${manager} 移除 ${node}。`,
   nodeAdmitted: (manager, node) => zh`管理节点 ${manager} 接纳 ${node} 加入集群。`,
@@ -83,7 +77,6 @@ export const causes: typeof english = {
   taskReported: (node, task, state, error) =>
     zh`${node} 的 agent 报告 ${task} 的状态为${state}${error && `：${error}`}。`,
   taskOrphanedByRemoval: (task) => zh`控制 API 将 ${task} 标记为孤立，因为它的节点已被移除。`,
-  taskOrphaned: (manager, task) => zh`${manager} 的分发器将 ${task} 标记为孤立。`,
   pullFailed: (error) => zh`拉取镜像失败：${error}。`,
   theLeave: () => '离开集群',
   theCrash: () => '断电',

@@ -85,7 +85,6 @@ function listOf(items: readonly string[], max: number): string {
 }
 
 export const common: typeof english = {
-  text: (text) => text,
   sentence: (clause) => zh`${clause}。`,
   sentences: (all) => all.join(''),
   because: (clause, reason) => zh`${clause}：${reason}。`,

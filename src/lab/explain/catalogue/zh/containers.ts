@@ -19,8 +19,6 @@ export const containers: typeof english = {
   containerWasRestarted: (times) => zh`重启策略已经把它重启了 ${times}`,
   containerPaused: (name, host) => zh`${name} 在 ${host} 上处于暂停状态。`,
   containerStarting: (name, host) => zh`${name} 正在 ${host} 上启动。`,
-  containerAwaitsAttachment: (name, networks) =>
-    zh`${name} 还没有运行：它在等待管理节点把它接入 ${networks}。`,
   containerRestarting: (name, code, policy) =>
     zh`${name} 以退出码 ${code} 退出，重启策略 ${policy} 即将再次启动它。`,
   containerNotAttached: (name) => zh`${name} 没有运行：管理节点没能及时把它接入网络。`,

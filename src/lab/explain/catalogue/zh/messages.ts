@@ -4,7 +4,6 @@ import type { messages as english } from '../en/messages.ts';
 import { zh } from './spacing.ts';
 
 export const messages: typeof english = {
-  messageLost: (sentence) => zh`${sentence}消息丢失了。`,
   sendsHeartbeat: (from, to) => zh`${from} 向 ${to} 发送领导者心跳。`,
   ruleLeaderHeartbeat: (interval, shortest, longest) =>
     zh`领导者每${interval === 1 ? '' : ` ${interval} `}秒发送一次心跳。${shortest} 到 ${longest} 秒没有收到心跳的节点会请求投票。`,

@@ -13,10 +13,8 @@ export const network: typeof english = {
   noOverlayNetwork: () => '（无 overlay 网络）',
   noSharedNetwork: (task, networks, service, serviceNetworks) =>
     zh`${task} 连接的是 ${networks}，${service} 连接的是 ${serviceNetworks}：两者没有共同的网络。`,
-  noSuchService: (task, name) => zh`${task} 无法解析 ${name}：没有这个名称的服务。`,
   waitsForPeers: (task) =>
     zh`${task} 在等待同一服务的其他任务：DNS 只列出健康的任务，而它们都还没有开始监听。`,
-  noResponseYet: (task, service) => zh`${task} 还没有得到 ${service} 的响应。`,
   waitsForDependency: (task, address) => zh`${task} 还没有开始监听：它的程序在等待 ${address}。`,
   ruleNameResolution: () => '服务名称只能在客户端与服务共同连接的网络上解析。',
   engineBug: (what, service, hosts) =>
@@ -36,13 +34,11 @@ export const network: typeof english = {
   largeResponsesLost: (bytes, hosts) => zh`${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
   largeResponsesWereLost: (bytes, hosts) => zh`当时 ${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
   ruleMtu: () => 'overlay 网络的数据包最大 1,500 字节，除非网络另设了 com.docker.network.driver.mtu。',
-  requestPending: (host) => zh`${host} 收到了一个请求，还没有响应。`,
   servedLocally: (task, host) => zh`${task} 作出响应：它就在收到请求的 ${host} 上运行。`,
   servedRemotely: (task, host, entry) => zh`收到请求的是 ${entry}，响应的是 ${host} 上的 ${task}。`,
   ruleRoutingMesh: () => '路由网格在每个节点的发布端口上接收请求，并轮流转发给各个任务。',
-  requestAccepted: (host, port) => zh`${host} 在端口 ${port} 收到请求。`,
+  requestReceived: (host, port) => zh`${host} 在端口 ${port} 收到请求。`,
   requestForwarded: (from, task, to) => zh`${from} 把它封装进 VXLAN 包，转给 ${to} 上的 ${task}。`,
-  requestRefusedBy: (host) => zh`${host} 拒绝了它。`,
   taskResponds: (task) => zh`${task} 作出响应。`,
   responseForwarded: (host) => zh`${host} 把响应传回去。`,
   requestTimedOut: () => '超时',
@@ -64,7 +60,6 @@ export const network: typeof english = {
   imageIsFaulty: () => '它的镜像会让请求失败',
   imageFailsRequests: (name, image, percent) =>
     zh`${name} 运行镜像 ${image}，它对 ${percent}% 的请求返回错误。`,
-  hopCalls: (from, service) => zh`${from} 调用 ${service}。`,
   hopUnanswered: (from, service) => zh`${from} 没有从 ${service} 得到正常的响应`,
   hopTooFew: (from, service) => zh`${from} 能访问到的 ${service} 及其同组成员太少`,
   hopStale: (from, service) => zh`${from} 仍在使用 ${service} 一个已消失任务的地址`,
@@ -102,13 +97,10 @@ export const network: typeof english = {
   exitsAfterSignal: (name, time) => zh`${name} 在宽限期开始 ${time}后退出，还没有作出响应`,
   ruleGracePeriod: () => '容器先收到 SIGTERM，停止宽限期过后收到 SIGKILL。Docker 不会等待未完成的请求。',
   nameResolves: (name, network, services) => zh`DNS 在网络 ${network} 上把 ${name} 解析为 ${services}。`,
-  nameResolvesTo: (name, address) => zh`DNS 把 ${name} 解析为 ${address}。`,
   nameShared: (services, name, network) => zh`${services} 在 ${network} 上共用名称 ${name}`,
   respondsOn: (task, host) => zh`${host} 上的 ${task} 作出响应`,
   ruleSharedName: () => '同一网络上多个服务共用的名称会解析到所有这些服务，顺序不定。',
   ruleDiscovery: () => '在网络内部，Docker 的 DNS 服务器解析服务和容器的名称，不需要发布端口。',
-  innerRefused: () => '请求被拒绝',
-  innerPending: () => '请求还没有响应',
   publishesPort: (service, port, target, isHostMode) =>
     zh`${service} ${isHostMode ? '只在它的任务所在的机器上' : '在每个节点上'}把端口 ${target} 发布为 ${port}`,
   notPublished: (port, wasOnce) => zh`${wasOnce ? '已经' : ''}没有服务发布 ${port}`,

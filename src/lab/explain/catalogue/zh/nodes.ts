@@ -61,25 +61,22 @@ export const nodes: typeof english = {
   heartbeatAccepted: (node) => zh`分发器收到 ${node} 的心跳。`,
   gracePeriodStarts: (node) => zh`分发器开始计算 ${node} 的宽限期。`,
   heartbeatPeriod: (period, from, to) => zh`分发器在 ${from}到 ${to}之间随机取了 ${period}作为心跳周期。`,
-  nodeDown: (node, time) => zh`${node} 从 ${time} 起已下线。`,
+  nodeStateSince: (node, state, time) => zh`${node} 从 ${time} 起的状态是 ${state}。`,
   gracePeriodEnds: (periods, period, limit) =>
     zh`分发器的宽限期结束：${periods} × ${period} = ${limit}没有心跳。`,
   nodeDownAfterSilence: (node, time, silent, limit) =>
     zh`${node} 从 ${time} 起已下线：${silent}没有心跳，上限是 ${limit}。`,
   nodeAwaited: (leader, node, state) => zh`${leader} 是新的领导者，正在等待 ${node}：它的状态为 ${state}。`,
   nodeReady: (node, silent, limit) => zh`${node} 已就绪：上次心跳在 ${silent}前，上限是 ${limit}。`,
-  nodeRegistered: (node) => zh`${node} 已就绪：它的 agent 已注册。`,
   nodeInactive: (node, isDrained, time, tasks) =>
     zh`${node} 从 ${time} 起${isDrained ? '被排空' : '暂停'}：它不再接受新任务，现有 ${tasks} 个。`,
   ruleDrain: () => '编排器停止被排空节点上的任务，并在别处放置替代任务。',
   rulePause: () => '暂停的节点保留已有任务，不接受新任务。',
   nodeStaysEmpty: (node, running, service) =>
     zh`${node} 已就绪，但仍然空闲：全部 ${running} 个${service && ` ${service} `}任务都在别处运行。`,
-  nodeEmpty: (node) => zh`${node} 已就绪，上面没有任务。`,
   orchestratorCompares: (desired, running, services) =>
     zh`编排器比较 ${services} 的任务数：需要 ${desired} 个，运行中 ${running} 个。`,
   nothingToSchedule: () => '调度器没有任务需要调度：没有等待中的任务。',
-  tasksNotRunning: (tasks) => zh`调度器有 ${tasks}还没有运行。`,
   ruleNoRebalance: () => '不会为了均衡而移动运行中的任务。新任务会优先选择该服务任务最少的节点。',
   agentReconnects: (node, attempts) =>
     zh`${node} 的 agent 仍在运行，但会话已断开。它按随机退避重试了 ${attempts} 次，没能及时注册。`,
@@ -93,9 +90,6 @@ export const nodes: typeof english = {
   oldManagerEntry: (host) => zh`${host} 已重新加入，但它的旧条目仍被列为管理节点。`,
   oldEntry: (id, host, state) =>
     state ? zh`${id} 是 ${host} 的旧条目，被列为${state}。` : zh`${id} 是 ${host} 的旧条目，已不再列出。`,
-  notAtAddress: (manager, recorded, actual) =>
-    zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
-  ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',
   leftWithoutQuorum: (host, available, members) =>
     zh`${host} 已离开且无法重新加入：${members} 个管理节点只剩 ${available} 个，达不到法定人数。`,
 };

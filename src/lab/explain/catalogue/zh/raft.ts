@@ -94,7 +94,6 @@ export const raft: typeof english = {
     zh`${host} 追加条目 ${index}（任期 ${term}），但保存了它的管理节点没有超过半数。`,
   discardsEntry: (host, index, term, leader) =>
     zh`${host} 丢弃条目 ${index}（任期 ${term}）：领导者 ${leader} 的日志在这里不同。`,
-  entryDiscarded: (host, index) => zh`${host} 丢弃了条目 ${index}：它从未被提交。`,
   commandDiscarded: (command, host, index) => zh`${command} 丢失了：${host} 丢弃了条目 ${index}。`,
   ruleOverwrite: () => '跟随者会替换与领导者冲突的条目。已提交的条目永远不会冲突。',
   entryNumber: (index) => zh`条目 ${index}`,
