@@ -204,15 +204,12 @@ function explainByService(incident: Incident, service: Service | undefined, outc
     request.ending.kind !== 'silent' ||
     trouble?.chain.some((link) => chain.some(({ event }) => event === link.event));
   const related = isRelated ? trouble : undefined;
-  const details =
-    related?.chain ??
-    (chain.length === 0 && service !== undefined ? changesBefore(past, service, request) : []);
   const verdict =
     retry === undefined ? 'sentence' : retry === 'succeeds' ? 'wouldSucceedNow' : 'wouldFailAgain';
   return {
     subject: 'request',
     line: line(outcome, retry === 'succeeds') ?? msg(verdict, outcome),
-    chain: chainAround(chain, details, requestLinks(request)),
+    chain: chainAround(chain, related?.chain ?? [], requestLinks(request)),
     ...(related?.rule && { rule: related.rule }),
     ...notes,
   };

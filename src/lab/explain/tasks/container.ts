@@ -11,7 +11,6 @@ import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink, timerLink } from '../origins/links.ts';
-import { faultAround } from '../origins/origins.ts';
 import { fitLine, quote, repeats } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';
@@ -111,15 +110,12 @@ function linksOf(
   const input = isInput ? [rootLink(record, event)] : [];
   const byDaemon = (sentence: Message): ChainLink => linkAt(event, 'daemon', sentence);
   if (startError !== '') {
-    const failed = {
-      ...byDaemon(msg('daemonCannotStart', host, name, quote(startError))),
-      facts: { error: startError },
-    };
-    return [
-      ...input,
-      ...(startError.includes(attachTimeoutError) ? attachFault(record, host, event) : []),
-      failed,
-    ];
+    const cut = startError.includes(attachTimeoutError)
+      ? (lastDisruption(record, host, event.seq) ??
+        disruptionSince(record, host, event.seq, event.at - attachTimeout))
+      : undefined;
+    const failed = msg('daemonCannotStart', host, name, quote(startError));
+    return [...input, ...(cut ? [cut.link] : []), linkAt(event, 'daemon', failed, { error: startError })];
   }
   switch (phase) {
     case 'starting':
@@ -131,15 +127,6 @@ function linksOf(
     default:
       return input;
   }
-}
-
-/** Why the managers did not attach a container in time. */
-function attachFault(record: RunRecord, host: string, event: Event): readonly ChainLink[] {
-  const own =
-    lastDisruption(record, host, event.seq) ??
-    disruptionSince(record, host, event.seq, event.at - attachTimeout);
-  const fault = own ?? faultAround(record, record.world.hostNames(), event);
-  return fault === undefined ? [] : [fault.link];
 }
 
 /** The program has ended by itself, or because of a command since its last start. */

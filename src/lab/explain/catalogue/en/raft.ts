@@ -51,9 +51,9 @@ export const raft = {
     `${host} steps down in term ${term}: a message${sender && ` from ${sender}`} has term ${higherTerm}.`,
   ruleHigherTerm: () =>
     'A leader that sees a higher term becomes a follower; Swarm runs Raft without pre-vote.',
-  unavailableFor: (elapsed: string) => `No commands for ${elapsed}; no committed data is lost.`,
+  unavailableFor: (elapsed: string) => `No commands for ${elapsed}.`,
   unavailableRepeatedly: (longest: string, outages: number, total: string) =>
-    `No commands for ${longest} in the longest of ${outages} outages, and ${total} in all. No committed data is lost.`,
+    `No commands for ${longest} in the longest of ${outages} outages, and ${total} in all.`,
   timedOutFirst: () => 'it timed out first',
   timedOutFirstAfter: (previous: string, event: string) => `it timed out first after ${event} (${previous})`,
   lastLeaderContact: (host: string, leader: string) =>

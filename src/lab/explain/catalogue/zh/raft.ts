@@ -42,9 +42,9 @@ export const raft: typeof english = {
   steppedDownForTerm: (host, term, sender, higherTerm) =>
     zh`${host} 在任期 ${term} 卸任：收到了${sender && ` ${sender} 发来的`}任期 ${higherTerm} 的消息。`,
   ruleHigherTerm: () => '领导者见到更高的任期就会变成跟随者；swarm 的 Raft 没有预投票（pre-vote）。',
-  unavailableFor: (elapsed) => zh`${elapsed}内无法执行命令；已提交的数据没有丢失。`,
+  unavailableFor: (elapsed) => zh`${elapsed}内无法执行命令。`,
   unavailableRepeatedly: (longest, outages, total) =>
-    zh`${outages} 次无法执行命令，最长 ${longest}，共 ${total}；已提交的数据没有丢失。`,
+    zh`${outages} 次无法执行命令，最长 ${longest}，共 ${total}。`,
   timedOutFirst: () => '它的选举超时最先到期',
   timedOutFirstAfter: (previous, event) => zh`${previous} ${event}后，它的选举超时最先到期`,
   lastLeaderContact: (host, leader) => zh`${host} 最后一次收到领导者 ${leader} 的消息。`,
