@@ -11,7 +11,7 @@ import { assert } from '../../simulation/sim/assert.ts';
 import type { Input, Sender } from '../../simulation/sim/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import type { RequestTraces } from '../observe/view-model/network/request-traces.ts';
-import { type Change, type Draw, type Event, managerOn, Recording, stateOf } from './recording.ts';
+import { type Change, type Event, managerOn, Recording, stateOf } from './recording.ts';
 import { type ReplayableRun, replay, replayBefore, replayModified, replayRequests } from './replay.ts';
 
 export type { Change, ChangeOrigin, Draw, Event, Note, RecordedUpdate } from './recording.ts';
@@ -142,11 +142,6 @@ export class RunRecord extends Recording {
   /** Whether event `a` was handled before event `b`. */
   isBefore(a: number, b: number): boolean {
     return (this.positions.get(a) ?? -1) < (this.positions.get(b) ?? -1);
-  }
-
-  /** The last draw from a random stream in event `seq` or earlier. */
-  lastDraw(stream: string, seq: number): Draw | undefined {
-    return this.draws.findLast((draw) => draw.stream === stream && !this.isBefore(seq, draw.seq));
   }
 
   /** Replays the run and returns a copy of the world right after event `seq`. The caller may modify it. */

@@ -10,6 +10,7 @@ import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -25,7 +26,6 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
       ({ event }) =>
         event.id === service.id && event.action === 'update' && event.before.spec !== event.after.spec,
     );
-  const { at, seq } = record.last;
   const force = forceUpdateAdvice(record, service, msg('workAroundBug'));
   const advice = verifiedAdvice(record, [force], {
     serviceId: service.id,
@@ -36,13 +36,9 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
     line: msg('engineBug', what, name, list([...hosts].sort(compareStrings), 3)),
     chain: chainOf([
       ...(changed === undefined ? [] : causesOf(record, changed)),
-      {
-        at,
-        actor: 'load balancer',
-        sentence: msg('loadBalancerStale', hosts[0] ?? '', what, name),
-        facts: { nodes: hosts.length },
-        event: seq,
-      },
+      linkAt(record.last, 'load balancer', msg('loadBalancerStale', hosts[0] ?? '', what, name), {
+        nodes: hosts.length,
+      }),
     ]),
     rule: rules[what],
     ...(advice !== undefined && { youCan: advice }),

@@ -9,7 +9,7 @@ import type {
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { rootLink } from '../origins/links.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { inputBefore } from '../origins/origins.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { requestsOf } from './recorded-requests.ts';
@@ -137,10 +137,9 @@ function keyOf({ id, route }: TrafficMessage, to: string): string {
   return `${route[0] ?? to}/${id}`;
 }
 
-function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMessage): readonly ChainLink[] {
-  const link = (actor: string, sentence: Message): readonly ChainLink[] => [
-    { at, actor, sentence, facts: {}, event: seq },
-  ];
+function linkOf(record: RunRecord, event: Event, body: TrafficMessage): readonly ChainLink[] {
+  const { from, to } = event;
+  const link = (actor: string, sentence: Message): readonly ChainLink[] => [linkAt(event, actor, sentence)];
   switch (body.kind) {
     case 'request':
       return link(to, msg('requestReceived', to, body.port));

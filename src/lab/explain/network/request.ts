@@ -16,6 +16,7 @@ import { chainOf, isUserCause, maxLinks } from '../explanation.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { addressOf } from '../origins/command-text.ts';
+import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -102,7 +103,7 @@ function requestLinks(request: Request): readonly ChainLink[] {
   const { ended, host, target, time, origin } = request;
   if (time === undefined) return origin();
   const sentence = msg('requestEnded', addressOf(target), outcomeText(request), duration(time, 2));
-  return [...origin(), { at: ended.at, actor: 'request', sentence, facts: { from: host }, event: ended.seq }];
+  return [...origin(), linkAt(ended, 'request', sentence, { from: host })];
 }
 
 /** Finds the cause in the run as it was when the request ended. Only the advice comes from the present. */

@@ -178,13 +178,11 @@ function graceLinks({ host, begun, period, base }: GracePeriod, at: number): rea
   const isHeartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
   const range = { from: base - periodJitter, to: base + periodJitter };
   return [
-    {
-      at: begun.at,
-      actor: 'dispatcher',
-      sentence: isHeartbeat ? msg('heartbeatAccepted', host) : msg('gracePeriodStarts', host),
-      facts: {},
-      event: begun.seq,
-    },
+    linkAt(
+      begun,
+      'dispatcher',
+      isHeartbeat ? msg('heartbeatAccepted', host) : msg('gracePeriodStarts', host),
+    ),
     {
       at,
       actor: 'dispatcher',
@@ -227,20 +225,15 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
     ...timerOrigin(record, expired),
     // Show the start of the grace period only if nothing disconnected the node itself.
     ...graceLinks(grace, expired.at).slice(isHealthy ? 0 : -1),
-    {
-      at: expired.at,
-      actor: 'dispatcher',
-      sentence: msg('gracePeriodEnds', periods, duration(grace.period, 2), duration(limit, 2)),
-      facts: { periods, period: grace.period, limit, silent },
-      event: expired.seq,
-    },
-    {
-      at: stateChange.at,
-      actor: 'dispatcher',
-      sentence: msg('nodeMarked', host, msg('state', 'down')),
-      facts: { message: node.status.message },
-      event: stateChange.seq,
-    },
+    linkAt(
+      expired,
+      'dispatcher',
+      msg('gracePeriodEnds', periods, duration(grace.period, 2), duration(limit, 2)),
+      { periods, period: grace.period, limit, silent },
+    ),
+    linkAt(stateChange, 'dispatcher', msg('nodeMarked', host, msg('state', 'down')), {
+      message: node.status.message,
+    }),
   ];
   return {
     subject: host,

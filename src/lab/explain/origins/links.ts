@@ -5,7 +5,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import { formatDuration, minute, second } from '../../../simulation/model/duration.ts';
 import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
-import type { Node, Task } from '../../../simulation/model/objects.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import type { Fault, LinkSettings } from '../../../simulation/sim/fault.ts';
 import { localNetwork } from '../../../simulation/sim/network.ts';
@@ -156,9 +156,7 @@ function linkSettings(settings: Partial<LinkSettings>): readonly Message[] {
 /** The link for a committed change; undefined if the change is not worth reporting. */
 export function changeLink(record: RunRecord, change: Change): ChainLink | undefined {
   const statement = changeText(record, change);
-  if (statement === undefined) return undefined;
-  const [actor, sentence, facts = {}] = statement;
-  return { at: change.at, actor, sentence, facts, event: change.seq };
+  return statement && linkAt(change, ...statement);
 }
 
 function changeText(record: RunRecord, change: Change): Statement | undefined {
@@ -173,7 +171,8 @@ function changeText(record: RunRecord, change: Change): Statement | undefined {
       }
       return taskText(record, event.action === 'create' ? undefined : event.before, event.after, change);
     case 'node': {
-      if (event.action === 'remove') return ['manager', msg('nodeRemovedBy', host, nodeName(event.before))];
+      if (event.action === 'remove')
+        return ['manager', msg('nodeRemovedBy', host, record.nodeName(event.id))];
       const { after } = event;
       const name = record.nodeName(event.id);
       if (event.action === 'create')
@@ -330,8 +329,4 @@ function pullFailure(record: RunRecord, { nodeId, spec, status }: Task, seq: num
 
 function isPullOf({ note }: Note, { container }: Task['spec']): boolean {
   return note.kind === 'image.not-pulled' && note.image === container.image;
-}
-
-function nodeName(node: Node): string {
-  return node.description?.hostname ?? node.id;
 }

@@ -212,13 +212,9 @@ export function heartbeatSilence(
   );
   const lastRetry = retries.at(-1);
   if (lastRetry === undefined) return { links: [fault.link], isHealthy: true };
-  const reconnects: ChainLink = {
-    at: lastRetry.at,
-    actor: 'agent',
-    sentence: msg('agentReconnects', host, retries.length),
-    facts: { attempts: retries.length },
-    event: lastRetry.seq,
-  };
+  const reconnects: ChainLink = linkAt(lastRetry, 'agent', msg('agentReconnects', host, retries.length), {
+    attempts: retries.length,
+  });
   return { links: [fault.link, reconnects], isHealthy: true };
 }
 

@@ -3,6 +3,7 @@
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
 import { type Disruption, lastDisruption, lastRecovery } from '../origins/disruptions.ts';
+import { linkAt } from '../origins/links.ts';
 import { faultAround, originLinks } from '../origins/origins.ts';
 import { isTrigger } from '../origins/root.ts';
 import { repeats } from '../phrases.ts';
@@ -53,19 +54,18 @@ export function deposal(
     disruptor === undefined || first === undefined
       ? []
       : [
-          {
-            at: first.at,
-            actor: disruptor,
-            sentence: msg(
+          linkAt(
+            first,
+            disruptor,
+            msg(
               'failedElections',
               disruptor,
               repeats(failedCampaigns.length),
               timers.join(', '),
               deposed.term,
             ),
-            facts: { campaigns: failedCampaigns.length, term: deposed.term },
-            event: first.seq,
-          },
+            { campaigns: failedCampaigns.length, term: deposed.term },
+          ),
         ];
   return {
     healed,
@@ -73,13 +73,12 @@ export function deposal(
       ...(fault ? [fault.link] : originLinks(record, rootBefore(record, deposed.seq)).slice(0, 1)),
       ...campaignLinks,
       ...(healed ? [healed.link] : []),
-      {
-        at: deposed.at,
-        actor: previous.host,
-        sentence: msg('steppedDownForTerm', previous.host, previous.term, by ?? '', deposed.term),
-        facts: { had: previous.term, term: deposed.term },
-        event: deposed.seq,
-      },
+      linkAt(
+        deposed,
+        previous.host,
+        msg('steppedDownForTerm', previous.host, previous.term, by ?? '', deposed.term),
+        { had: previous.term, term: deposed.term },
+      ),
     ],
   };
 }

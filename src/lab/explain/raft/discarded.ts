@@ -4,7 +4,7 @@ import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { rootLink } from '../origins/links.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { faultAround, inputBefore, writtenCommand } from '../origins/origins.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -38,17 +38,11 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
   if (origin !== undefined && appended !== undefined) {
     if (command !== undefined) links.push(rootLink(record, inputBefore(record, origin.requested)));
     const sentence = msg('appendsUncommitted', origin.host, index, term);
-    links.push({
-      at: appended.at,
-      actor: origin.host,
-      sentence,
-      facts: { index, term },
-      event: appended.seq,
-    });
+    links.push(linkAt(appended, origin.host, sentence, { index, term }));
   }
   if (won !== undefined) {
     const sentence = msg('electionWon', won.host, won.term);
-    links.push({ at: won.at, actor: won.host, sentence, facts: { term: won.term }, event: won.seq });
+    links.push(linkAt(won, won.host, sentence, { term: won.term }));
   }
   if (!links.some(({ root }) => root)) links.push(rootLink(record, inputBefore(record, seq)));
   links.push({

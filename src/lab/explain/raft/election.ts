@@ -11,7 +11,7 @@ import { removalAdvice } from '../nodes/removal.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { originsOf, withOrigins } from '../origins/fact-origins.ts';
-import { rootLink } from '../origins/links.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { originLinks, timerOrigin } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
@@ -187,14 +187,10 @@ function withFailedVotes(record: RunRecord, election: Election, explanation: Dra
   };
 }
 
-function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): ChainLink {
-  return {
-    at,
-    actor: host,
-    sentence: msg('electionWonWith', host, term, voters.length, members, list(voters)),
-    facts: { term, votes: voters.length, members },
-    event: seq,
-  };
+function victoryLink({ won, voters, members }: Election): ChainLink {
+  const { host, term } = won;
+  const sentence = msg('electionWonWith', host, term, voters.length, members, list(voters));
+  return linkAt(won, host, sentence, { term, votes: voters.length, members });
 }
 
 /** The winner's randomized election timeout, compared with those of the other managers. */
@@ -248,13 +244,7 @@ function explainTransfer(record: RunRecord, election: Election, timeoutNow: Even
     line: msg('wonByTransfer', host, term, voters.length, members, timeoutNow.from),
     chain: chainOf([
       ...originLinks(record, start),
-      {
-        at: timeoutNow.at,
-        actor: timeoutNow.from,
-        sentence: msg('timeoutNow', timeoutNow.from, host),
-        facts: { term },
-        event: timeoutNow.seq,
-      },
+      linkAt(timeoutNow, timeoutNow.from, msg('timeoutNow', timeoutNow.from, host), { term }),
       victoryLink(election),
     ]),
     rule: {
@@ -316,24 +306,8 @@ function explainSilence(record: RunRecord, election: Election): Draft {
   const disruption = previous && lastDisruption(record, previous.host, start.seq);
   const heard = lastHeard(record, host, start);
   const lastContactLinks: ChainLink[] =
-    heard === undefined
-      ? []
-      : [
-          {
-            at: heard.at,
-            actor: host,
-            sentence: msg('lastLeaderContact', host, heard.from),
-            facts: {},
-            event: heard.seq,
-          },
-        ];
-  const campaignLink: ChainLink = {
-    at: start.at,
-    actor: host,
-    sentence: msg('electionStarts', host, term),
-    facts: { term },
-    event: start.seq,
-  };
+    heard === undefined ? [] : [linkAt(heard, host, msg('lastLeaderContact', host, heard.from))];
+  const campaignLink: ChainLink = linkAt(start, host, msg('electionStarts', host, term), { term });
   return {
     subject,
     line: msg('wonByTimeout', host, term, voters.length, members),

@@ -6,6 +6,7 @@ import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
+import { linkAt } from '../origins/links.ts';
 import { originLinks, timerOrigin } from '../origins/origins.ts';
 import { isTrigger } from '../origins/root.ts';
 import { duration } from '../phrases.ts';
@@ -32,7 +33,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
       ...electionLinks(record, kind, event),
       ...causesBefore(record, event),
       ...(kind === 'no' ? refusalBefore(record, from, to, event.seq) : []),
-      { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
+      linkAt(event, from, line),
     ]),
     ...(rule && { rule }),
   };
@@ -47,7 +48,7 @@ function electionLinks(record: RunRecord, kind: FlightKind, event: Event): reado
     );
     if (won === undefined) return [];
     const sentence = msg('electionWon', from, won.term);
-    return [{ at: won.at, actor: from, sentence, facts: { term: won.term }, event: won.seq }];
+    return [linkAt(won, from, sentence, { term: won.term })];
   }
   return [];
 }
@@ -64,13 +65,7 @@ function rootLinks(record: RunRecord, event: Event): readonly ChainLink[] {
   const silent = event.at - heard.at;
   return [
     ...(silence === undefined ? timerOrigin(record, event) : [silence.link]),
-    {
-      at: event.at,
-      actor: event.to,
-      sentence: msg('electionTimeoutExpires', event.to, duration(silent)),
-      facts: { silent },
-      event: event.seq,
-    },
+    linkAt(event, event.to, msg('electionTimeoutExpires', event.to, duration(silent)), { silent }),
   ];
 }
 
@@ -83,7 +78,7 @@ function causesBefore(record: RunRecord, event: Event): readonly ChainLink[] {
     const kind = messageKind(at.body);
     if (kind === 'other') continue;
     const { line } = meanings[kind](at.from, at.to, record);
-    links.push({ at: at.at, actor: at.from, sentence: line, facts: {}, event: at.seq });
+    links.push(linkAt(at, at.from, line));
   }
 }
 

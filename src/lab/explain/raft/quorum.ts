@@ -161,13 +161,11 @@ function stepDownAfter(record: RunRecord, disruption: Disruption | undefined): R
 function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: ManagerReach): ChainLink[] {
   if (stepDown === undefined) return [];
   return [
-    {
-      at: stepDown.at,
-      actor: stepDown.host,
-      sentence: msg('steppedDownWithoutQuorum', stepDown.host, members.length, needed),
-      facts: { members: members.length, needed, term: stepDown.term },
-      event: stepDown.seq,
-    },
+    linkAt(stepDown, stepDown.host, msg('steppedDownWithoutQuorum', stepDown.host, members.length, needed), {
+      members: members.length,
+      needed,
+      term: stepDown.term,
+    }),
   ];
 }
 
@@ -182,19 +180,12 @@ function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number 
   const candidates = [...new Set(campaigns.map(({ host }) => host))];
   const term = Math.max(0, ...group.map((host) => managerOn(record.world, host)?.raft.term ?? 0));
   return [
-    {
-      at: first.at,
-      actor: first.host,
-      sentence: msg(
-        'votesWithoutQuorum',
-        list(candidates),
-        candidates.length,
-        repeats(campaigns.length),
-        term,
-      ),
-      facts: { campaigns: campaigns.length, term },
-      event: first.seq,
-    },
+    linkAt(
+      first,
+      first.host,
+      msg('votesWithoutQuorum', list(candidates), candidates.length, repeats(campaigns.length), term),
+      { campaigns: campaigns.length, term },
+    ),
   ];
 }
 
@@ -257,15 +248,7 @@ function staleAnswer(
       record.isBefore(seq, stepDown.seq),
   );
   if (answer === undefined) return [];
-  return [
-    {
-      at: answer.at,
-      actor: answer.host,
-      sentence: msg('staleRead', answer.host),
-      facts: {},
-      event: answer.seq,
-    },
-  ];
+  return [linkAt(answer, answer.host, msg('staleRead', answer.host))];
 }
 
 /** The last two distinct errors that operators received since the disruption. */

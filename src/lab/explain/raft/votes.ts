@@ -6,7 +6,7 @@ import { msg } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
-import { rootLink } from '../origins/links.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { faultAround, timerOrigin } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import type { Event, Note, RunRecord } from '../record.ts';
@@ -77,7 +77,7 @@ export function explainOpenSplit(record: RunRecord, subject: string): Draft | un
     subject,
     line: msg('voteIsSplit', split.term, list(names, 3)),
     chain: withContest(record, campaignCause(record, split.seq), won?.seq ?? 0, split.seq),
-    rule: { text: msg('ruleOneVote'), tag: 'src', reference: 'R-R61' },
+    rule: oneVote,
   };
 }
 
@@ -134,24 +134,18 @@ const rules: Readonly<Record<VoteRefusal['reason'], CitedRule>> = {
   'later term': { text: msg('ruleOldTerm'), tag: 'src', reference: 'R-R59' },
 };
 
-function splitLink({ at, seq, term, candidates, needed }: Split): ChainLink {
+function splitLink(split: Split): ChainLink {
+  const { term, candidates, needed } = split;
   const votes = candidates.map((each) => each.votes).join(':');
   const names = candidates.map(({ name }) => name);
-  return {
-    at,
-    actor: names[0] ?? '',
-    sentence: msg('splitTheVote', list(names, 3), term, votes, needed),
-    facts: { term, needed },
-    event: seq,
-  };
+  return linkAt(split, names[0] ?? '', msg('splitTheVote', list(names, 3), term, votes, needed), {
+    term,
+    needed,
+  });
 }
 
-function refusalLink({ at, seq, host, note: { candidate, term, refusal } }: Refusal): ChainLink {
-  return {
-    at,
-    actor: host,
-    sentence: msg('refusesVote', host, candidate, term, refusal),
-    facts: { term },
-    event: seq,
-  };
+function refusalLink(refused: Refusal): ChainLink {
+  const { host } = refused;
+  const { candidate, term, refusal } = refused.note;
+  return linkAt(refused, host, msg('refusesVote', host, candidate, term, refusal), { term });
 }
