@@ -22,7 +22,7 @@ import { explainNode, explainNodeId } from './nodes/node.ts';
 import { causesOf } from './origins/causes.ts';
 import { withUnsimulatedCommands } from './origins/container-commands.ts';
 import { withFaultsInForce } from './origins/faults-in-force.ts';
-import { changeLink, rootLink } from './origins/links.ts';
+import { changeLink } from './origins/links.ts';
 import { explainRemark, explainUndeployed } from './origins/remarks.ts';
 import { fitLine } from './phrases.ts';
 import { explainWhere, explainWhyNot } from './placement/placement-queries.ts';
@@ -31,7 +31,7 @@ import { electionCount, explainElection, explainLeader } from './raft/election.t
 import { explainMessage, isMessageKind } from './raft/message.ts';
 import { explainOpenEntry } from './raft/open-entry.ts';
 import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
-import { isExternal, type Note, RunRecord } from './record.ts';
+import { type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
 import { latestOutage } from './services/outages.ts';
@@ -284,10 +284,8 @@ function explainContainer(record: RunRecord, subject: string): Draft | undefined
 function explainLast(record: RunRecord): Draft {
   const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
   const link = last && changeLink(record, last);
-  if (last === undefined || link === undefined) {
-    const event = record.events.find(isExternal) ?? record.last;
-    return { subject: 'last', line: msg('nothingCommitted'), chain: [rootLink(record, event)] };
-  }
+  if (last === undefined || link === undefined)
+    return { subject: 'last', line: msg('noChangeRecorded'), chain: [] };
   return {
     subject: 'last',
     line: fitLine(link.sentence, msg('lastChangeAt', formatTime(last.at))),

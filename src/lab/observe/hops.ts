@@ -20,7 +20,7 @@ export function hopText({ from, service, problem }: Hop): string {
     case 'other network':
       return `${from} is not on the network that it chose for ${service}`;
     case 'no route':
-      return `the last poll of ${service} found no backend for it`;
+      return `${service} found no backend for the request in its last poll`;
     case 'no manager':
       return `${service} cannot read the services from a manager`;
   }

@@ -8,7 +8,7 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { runningContainersOn } from '../../observe/running.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
@@ -194,10 +194,6 @@ function graceLinks({ host, begun, period, base }: GracePeriod, at: number): rea
   ];
 }
 
-function stateLine(host: string, { status }: Node, { at }: Change<'node'>): Message {
-  return msg('nodeStateSince', host, msg('state', status.state), formatTime(at));
-}
-
 function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Draft {
   const expired = record.lastEvent(
     stateChange.seq,
@@ -209,7 +205,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   if (expired === undefined || grace === undefined) {
     return {
       subject: host,
-      line: stateLine(host, node, stateChange),
+      line: msg('nodeMarked', host, msg('state', 'down')),
       chain: chainOf(causesOf(record, stateChange)),
     };
   }
@@ -298,7 +294,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
     subject: host,
     line: grace
       ? msg('nodeReady', host, duration(silent), duration(limit))
-      : stateLine(host, node, stateChange),
+      : msg('nodeMarked', host, msg('state', 'ready')),
     chain: chainOf([
       ...returnLinks(record, stateChange),
       ...(grace ? graceLinks(grace, grace.begun.at) : []),

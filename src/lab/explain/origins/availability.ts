@@ -58,7 +58,7 @@ export function currentOutage(record: RunRecord, host: string): Unavailability |
   const [text, withDuration] =
     state !== 'off'
       ? [
-          msg(state === 'frozen' ? 'isFrozen' : 'isCutOff'),
+          msg(state === 'frozen' ? 'isFrozen' : 'reachesNoLeader'),
           msg(state === 'frozen' ? 'frozenFor' : 'cutOffFor', time),
         ]
       : hasNoDaemon

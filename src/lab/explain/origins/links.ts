@@ -43,15 +43,14 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     if (record.registryOutages.has(seq))
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
-    if (fault.kind === 'race' || fault.kind === 'reseed' || fault.kind === 'rephase')
-      return link('command', actor, msg('chanceChanged'));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));
     }
-    if (recordOf(fault).isMaintenance?.(fault))
-      return link('command', actor, msg('sentence', faultSummary(fault)));
-    return link('fault', actor, msg('injectedFault', faultSummary(fault)));
+    if (isFault(fault))
+      return recordOf(fault).isMaintenance?.(fault)
+        ? link('command', actor, msg('sentence', faultSummary(fault)))
+        : link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
   return link('command', ...describeCommand(record, event));
 }

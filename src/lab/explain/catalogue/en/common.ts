@@ -51,7 +51,7 @@ export const common = {
   subjectBeforeLoad: (time: string, subject: string) =>
     `this world was saved by another release and cannot be replayed: only events after ${time} can be explained, and ${subject} is older or does not exist`,
   lastChangeAt: (time: string) => `The last change was committed at ${time}.`,
-  nothingCommitted: () => 'Nothing has been committed yet.',
+  noChangeRecorded: () => 'No change has been recorded yet.',
   unknownTo: (subject: string, managers: string) =>
     managers ? `${subject} is unknown to ${managers}.` : `No running manager knows ${subject}.`,
   knownAsOldEntry: (host: string, managers: string) =>

@@ -2,7 +2,7 @@
 
 export const nodes = {
   isFrozen: () => 'is frozen',
-  isCutOff: () => 'is cut off',
+  reachesNoLeader: () => 'cannot reach the leader',
   frozenFor: (elapsed: string) => `has been frozen for ${elapsed}`,
   cutOffFor: (elapsed: string) => `has been cut off for ${elapsed}`,
   hasNoEngine: () => 'has no engine running',
@@ -14,10 +14,11 @@ export const nodes = {
   isLocked: () => 'is locked',
   downAsManagerFails: (host: string) =>
     `${host} is down because it has failed to join the managers: that stops its swarm node, agent included.`,
-  managerFails: () => 'has failed to join the managers, which stops its swarm node',
+  managerFails: () => 'has failed to join the managers',
   leadsWithLeak: (leader: string) =>
     `${leader} leads again, with the dispatcher of a brief earlier leadership: the race leaked-dispatcher.`,
-  leakedTimerFires: (node: string) => `The leaked timer for ${node} fires, because no heartbeat restarts it.`,
+  leakedTimerFires: (node: string) =>
+    `The dispatcher's leaked timer for ${node} fires, because no heartbeat restarts it.`,
   downByLeak: (node: string, leader: string) =>
     `${node} is down because of a timer that ${leader} has leaked.`,
   overlookedByLeak: (node: string, state: string, leader: string) =>
@@ -72,7 +73,6 @@ export const nodes = {
   gracePeriodStarts: (node: string) => `The dispatcher starts the grace period of ${node}.`,
   heartbeatPeriod: (period: string, from: string, to: string) =>
     `The dispatcher uses a random heartbeat period of ${period}, from ${from} to ${to}.`,
-  nodeStateSince: (node: string, state: string, time: string) => `${node} is ${state} since ${time}.`,
   gracePeriodEnds: (periods: number, period: string, limit: string) =>
     `The dispatcher's grace period ends: ${periods} × ${period} = ${limit} without a heartbeat.`,
   nodeDownAfterSilence: (node: string, time: string, silent: string, limit: string) =>

@@ -87,7 +87,6 @@ export const updates = {
     })[race],
   takesOtherOrder: (stack: string) =>
     `The deploy of ${stack} does not take its services by name, and stops before it has updated them all.`,
-  chanceChanged: () => 'The random choices of the run are set anew.',
   ruleRace: (race: string, percent: number) =>
     `Real engines take the harmful side of the race ${race} about ${percent}% of the time.`,
   avoidRace: (race: string, flags: string) => `To avoid the race ${race}, add ${flags} to the next update.`,

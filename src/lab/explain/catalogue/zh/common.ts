@@ -119,7 +119,7 @@ export const common: typeof english = {
   subjectBeforeLoad: (time, subject) =>
     zh`这个世界由另一个版本保存，无法重放：只能解释 ${time} 之后的事件，而 ${subject} 更早或不存在`,
   lastChangeAt: (time) => zh`最后一次更改提交于 ${time}。`,
-  nothingCommitted: () => '还没有提交过任何更改。',
+  noChangeRecorded: () => '还没有记录到任何更改。',
   unknownTo: (subject, managers) =>
     managers ? zh`${managers} 不知道 ${subject}。` : zh`没有运行中的管理节点知道 ${subject}。`,
   knownAsOldEntry: (host, managers) => zh`${managers} 只有 ${host} 的旧记录。`,

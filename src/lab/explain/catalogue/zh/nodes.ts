@@ -5,7 +5,7 @@ import { zh } from './spacing.ts';
 
 export const nodes: typeof english = {
   isFrozen: () => '已冻结',
-  isCutOff: () => '被网络隔断',
+  reachesNoLeader: () => '无法访问领导者',
   frozenFor: (elapsed) => zh`已冻结 ${elapsed}`,
   cutOffFor: (elapsed) => zh`被网络隔断已有 ${elapsed}`,
   hasNoEngine: () => '没有运行 Docker 引擎',
@@ -17,7 +17,7 @@ export const nodes: typeof english = {
   isLocked: () => '已锁定',
   downAsManagerFails: (host) =>
     `${host} 被标记为 down，因为它没能加入管理节点：这会停止它的 swarm 节点，连同 agent。`,
-  managerFails: () => '没能加入管理节点，这会停止它的 swarm 节点',
+  managerFails: () => '没能加入管理节点',
   leadsWithLeak: (leader) =>
     zh`${leader} 再次成为领导者，沿用了此前短暂任期的分发器：这是竞态 leaked-dispatcher。`,
   leakedTimerFires: (node) => zh`为 ${node} 设置的定时器已经泄漏，心跳不会重置它，所以它到期了。`,
@@ -61,7 +61,6 @@ export const nodes: typeof english = {
   heartbeatAccepted: (node) => zh`分发器收到 ${node} 的心跳。`,
   gracePeriodStarts: (node) => zh`分发器开始计算 ${node} 的宽限期。`,
   heartbeatPeriod: (period, from, to) => zh`分发器在 ${from}到 ${to}之间随机取了 ${period}作为心跳周期。`,
-  nodeStateSince: (node, state, time) => zh`${node} 从 ${time} 起的状态是 ${state}。`,
   gracePeriodEnds: (periods, period, limit) =>
     zh`分发器的宽限期结束：${periods} × ${period} = ${limit}没有心跳。`,
   nodeDownAfterSilence: (node, time, silent, limit) =>

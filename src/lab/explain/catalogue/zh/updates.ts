@@ -66,7 +66,6 @@ export const updates: typeof english = {
       'removed-slot': '更新器在竞态中先于缩容，于是缩容移除了正在更新的槽位。',
     })[race],
   takesOtherOrder: (stack) => zh`${stack} 的部署没有按名称的顺序处理服务，并且在全部更新之前就停止了。`,
-  chanceChanged: () => '本次运行的随机选择被重新设定。',
   ruleRace: (race, percent) => zh`真实的引擎约有 ${percent}% 的概率出现竞态 ${race} 的有害结果。`,
   avoidRace: (race, flags) => zh`要避免竞态 ${race}，请在下一次更新时加上 ${flags}。`,
   rollbackUndid: (settings, image) =>
