@@ -5,7 +5,6 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
-import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
@@ -100,11 +99,7 @@ function reasonLinks(
       return byImage(msg('imageListensElsewhere', name, image));
     case 'no-server':
       return byImage(msg('imageRunsNoServer', name, image));
-    case 'stopped': {
-      const last = record
-        .changesOf('task')
-        .findLast(({ event, seq }) => event.id === container && record.isBefore(seq, at.seq));
-      return last === undefined ? [] : causesOf(record, last);
-    }
+    case 'stopped':
+      return [];
   }
 }

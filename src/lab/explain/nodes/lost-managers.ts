@@ -20,7 +20,7 @@ export function explainLostManagers(record: RunRecord, host: string): Draft | un
   if (memory?.role !== 'node' || memory.agent === undefined || memory.manager !== undefined) return undefined;
   const known = [...memory.agent.remotes.keys()];
   if (known.length === 0 || known.some((each) => members.includes(each))) return undefined;
-  const recovery = record.events.findLast(({ body }) => body.kind === 'node.init');
+  const recovery = record.foundings.at(-1);
   const advice = rejoin(record, host);
   const youCan = verifiedAdvice(record, [advice], {
     isMet: (world) =>

@@ -11,7 +11,7 @@ import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
-import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
+import { disruptionSince } from '../origins/disruptions.ts';
 import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 
@@ -49,10 +49,7 @@ export function explainSilence(
   // The fault may have been repaired, and may have hit the follower.
   const since = (sent?.at ?? 0) - lossWindow;
   const [loss] = [oldLeader, machine].flatMap(
-    (host) =>
-      disruptionSince(record, host, record.last.seq, since) ??
-      lastDisruption(record, host, record.last.seq) ??
-      [],
+    (host) => disruptionSince(record, host, record.last.seq, since) ?? [],
   );
   const isMet = (world: SwarmWorld): boolean => {
     const memory = world.stateOf(machine);

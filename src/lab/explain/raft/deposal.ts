@@ -4,7 +4,7 @@ import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
 import { type Disruption, lastDisruption, lastRecovery } from '../origins/disruptions.ts';
 import { linkAt } from '../origins/links.ts';
-import { faultAround, originLinks } from '../origins/origins.ts';
+import { originLinks } from '../origins/origins.ts';
 import { isTrigger } from '../origins/root.ts';
 import { repeats } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -43,8 +43,6 @@ export function deposal(
     disruptor === undefined || healed === undefined
       ? undefined
       : lastDisruption(record, disruptor, record.previous(healed.event.seq));
-  const hosts = [disruptor ?? previous.host, previous.host];
-  const fault = cut ?? faultAround(record, hosts, record.eventOf(deposed.seq));
   const from = cut?.event.seq ?? previous.seq;
   // The disruptor keeps campaigning after the repair, until the connections have recovered (R-R232).
   const failedCampaigns = disruptor === undefined ? [] : campaignsOf(record, disruptor, from, deposed.seq);
@@ -70,7 +68,7 @@ export function deposal(
   return {
     healed,
     links: [
-      ...(fault ? [fault.link] : originLinks(record, rootBefore(record, deposed.seq)).slice(0, 1)),
+      ...(cut ? [cut.link] : originLinks(record, rootBefore(record, deposed.seq)).slice(0, 1)),
       ...campaignLinks,
       ...(healed ? [healed.link] : []),
       linkAt(

@@ -7,7 +7,7 @@ import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
-import { faultAround, timerOrigin } from '../origins/origins.ts';
+import { timerOrigin } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import type { Event, Note, RunRecord } from '../record.ts';
 import { raftNotes, rootBefore } from './raft-facts.ts';
@@ -87,11 +87,10 @@ export function explainRefusal(record: RunRecord): Draft | undefined {
   if (refusal === undefined) return undefined;
   const { host, seq, note } = refusal;
   const { candidate, term } = note;
-  const absence = note.refusal.reason === 'old log' ? lastAbsence(record, candidate, seq) : [];
   return {
     subject: 'vote',
     line: msg('voteRefused', host, candidate, term, msg('refusalInBrief', note.refusal.reason)),
-    chain: chainOf([...absence, ...campaignCause(record, seq), refusalLink(refusal)]),
+    chain: chainOf([...campaignCause(record, seq), refusalLink(refusal)]),
     rule: rules[note.refusal.reason],
   };
 }
@@ -107,12 +106,6 @@ export function refusalBefore(
     (each) => each.host === host && each.note.candidate === candidate && !record.isBefore(seq, each.seq),
   );
   return refusal ? [refusalLink(refusal)] : [];
-}
-
-/** The fault that made a manager miss entries. */
-function lastAbsence(record: RunRecord, host: string, seq: number): readonly ChainLink[] {
-  const fault = faultAround(record, [host], record.eventOf(seq));
-  return fault ? [fault.link] : [];
 }
 
 /** Why the campaign began that event `seq` belongs to. */
