@@ -5,9 +5,9 @@ export const messages = {
   ruleLeaderHeartbeat: (interval: number, shortest: number, longest: number) =>
     `A leader sends a heartbeat every ${interval === 1 ? 'second' : `${interval} s`}. A follower that gets none for ${shortest} to ${longest} s requests votes.`,
   acknowledgesHeartbeat: (from: string, to: string) => `${from} acknowledges the heartbeat of ${to}.`,
-  sendsEntries: (from: string, to: string) => `${from} sends ${to} new log entries.`,
+  sendsEntries: (from: string, to: string) => `${from} sends ${to} an update of the log.`,
   acknowledgesEntries: (from: string, to: string) =>
-    `${from} tells ${to} that it has written the entries to disk.`,
+    `${from} tells ${to} that it has accepted the update of the log.`,
   rejectsEntries: (from: string, to: string) => `${from} tells ${to} that its log lacks earlier entries.`,
   requestsVote: (from: string, to: string) => `${from} asks ${to} for its vote.`,
   ruleRequestVote: () =>

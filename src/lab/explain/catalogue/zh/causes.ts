@@ -42,9 +42,9 @@ export const causes: typeof english = {
     zh`${task} 变为不健康，因为健康检查以退出码 ${code} 退出：${command}`,
   healthCommandHangs: (task, command) => zh`${task} 变为不健康，因为健康检查超时或无法启动：${command}`,
   commandNotSimulated: (name, what) =>
-    zh`swarmlab 没有执行 ${name} 的命令，因为其中有不模拟的部分（${what}）。容器会一直运行。`,
+    zh`swarmlab 没有执行 ${name} 的命令，因为其中有不模拟的部分（“${what}”）。容器会一直运行。`,
   healthCommandNotSimulated: (name, what) =>
-    zh`swarmlab 没有执行 ${name} 的健康检查，因为其中有不模拟的部分（${what}）。检查按通过处理。`,
+    zh`swarmlab 没有执行 ${name} 的健康检查，因为其中有不模拟的部分（“${what}”）。检查按通过处理。`,
   imageLacksDependency: (task, address, image) =>
     zh`${task} 无法连接 ${address}，而镜像 ${image} 启动时需要它。`,
   imageUnhealthyWhileWaiting: (task, image, address) =>

@@ -8,8 +8,8 @@ export const messages: typeof english = {
   ruleLeaderHeartbeat: (interval, shortest, longest) =>
     zh`领导者每${interval === 1 ? '' : ` ${interval} `}秒发送一次心跳。${shortest} 到 ${longest} 秒没有收到心跳的节点会请求投票。`,
   acknowledgesHeartbeat: (from, to) => zh`${from} 确认 ${to} 的心跳。`,
-  sendsEntries: (from, to) => zh`${from} 把日志中的新条目发给 ${to}。`,
-  acknowledgesEntries: (from, to) => zh`${from} 告诉 ${to} 条目已写入磁盘。`,
+  sendsEntries: (from, to) => zh`${from} 向 ${to} 发送日志的更新。`,
+  acknowledgesEntries: (from, to) => zh`${from} 告诉 ${to}，它已接受日志的更新。`,
   rejectsEntries: (from, to) => zh`${from} 告诉 ${to} 自己的日志缺少前面的条目。`,
   requestsVote: (from, to) => zh`${from} 请求 ${to} 投票。`,
   ruleRequestVote: () => '候选者向每个有投票权的节点请求投票，并说明自己的日志到哪里为止。',

@@ -22,7 +22,7 @@ export const network: typeof english = {
   loadBalancerStale: (host, what, service) =>
     zh`${host} 的负载均衡器还没有应用 ${service} 的新${what === 'ports' ? '端口' : '别名'}。`,
   waitsForBulkSync: (task, node, overlay, peer) =>
-    zh`${task} 仍在准备：${node} 正在加入 ${overlay}，等待 ${peer} 的回复，最多 30 秒。`,
+    zh`${task} 仍在准备：${node} 正在加入 ${overlay}，等待 ${peer} 的回复，最多 30s。`,
   ruleUnheardName: () => '重启后的引擎在 gossip 中使用新名称。还不知道这个名称的节点不会回复。',
   ruleSyncCollision: () => '同时加入多个 overlay 网络的节点可能漏掉回复。Docker Engine 29.6.0 修复了它。',
   ruleStalePorts: () => '更改运行中服务的发布端口后，新端口可能打不开。Docker Engine 29.7.0 修复了它。',
