@@ -30,10 +30,10 @@ test.each([
     title: 'has lost its manager to another address',
     cluster: pair,
     script: 'lab change-address manager1 192.168.99.77; sleep 60',
-    observation: stateOf('worker1'),
-    shows: /^down$/,
+    observation: `${stateOf('worker1')}; docker node inspect -f '{{.ManagerStatus.Addr}}' manager1`,
+    shows: /^down\n192\.168\.99\.100:2377$/,
     subject: 'worker1',
-    says: /^worker1 is down since.*manager1 gets the address 192\.168\.99\.77.*after the address change.*You can/s,
+    says: /^Other nodes dial manager1 at 192\.168\.99\.100\S*, but its address is 192\.168\.99\.77\..*keeps the address/s,
   },
   {
     title: 'was removed',

@@ -24,6 +24,16 @@ test('a leader in the smaller part of a partition', async () => {
   );
 });
 
+test('an election after the address of the leader has changed', async () => {
+  const { seen, explain } = await staged(
+    three,
+    'lab change-address manager1 192.168.99.77; sleep 60',
+    leaderOn('manager2'),
+  );
+  expect(seen).toMatch(/^manager[23] Leader$/);
+  expect(explain('leader')).toContain('it timed out first after the address change (manager1).');
+});
+
 test('a leadership that was handed over', async () => {
   const { seen, explain } = await staged(three, 'lab lead manager2; sleep 1', leaderOn('manager1'));
   expect(seen).toBe('manager2 Leader');
@@ -114,7 +124,7 @@ test.each<[kind: string, carries: RegExp, sentence: string]>([
   const event = record.events.find(
     (each) => each.kind === 'message' && each.from !== each.to && carries.test(JSON.stringify(each.body)),
   );
-  if (event === undefined) throw new Error(`no message carries ${carries}`);
+  if (event?.kind !== 'message') throw new Error(`no message carries ${carries}`);
   expect(messageKind(event.body)).toBe(kind);
   expect(explainIn(record, `message ${kind} ${event.cause} ${event.to}`).line).toBe(
     sentence.replace('FROM', event.from).replace('TO', event.to),

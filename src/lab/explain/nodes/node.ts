@@ -35,6 +35,7 @@ import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 import { explainLeft, explainOldEntry, removalAdvice } from './removal.ts';
 import { explainSilentNode } from './silent-manager.ts';
+import { explainWrongAddress } from './wrong-address.ts';
 
 /** Returns undefined if the machine has no engine. */
 export function explainNode(record: RunRecord, host: string): Draft | undefined {
@@ -53,6 +54,7 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const blocked =
     (record.state() && explainUnknown(record, 'node', id, host)) ??
     explainLeft(record, host, id) ??
+    explainWrongAddress(record, host, id) ??
     explainLocked(record, host) ??
     explainExpiredCertificate(record, host);
   if (blocked !== undefined) return blocked;

@@ -108,6 +108,10 @@ export const nodes = {
     `${host} has joined again, but its old entry is still listed as a manager.`,
   oldEntry: (id: string, host: string, state: string) =>
     `${id} is an old entry of ${host}, and is ${state ? `listed as ${state}` : 'no longer listed'}.`,
+  notAtAddress: (manager: string, recorded: string, actual: string) =>
+    `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
+  ruleRecordedAddress: () =>
+    'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
   leftWithoutQuorum: (host: string, available: number, members: number) =>
     `${host} has left and cannot rejoin: with ${available} of ${members} managers, the swarm has no quorum.`,
 };

@@ -89,6 +89,9 @@ export const nodes: typeof english = {
   oldManagerEntry: (host) => zh`${host} 已重新加入，但它的旧条目仍被列为管理节点。`,
   oldEntry: (id, host, state) =>
     state ? zh`${id} 是 ${host} 的旧条目，被列为${state}。` : zh`${id} 是 ${host} 的旧条目，已不再列出。`,
+  notAtAddress: (manager, recorded, actual) =>
+    zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
+  ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',
   leftWithoutQuorum: (host, available, members) =>
     zh`${host} 已离开且无法重新加入：${members} 个管理节点只剩 ${available} 个，达不到法定人数。`,
 };

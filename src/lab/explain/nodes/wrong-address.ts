@@ -1,0 +1,37 @@
+// Explains a node that has lost the swarm because a manager is not at its recorded address (R-R242).
+
+import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
+import { knownMembers } from '../../observe/cause/votes.ts';
+import { msg } from '../catalogue/message.ts';
+import type { Draft } from '../draft.ts';
+import { isReady } from '../future/advice.ts';
+import { faultRepairs } from '../future/repairs.ts';
+import { verifiedAdvice } from '../future/trial.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { originsOf } from '../origins/fact-origins.ts';
+import { leaderOf, type RunRecord } from '../record.ts';
+
+/** Returns undefined unless the machine runs such a manager, or is a worker and all managers are such. */
+export function explainWrongAddress(record: RunRecord, host: string, nodeId: string): Draft | undefined {
+  const { swarm } = record;
+  const members = knownMembers(swarm);
+  const lost = members.filter(
+    (member) => member.host === machineOfMember(swarm, member) && !isAtItsAddress(swarm, member),
+  );
+  const member =
+    lost.find((each) => each.nodeId === nodeId) ?? (lost.length === members.length ? lost[0] : undefined);
+  if (member === undefined || currentOutage(record, host) !== undefined) return undefined;
+  const youCan = verifiedAdvice(record, faultRepairs(record), {
+    isMet: (world) =>
+      world.addresses.reach(member) === member.host &&
+      leaderOf(world) !== undefined &&
+      isReady(world, nodeId),
+  });
+  return {
+    subject: host,
+    line: msg('notAtAddress', member.host, member.addr, record.world.addresses.current(member.host)),
+    chain: originsOf(record, [{ kind: 'misaddressed', host: member.host, nodeId: member.nodeId }]),
+    rule: { text: msg('ruleRecordedAddress'), tag: 'src', reference: 'R-R242' },
+    ...(youCan && { youCan }),
+  };
+}
