@@ -51,7 +51,7 @@ test.each<[History['ending'], string]>([
 });
 
 test.each<Message>([
-  msg('nodeRegistered', 'worker1'),
+  msg('nodeReady', 'worker1', '', ''),
   msg('quorumLost', 1, 3, 2),
   msg('serviceSummary', 'db', 1, 1),
   msg('serviceSummary', 'mon', 1, 2),

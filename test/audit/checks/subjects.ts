@@ -52,6 +52,7 @@ export function isInState(truth: Truth, host: unknown, state: unknown): boolean 
   if (/^off$|lostPower|ShutDown/i.test(word)) return isOn === false;
   if (/frozen/i.test(word)) return isFrozen === true;
   if (/cut ?off/i.test(word)) return isCut === true;
+  if (word === 'reachesNoLeader') return machineOf(truth, host)?.isConnected === false;
   if (/stopped|NoEngine/i.test(word)) return hasEngine === false;
   const listed = { down: 'down', drained: 'drain', paused: 'pause' }[word];
   return listed === undefined || isListed(truth, host, listed);
@@ -129,10 +130,8 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   nodeIs: ([host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   staysEmptyAfterReturn: isReady,
   nodeReady: isReady,
-  nodeRegistered: isReady,
-  nodeEmpty: (args, truth) => isReady(args, truth) && containersOf(truth.now, args[0]).length === 0,
+  nodeMarked: ([host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   nodeStaysEmpty: (args, truth) => isReady(args, truth) && containersOf(truth.now, args[0]).length === 0,
-  nodeDown: isDown,
   nodeDownAfterSilence: isDown,
   downAsManagerFails: isDown,
   knowsNoManager: isDown,
