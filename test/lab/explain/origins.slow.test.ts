@@ -130,7 +130,7 @@ test.each([
     'a refused removal',
     'worker1',
     'docker node rm worker1; sleep 1',
-    /ssh worker1 docker swarm leave\n.*\n {2}sleep 30 && docker node rm worker1$/,
+    /ssh worker1 docker swarm leave\n.*\n {2}docker node rm --force worker1$/,
     /is not down.*is not down/s,
   ],
   [

@@ -156,26 +156,20 @@ export function changeNode(
   return record.leader() && { text, command };
 }
 
-/** Starts a line that must not follow the previous step at once. */
-const pause = 'sleep 30 && ';
-
 /** The steps that `docker node rm` needs first, and the command itself. */
 export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
   const [host, argument] = [record.nodeName(node.id), nodeArgument(record, node)];
   // Without a leader, the steps follow a repair, after which the managers need time for an election.
-  const demote = `${record.leader() ? '' : pause}docker node demote ${argument}`;
+  const demote = `${record.leader() ? '' : 'sleep 30 && '}docker node demote ${argument}`;
   const first: readonly Advice[] =
     node.spec.role === 'manager'
       ? [{ text: msg('demoteNode'), command: demote }]
       : hasLeft(record.swarm, host, node.id)
         ? []
         : [{ text: msg('leaveSwarm'), command: 'docker swarm leave', host }];
-  // Docker refuses the removal until the node is down, and no longer a member of Raft.
-  const isRemovable = first.length === 0 && node.status.state === 'down';
-  return [
-    ...first,
-    { text: msg('removeNode'), command: `${isRemovable ? '' : pause}docker node rm ${argument}` },
-  ];
+  // The machine has left by then, but Docker needs the flag until it has marked the node down.
+  const force = node.status.state === 'down' ? '' : '--force ';
+  return [...first, { text: msg('removeNode'), command: `docker node rm ${force}${argument}` }];
 }
 
 /** The managers whose machine has left the swarm, and perhaps joined again as a new node. They still count in Raft. */

@@ -50,7 +50,7 @@ export const advice = {
   newClusterLoses: (others: string, host: string) =>
     `That ejects ${others || 'the other members'} from Raft, and loses any change that ${host} has not received.`,
   undoFault: (fault: string) => `Undo this fault: ${fault}.`,
-  removeNode: () => 'Remove the node once it is down',
+  removeNode: () => 'Remove the node',
   demoteNode: () => 'Demote the node',
   leaveSwarm: () => 'Let the machine leave, which stops its tasks',
   revertStackFile: (file: string) =>

@@ -49,7 +49,7 @@ export const advice: typeof english = {
   newClusterLoses: (others, host) =>
     zh`这会把 ${others || '其他成员'} 逐出 Raft，并丢失 ${host} 尚未收到的更改。`,
   undoFault: (fault) => zh`撤销这个故障：${fault}。`,
-  removeNode: () => '等节点被标记为 Down 后移除它',
+  removeNode: () => '移除节点',
   demoteNode: () => '把节点降级',
   leaveSwarm: () => '让机器离开集群，这会停止它的任务',
   revertStackFile: (file) => zh`如果不修正 ${file || 'stack 文件'}，下次部署会再次发布失败的版本。`,
