@@ -10,7 +10,7 @@ import type {
   SwarmView,
   TaskViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
-import { openMachine } from '../panels/machine-menu.ts';
+import { machineOpener } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
 import { stepSubjects } from '../state/chapters.ts';
 import { namedClass } from '../state/lesson.ts';
@@ -184,12 +184,7 @@ export function Machine({
     >
       <header>
         <h3>
-          <button
-            type="button"
-            class="of-machine"
-            aria-haspopup="menu"
-            onClick={(event) => openMachine(event.currentTarget, name)}
-          >
+          <button type="button" class="of-machine" {...machineOpener(name)}>
             <Name text={name} />
           </button>
         </h3>

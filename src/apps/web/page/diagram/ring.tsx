@@ -3,7 +3,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { hasQuorum, type ManagerViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { LinkViewModel } from '../../protocol.ts';
-import { openMachine } from '../panels/machine-menu.ts';
+import { machineOpener } from '../panels/machine-menu.ts';
 import { hidesTimeouts, namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
 import { links, machines, now } from '../state/world.ts';
@@ -67,9 +67,8 @@ export function Ring({ swarm, children, ...props }: RingProps): JSX.Element {
             width: `${radius * 2}px`,
             height: `${radius * 2}px`,
           }}
-          aria-haspopup="menu"
+          {...machineOpener(manager.name)}
           aria-label={`${manager.name}: ${roleOf(manager, situation)}`}
-          onClick={(event) => openMachine(event.currentTarget, manager.name)}
         />
       ))}
     </div>

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { serviceActions } from '../panels/actions.ts';
-import { openMenu } from '../panels/menu.tsx';
+import { menuOpener } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';
 import { lessonView, namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
@@ -87,8 +87,7 @@ export function ServiceButton({ service, showsMode, showsImage }: ServiceProps):
       type="button"
       class={`svc ${colourOf(mark)} ${namedClass(service.name)}`}
       title={`${service.name}, ${imagesOf(service)}`}
-      aria-haspopup="menu"
-      onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+      {...menuOpener(service.name, () => serviceActions(service))}
     >
       <b class="tile" aria-hidden="true">
         {mark?.letter}
@@ -185,8 +184,7 @@ function ServiceRow({ service }: { readonly service: ServiceViewModel }): JSX.El
           <button
             type="button"
             class="of-machine"
-            aria-haspopup="menu"
-            onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+            {...menuOpener(service.name, () => serviceActions(service))}
           >
             <Name text={service.name} />
           </button>

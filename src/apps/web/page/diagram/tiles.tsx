@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import type { MachineViewModel, TaskViewModel } from '../../../../lab/observe/view-model/view-model.ts';
-import { openMachine } from '../panels/machine-menu.ts';
+import { machineOpener } from '../panels/machine-menu.ts';
 import { namedClass } from '../state/lesson.ts';
 import { texts } from '../texts/texts.ts';
 import { lookOf, serviceMarks } from './service-colours.ts';
@@ -36,8 +36,7 @@ function Plate({
       type="button"
       class={`mini ${truth === 'on' ? '' : 'off'} ${namedClass(name)}`}
       data-machine={name}
-      aria-haspopup="menu"
-      onClick={(event) => openMachine(event.currentTarget, name)}
+      {...machineOpener(name)}
     >
       <span class="of-plate">
         {name}

@@ -9,7 +9,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { questionOf, solutionOf } from '../../../../tools/lessons/lesson.ts';
 import { openTest } from '../../../../tools/lessons/progress.ts';
 import type { LessonView } from '../../protocol.ts';
-import { type Choice, openMenu } from '../panels/menu.tsx';
+import { type Choice, menuOpener } from '../panels/menu.tsx';
 import { copyLink } from '../state/files.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
@@ -265,12 +265,7 @@ function Buttons(step: StepProps): JSX.Element {
           {w.skipTask}
         </button>
       )}
-      <button
-        type="button"
-        class="quiet"
-        aria-haspopup="menu"
-        onClick={(event) => openMenu(event.currentTarget, w.more, choices)}
-      >
+      <button type="button" class="quiet" {...menuOpener(w.more, () => choices)}>
         {w.more}
       </button>
     </div>

@@ -7,7 +7,7 @@ import { explain } from '../state/explanation.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { serviceActions } from './actions.ts';
-import { openMachine } from './machine-menu.ts';
+import { machineEntries } from './machine-menu.ts';
 import { openMenu } from './menu.tsx';
 
 const maxResults = 8;
@@ -38,7 +38,7 @@ function found(): readonly Found[] {
       all.push({
         name,
         where: texts.value.tasksOf('', tasks.length),
-        open: (at) => openMachine(at, name),
+        open: (at) => openMenu(at, name, machineEntries(name)),
       });
     for (const task of tasks)
       if (fits(task.name))

@@ -25,6 +25,16 @@ export function openMenu(opener: HTMLElement, title: string, entries: readonly (
   menu.value = menu.value?.opener === opener ? undefined : { opener, title, entries };
 }
 
+export interface MenuOpener {
+  readonly 'aria-haspopup': 'menu';
+  readonly onClick: (event: { readonly currentTarget: HTMLElement }) => void;
+}
+
+/** The attributes of a button that opens a menu. */
+export function menuOpener(title: string, entries: () => Menu['entries']): MenuOpener {
+  return { 'aria-haspopup': 'menu', onClick: (event) => openMenu(event.currentTarget, title, entries()) };
+}
+
 function closeMenu(): void {
   const { opener } = menu.value ?? {};
   menu.value = undefined;

@@ -14,7 +14,7 @@ import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { renameBranch, showKeys, showScenarios, startOver } from './dialogs.tsx';
-import { type Choice, openMenu } from './menu.tsx';
+import { type Choice, menuOpener } from './menu.tsx';
 
 /** The site that hosts the page, relative to it. The site's build sets it. */
 const site = document.querySelector<HTMLMetaElement>('meta[name="site"]')?.content;
@@ -79,12 +79,7 @@ function Branches(): JSX.Element | null {
   ];
   return (
     <>
-      <button
-        type="button"
-        class="branch"
-        aria-haspopup="menu"
-        onClick={(event) => openMenu(event.currentTarget, t.branches, choices)}
-      >
+      <button type="button" class="branch" {...menuOpener(t.branches, () => choices)}>
         {compares ? <span class="ab">A</span> : <span>{t.branch}</span>} <b>{here.name}</b> <Arrow />
       </button>
       {compares && compared !== undefined && (
@@ -139,12 +134,7 @@ function Buttons(): JSX.Element {
       <button type="button" class="quiet" onClick={() => void share()}>
         {t.share}
       </button>
-      <button
-        type="button"
-        class="quiet"
-        aria-haspopup="menu"
-        onClick={(event) => openMenu(event.currentTarget, t.save, saveChoices())}
-      >
+      <button type="button" class="quiet" {...menuOpener(t.save, saveChoices)}>
         {t.save}
       </button>
       <button type="button" class="quiet" onClick={chooseFile}>
@@ -191,13 +181,7 @@ function PhoneButtons(): JSX.Element {
           <path d="M10 12V3m-3.5 3L10 2.5 13.5 6M5 9.5H4v8h12v-8h-1" />
         </svg>
       </button>
-      <button
-        type="button"
-        class="touch"
-        aria-label={t.menu}
-        aria-haspopup="menu"
-        onClick={(event) => openMenu(event.currentTarget, t.menu, rest)}
-      >
+      <button type="button" class="touch" aria-label={t.menu} {...menuOpener(t.menu, () => rest)}>
         <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
           <path d="M3 6h14M3 10h14M3 14h14" />
         </svg>

@@ -1,7 +1,7 @@
 // The controls for play, pause, steps and speed.
 
 import type { JSX } from 'preact';
-import { openMenu } from '../panels/menu.tsx';
+import { menuOpener } from '../panels/menu.tsx';
 import {
   chooseSlowElections,
   pace,
@@ -82,19 +82,17 @@ function Speed(): JSX.Element {
   const t = texts.value;
   const shown = speed.value > 0 ? speed.value : pace.value;
   const steps = phone.value ? stepsOf() : [];
+  const choices = () => [
+    ...steps.map(({ label, act }) => ({ what: label, choose: act })),
+    ...paces.map((each) => ({ what: `${each}×`, choose: () => choosePace(each) })).reverse(),
+    { what: `${slowElections.value ? '✓ ' : ''}${t.slowElections}`, choose: toggleSlowElections },
+  ];
   return (
     <button
       type="button"
       class="speed"
-      aria-haspopup="menu"
+      {...menuOpener(t.speed, choices)}
       aria-label={`${t.speed}: ${shown}×`}
-      onClick={(event) =>
-        openMenu(event.currentTarget, t.speed, [
-          ...steps.map(({ label, act }) => ({ what: label, choose: act })),
-          ...paces.map((each) => ({ what: `${each}×`, choose: () => choosePace(each) })).reverse(),
-          { what: `${slowElections.value ? '✓ ' : ''}${t.slowElections}`, choose: toggleSlowElections },
-        ])
-      }
     >
       {shown}×
     </button>

@@ -14,7 +14,7 @@ import {
   outcomeLines,
 } from '../../../../../lab/observe/view-model/network/summary.ts';
 import type { Action } from '../../panels/actions.ts';
-import { openMenu } from '../../panels/menu.tsx';
+import { menuOpener } from '../../panels/menu.tsx';
 import {
   isPacketMoving,
   network,
@@ -106,12 +106,7 @@ function Explorer({ model }: { readonly model: NetworkViewModel }): JSX.Element 
       <div class="net-bar">
         {request === undefined ? <p>{t.noRequest}</p> : <Requests all={model.requests} shown={request} />}
         {offers.length > 0 && (
-          <button
-            type="button"
-            class="quiet"
-            aria-haspopup="menu"
-            onClick={(event) => openMenu(event.currentTarget, t.send, offers)}
-          >
+          <button type="button" class="quiet" {...menuOpener(t.send, () => offers)}>
             {t.send}
           </button>
         )}
