@@ -1,6 +1,6 @@
 // The foot of a machine's card: plain containers, reservations, volumes, networks and images.
 
-import type { JSX } from 'preact';
+import type { ComponentProps, JSX } from 'preact';
 import type {
   ContainerViewModel,
   MachineViewModel,
@@ -28,40 +28,36 @@ export function Resources({
       {containers !== undefined && <Containers containers={containers} />}
       {reserved !== undefined && (
         <>
-          <dt>
-            <Term of="reservation">{t.reserved}</Term>
-          </dt>
+          <Heading of="reservation">{t.reserved}</Heading>
           <Reserved share={reserved.nanoCpus} scale={1e9} unit="CPU" />
           <Reserved share={reserved.memoryBytes} scale={2 ** 30} unit="GiB" />
         </>
       )}
-      {volumes !== undefined && (
-        <dt>
-          <Term of="volume">{t.volumes}</Term>
-        </dt>
-      )}
+      {volumes !== undefined && <Heading of="volume">{t.volumes}</Heading>}
       {volumes?.map((volume) => (
         <Volume key={volume.name} volume={volume} />
       ))}
       {networks !== undefined && (
         <>
-          <dt>
-            <Term of="network">{t.objects.network}</Term>
-          </dt>
+          <Heading of="network">{t.objects.network}</Heading>
           <dd class="network">{networks.join(t.comma)}</dd>
         </>
       )}
-      {images !== undefined && (
-        <dt>
-          <Term of="registry">{t.images}</Term>
-        </dt>
-      )}
+      {images !== undefined && <Heading of="registry">{t.images}</Heading>}
       {images?.map(({ name, digest }) => (
         <dd key={digest} class="local-image" title={name}>
           {name.replace(/.*\//, '')} <Digest digest={digest} />
         </dd>
       ))}
     </dl>
+  );
+}
+
+function Heading(props: ComponentProps<typeof Term>): JSX.Element {
+  return (
+    <dt>
+      <Term {...props} />
+    </dt>
   );
 }
 
@@ -142,9 +138,7 @@ function Containers({ containers }: { readonly containers: readonly ContainerVie
   const sorted = containers.toSorted((a, b) => Number(a.state === 'exited') - Number(b.state === 'exited'));
   return (
     <>
-      <dt>
-        <Term of="container">{t.containers}</Term>
-      </dt>
+      <Heading of="container">{t.containers}</Heading>
       {sorted.slice(0, maxContainers).map(({ id, name, image, state, exitCode }) => (
         <dd key={id} class="container" data-state={state} title={`${name}: ${image}`}>
           <b>

@@ -40,34 +40,26 @@ const candidate = computed(() => {
     : undefined;
 });
 
+/** The heading above the suggestions, if something needs the user's attention. */
+function situation(): readonly [title: string, more?: string] | undefined {
+  const t = texts.value;
+  if (isRepairing.value) return [t.diagramCover[0]];
+  if (isQuorumLost.value) return [t.restoreQuorum, t.restoreQuorumMore];
+  if (splitTerm.value !== undefined) return [t.splitTitle(splitTerm.value), t.splitMore(splitTerm.value)];
+  return candidate.value === undefined ? undefined : [t.election(candidate.value), t.electionMore];
+}
+
 export function Story(): JSX.Element {
   const t = texts.value;
   const past = entries.value.slice(0, count.value);
   const last = past.length - 1;
   const shown = past.slice(-maxEntries).reverse();
+  const [title, more] = situation() ?? [past.length === 0 ? t.welcome : t.next];
   return (
     <>
       <div class="stack">
-        {isRepairing.value ? (
-          <h2>{t.diagramCover[0]}</h2>
-        ) : isQuorumLost.value ? (
-          <>
-            <h2>{t.restoreQuorum}</h2>
-            <p class="read">{t.restoreQuorumMore}</p>
-          </>
-        ) : splitTerm.value !== undefined ? (
-          <>
-            <h2>{t.splitTitle(splitTerm.value)}</h2>
-            <p class="read">{t.splitMore(splitTerm.value)}</p>
-          </>
-        ) : candidate.value === undefined ? (
-          <h2>{past.length === 0 ? t.welcome : t.next}</h2>
-        ) : (
-          <>
-            <h2>{t.election(candidate.value)}</h2>
-            <p class="read">{t.electionMore}</p>
-          </>
-        )}
+        <h2>{title}</h2>
+        {more !== undefined && <p class="read">{more}</p>}
         <div>
           {suggestions.value.map((action) => (
             <ActionButton key={action.what} action={action} />

@@ -112,37 +112,28 @@ function Buttons(): JSX.Element {
   const t = texts.value;
   const other = theme.value === 'dark' ? 'light' : 'dark';
   const isChinese = language.value === 'zh';
+  const button = (label: string, onClick: () => void) => (
+    <button type="button" class="quiet" onClick={onClick}>
+      {label}
+    </button>
+  );
   return (
     <>
-      <button type="button" class="quiet" onClick={showLessons}>
-        {t.lessons}
-      </button>
-      <button type="button" class="quiet" onClick={showScenarios}>
-        {t.scenarios.title}
-      </button>
-      <button type="button" class="quiet" onClick={present}>
-        {t.present}
-      </button>
+      {button(t.lessons, showLessons)}
+      {button(t.scenarios.title, showScenarios)}
+      {button(t.present, present)}
       {site !== undefined && (
         <a class="quiet" href={`${site}docs/index.html`}>
           {t.manual}
         </a>
       )}
-      <button type="button" class="quiet" onClick={() => edit()}>
-        {t.files}
-      </button>
-      <button type="button" class="quiet" onClick={() => void share()}>
-        {t.share}
-      </button>
+      {button(t.files, () => edit())}
+      {button(t.share, () => void share())}
       <button type="button" class="quiet" {...menuOpener(t.save, saveChoices)}>
         {t.save}
       </button>
-      <button type="button" class="quiet" onClick={chooseFile}>
-        {t.open}
-      </button>
-      <button type="button" class="quiet" onClick={() => chooseTheme(other)}>
-        {t[other]}
-      </button>
+      {button(t.open, chooseFile)}
+      {button(t[other], () => chooseTheme(other))}
       <button
         type="button"
         class="quiet"

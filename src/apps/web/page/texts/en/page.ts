@@ -76,7 +76,7 @@ export const pageTexts = {
   diagramCover: [
     'Find the fault in the terminal.',
     'The diagram would give it away. It returns with the last hint, or when you have repaired the swarm.',
-  ],
+  ] as readonly [title: string, more: string],
   firstStep: [
     'This simulated swarm runs five copies of a web server.',
     'What happens when a machine fails?',
