@@ -391,45 +391,25 @@ function isSolution(block: Block): boolean {
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
 function sectionOf(section: Draft, picture: Picture): Section {
-  const { line, title, before, until, mustSurviveRestart, isGuarded, hints, wrongRepairs } = section;
+  const { picture: _picture, subsections: _subsections, ...fields } = section;
+  const { before, until } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
   const end = until.length > 0 || last === 0 ? before.length : last;
   const shown = (part: readonly Block[]): Block[] => part.filter((block) => !isSolution(block));
   return {
-    line,
-    title,
+    ...fields,
     ...picture,
     before: [...shown(blocks.slice(0, end)), ...blocks.filter(isSolution)],
-    until,
-    mustSurviveRestart,
-    isGuarded,
     after: shown(blocks.slice(end)),
-    hints,
-    wrongRepairs,
-    mistakes: section.mistakes,
   };
 }
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
 function causeOf(section: Draft, picture: Picture): Cause {
-  const { line, title, until, mustSurviveRestart, isGuarded, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
   const before = blocks.filter((block, i) => isSolution(block) || (block.kind === 'proof' && i < solutionAt));
   const after = blocks.filter((block) => !before.includes(block) && !isSetup(block));
-  return {
-    line,
-    title,
-    ...picture,
-    setup: blocks.filter(isSetup),
-    before,
-    until,
-    mustSurviveRestart,
-    isGuarded,
-    after,
-    hints,
-    wrongRepairs,
-    mistakes: section.mistakes,
-  };
+  return { ...sectionOf(section, picture), setup: blocks.filter(isSetup), before, after };
 }

@@ -2,6 +2,7 @@
 // An exercise is a lesson in which the learner repairs a broken swarm. A task here is a step that the learner
 // solves without suggested commands. A final test is a quiz of questions and exercises from the course.
 
+import { attempt } from '../../simulation/model/failure.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
 import { type FinalTest, nextItem, scoreOf, type TestItem } from './final-test.ts';
 import { isExercise, type Lesson } from './lesson.ts';
@@ -138,11 +139,7 @@ function isCount(value: unknown): value is number {
 }
 
 function parseFields(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return fieldsOf(JSON.parse(text));
-  } catch {
-    return {};
-  }
+  return fieldsOf(attempt(SyntaxError, () => JSON.parse(text)));
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {

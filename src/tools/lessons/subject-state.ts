@@ -82,17 +82,18 @@ export type SubjectState =
 type Finder = (name: string, world: SubjectWorld) => SubjectState | undefined;
 
 const finders: Readonly<Record<SubjectKind, Finder>> = {
-  service: (name, { picture }) => {
-    const service = serviceNamed(name, picture);
-    return service && { kind: 'service', service, placements: placementsOf(name, picture) };
-  },
+  service: ofService((service, picture) => ({
+    kind: 'service',
+    service,
+    placements: placementsOf(service.name, picture),
+  })),
   stack: (name, { picture }) => {
     const services = picture.services.filter(({ stack }) => stack === name);
     return services.length === 0 ? undefined : { kind: 'stack', name, services };
   },
   task: (name, { picture }) => historyState('task', name, picture),
   logs: (name, { picture }) => historyState('logs', name, picture),
-  image: (name, { picture }) => imageState(name, picture),
+  image: ofService(imageState),
   node: (name, { picture }) => {
     const machine = picture.machines.find((each) => each.name === name);
     // The entries are those of the largest swarm, and the machine may be in another.
@@ -113,18 +114,9 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
   },
   quorum: (_name, { picture: { managers, quorum, leader } }) =>
     managers.length === 0 ? undefined : { kind: 'quorum', managers: managers.length, ...quorum, leader },
-  update: (name, { picture }) => {
-    const service = serviceNamed(name, picture);
-    return service && { kind: 'update', service };
-  },
-  'update-settings': (name, { picture }) => {
-    const service = serviceNamed(name, picture);
-    return service && settingsState('update', service);
-  },
-  'rollback-settings': (name, { picture }) => {
-    const service = serviceNamed(name, picture);
-    return service && settingsState('rollback', service);
-  },
+  update: ofService((service) => ({ kind: 'update', service })),
+  'update-settings': ofService((service) => settingsState('update', service)),
+  'rollback-settings': ofService((service) => settingsState('rollback', service)),
   vote: (_name, { picture, raftEvents }) => voteState(picture, raftEvents),
   message: (_name, { picture: { managers, messages } }) =>
     managers.length === 0 ? undefined : { kind: 'message', messages },
@@ -150,8 +142,12 @@ export function isTaskOf(owner: string, { name }: { readonly name: string }): bo
   return name === owner || name.startsWith(`${owner}.`);
 }
 
-function serviceNamed(name: string, { services }: ViewModel): ServiceViewModel | undefined {
-  return services.find((each) => each.name === name);
+/** For a subject that is named after a service, and exists as long as that does. */
+function ofService(stateIn: (service: ServiceViewModel, picture: ViewModel) => SubjectState): Finder {
+  return (name, { picture }) => {
+    const service = picture.services.find((each) => each.name === name);
+    return service && stateIn(service, picture);
+  };
 }
 
 function runningOn({ tasks }: MachineViewModel, service: string): TaskViewModel[] {
@@ -173,11 +169,9 @@ function historyState(
   return tasks.length === 0 ? undefined : { kind, name, tasks };
 }
 
-function imageState(name: string, picture: ViewModel): SubjectState | undefined {
-  const service = serviceNamed(name, picture);
-  if (service === undefined) return undefined;
+function imageState(service: ServiceViewModel, picture: ViewModel): SubjectState {
   const pushed = picture.registry?.images.find((image) => image.name === service.image)?.digest;
-  const tasks = picture.machines.flatMap((machine) => runningOn(machine, name));
+  const tasks = picture.machines.flatMap((machine) => runningOn(machine, service.name));
   return { kind: 'image', service, pushed, running: tasks.flatMap(({ digest }) => digest ?? []) };
 }
 

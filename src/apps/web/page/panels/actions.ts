@@ -46,7 +46,7 @@ export function machineActions(name: string): readonly (Action | Choice)[] {
   const { actions } = texts.value;
   const machine = machines.value.find((each) => each.name === name);
   if (machine === undefined) return [];
-  const { truth, role, availability } = machine;
+  const { truth, role } = machine;
   if (isDaemonDown(truth)) return [...recoveryAction(machine), whyChoice(name)];
   const swarm = swarms.value[machine.swarm ?? -1];
   return [
@@ -61,11 +61,7 @@ export function machineActions(name: string): readonly (Action | Choice)[] {
     { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
     ...(swarm === undefined
       ? []
-      : [
-          inSwarm(swarm, availabilityAction(name, availability)),
-          inSwarm(swarm, labelAction(machine)),
-          addChoice(),
-        ]),
+      : [inSwarm(swarm, availabilityAction(machine)), inSwarm(swarm, labelAction(machine)), addChoice()]),
     whyChoice(name),
   ];
 }
@@ -141,7 +137,7 @@ export function taskActions(id: string): readonly Action[] {
   return [];
 }
 
-function availabilityAction(name: string, availability: MachineViewModel['availability']): Action {
+export function availabilityAction({ name, availability }: MachineViewModel): Action {
   const { actions } = texts.value;
   return availability === 'active'
     ? { what: actions.drain, line: `docker node update --availability drain ${name}` }

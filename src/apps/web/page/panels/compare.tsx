@@ -219,10 +219,9 @@ interface Cell {
 function cellsOf(row: ComparisonRow): readonly [a: Cell, b: Cell] {
   const t = texts.value;
   const both = <T,>(
-    a: T,
-    b: T,
+    { a, b }: { readonly a: T; readonly b: T },
     text: (value: T) => string,
-    bad: (value: T) => boolean,
+    bad: (value: T) => boolean = () => false,
   ): readonly [Cell, Cell] => [
     { text: text(a), bad: bad(a) },
     { text: text(b), bad: bad(b) },
@@ -230,53 +229,38 @@ function cellsOf(row: ComparisonRow): readonly [a: Cell, b: Cell] {
   switch (row.what) {
     case 'tasks':
       return both(
-        row.a,
-        row.b,
+        row,
         ([running, wanted]) => t.of(running, wanted),
         ([running, wanted]) => running < wanted,
       );
     case 'managers':
       return both(
-        row.a,
-        row.b,
+        row,
         ([up, all]) => t.of(up, all),
         ([up, all]) => up * 2 <= all,
       );
     case 'requests':
       return both(
-        row.a,
-        row.b,
+        row,
         ([lost, sent]) => t.of(lost, sent),
         ([lost]) => lost > 0,
       );
     case 'leader':
       return both(
-        row.a,
-        row.b,
+        row,
         (led) => (led === undefined ? t.nobody : t.led(led.machine, led.term)),
         (led) => led === undefined,
       );
     case 'leaderless':
-      return both(
-        row.a,
-        row.b,
-        (time) => (time === 0 ? t.never : t.lasting(time)),
-        () => false,
-      );
+      return both(row, (time) => (time === 0 ? t.never : t.lasting(time)));
     case 'noticed':
       return both(
-        row.a,
-        row.b,
+        row,
         (time) => (typeof time === 'number' ? t.after(time) : t.noticed[time]),
         (time) => time === 'not yet',
       );
     case 'moved':
-      return both(
-        row.a,
-        row.b,
-        (names) => (names.length === 0 ? t.none : names.join(t.comma)),
-        () => false,
-      );
+      return both(row, (names) => (names.length === 0 ? t.none : names.join(t.comma)));
   }
 }
 

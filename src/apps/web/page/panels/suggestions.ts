@@ -13,6 +13,7 @@ import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import {
   type Action,
+  availabilityAction,
   failingUpdates,
   inSwarm,
   joinActions,
@@ -136,10 +137,7 @@ function remedyActions(service: ServiceViewModel): readonly Action[] {
     case 'node': {
       const machine = machines.value.find((each) => each.name === remedy.node);
       if (machine?.truth !== 'on' || machine.availability === 'active') return recoveryAction(machine);
-      return action(
-        actions.activate(machine.name),
-        `docker node update --availability active ${machine.name}`,
-      );
+      return [inSwarm(swarmOfService(service), availabilityAction(machine))];
     }
   }
 }
@@ -163,15 +161,7 @@ function experiments({ services: own, leader }: SwarmView, isPaused: boolean): r
   );
   const crashLeader =
     leader === undefined ? [] : [{ what: actions.crashLeader, line: `lab crash ${leader}`, breaks: true }];
-  const activate =
-    drained === undefined
-      ? []
-      : [
-          {
-            what: actions.activate(drained.name),
-            line: `docker node update --availability active ${drained.name}`,
-          },
-        ];
+  const activate = drained === undefined ? [] : [availabilityAction(drained)];
   if (service === undefined) {
     const line = 'docker service create --name web --replicas 5 --publish 80:80 nginx:1.28';
     return [
