@@ -10,7 +10,7 @@ import { takeMoment } from './diagram/motion.ts';
 import { takeRequests } from './diagram/requests.tsx';
 import { keepFocus } from './keep-focus.ts';
 import { Page } from './page.tsx';
-import { takeWhatIfProgress } from './panels/what-if.tsx';
+import { whatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
 import { followComparison } from './state/comparison.ts';
 import { keepDraft } from './state/editor.ts';
@@ -83,7 +83,7 @@ export function take(message: ToPage): void {
       terminal.value = message.machine;
       break;
     case 'what-if-progress':
-      takeWhatIfProgress(message.part);
+      whatIfProgress.value = message.part;
       break;
     case 'lesson':
       lessonView.value = message.view;

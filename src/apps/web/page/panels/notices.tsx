@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { saveOneFile } from '../one-file/save.ts';
-import { saveSession } from '../state/files.ts';
+import { save } from '../state/files.ts';
 import { dismiss, notices, type PageNotice } from '../state/notices.ts';
 import { texts } from '../texts/texts.ts';
 
@@ -61,7 +61,7 @@ export function Notices(): JSX.Element {
                 </button>
               )}
               {saves && (
-                <button type="button" class="button" onClick={() => void saveSession()}>
+                <button type="button" class="button" onClick={() => void save('session')}>
                   {t.save}
                 </button>
               )}

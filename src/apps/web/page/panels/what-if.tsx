@@ -27,18 +27,14 @@ export interface WhatIf {
 /** The what-if branch that is being computed. */
 const pending = signal<{ readonly name: string } | undefined>(undefined);
 /** Its progress, from 0 to 1. */
-const progress = signal(0);
-
-export function takeWhatIfProgress(part: number): void {
-  progress.value = part;
-}
+export const whatIfProgress = signal(0);
 
 /** Computes the branch while time continues, then compares it. */
 async function compute({ name, variation }: WhatIf): Promise<void> {
   if (pending.value !== undefined) return;
   const mine = { name };
   pending.value = mine;
-  progress.value = 0;
+  whatIfProgress.value = 0;
   const answer = await askWhatIf(name, variation);
   if (pending.value !== mine) return;
   pending.value = undefined;
@@ -175,7 +171,7 @@ export function WhatIfProgress(): JSX.Element | null {
       <button type="button" class="button second" onClick={stop}>
         {t.cancelWhatIf}
       </button>
-      <progress aria-label={t.computingWhatIf} value={progress.value} />
+      <progress aria-label={t.computingWhatIf} value={whatIfProgress.value} />
     </div>
   );
 }

@@ -28,10 +28,6 @@ export async function save(as: keyof typeof extensions): Promise<void> {
   else download(`swarm.${extensions[as]}`, new Blob([file.text], { type: 'text/plain' }));
 }
 
-export function saveSession(): Promise<void> {
-  return save('session');
-}
-
 export async function savePicture(as: 'svg' | 'png'): Promise<void> {
   const svg = pictureSvg(chapterText.value);
   if (svg === undefined) return;

@@ -51,8 +51,8 @@ function state(): string {
 const icons = {
   pause: 'M4 3h3v10H4zM9 3h3v10H9z',
   play: 'M5 3.2v9.6L13 8z',
-  back: 'M13 4v8L7 8zM3.5 4h2v8h-2z',
-  on: 'M3 4v8l6-4zM10.5 4h2v8h-2z',
+  'event-back': 'M13 4v8L7 8zM3.5 4h2v8h-2z',
+  event: 'M3 4v8l6-4zM10.5 4h2v8h-2z',
   timelineEvent: 'M2 4v8l5-4zM7.5 4v8l5-4zM13 4h1.6v8H13z',
 };
 
@@ -72,10 +72,6 @@ function IconButton({ icon, label, act, large = false }: IconButtonProps): JSX.E
     </button>
   );
 }
-
-type Step = 'event' | 'event-back' | 'timelineEvent';
-
-const stepIcons = { 'event-back': 'back', event: 'on', timelineEvent: 'timelineEvent' } as const;
 
 /** The speed and its menu. On a phone the menu also holds the steps, for lack of room. */
 function Speed(): JSX.Element {
@@ -99,14 +95,14 @@ function Speed(): JSX.Element {
   );
 }
 
-function stepsOf(): readonly { readonly by: Step; readonly label: string; readonly act: () => void }[] {
+function stepsOf(): readonly IconButtonProps[] {
   const t = texts.value;
   const steps = [
     { by: 'event-back', label: t.eventBack },
     { by: 'event', label: t.eventOn },
     { by: 'timelineEvent', label: t.untilEvent },
   ] as const;
-  return steps.map((step) => ({ ...step, act: () => tell({ kind: 'step', by: step.by }) }));
+  return steps.map(({ by, label }) => ({ icon: by, label, act: () => tell({ kind: 'step', by }) }));
 }
 
 export function Play(): JSX.Element {
@@ -127,8 +123,8 @@ export function Play(): JSX.Element {
     <div class="player">
       <div class="play">
         {go}
-        {stepsOf().map(({ by, label, act }) => (
-          <IconButton key={by} icon={stepIcons[by]} label={label} act={act} />
+        {stepsOf().map((step) => (
+          <IconButton key={step.icon} {...step} />
         ))}
         <Speed />
       </div>

@@ -14,7 +14,6 @@ import { machines } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
 import { beliefText } from '../belief.ts';
 import type { Focus } from './focus.ts';
-import { labels } from './labels.ts';
 import { layOut, type Room } from './layout.ts';
 import { Lines, linesOf, measure, type Places } from './lines.tsx';
 import { MovingPacket } from './moving-packet.tsx';
@@ -67,7 +66,7 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
     current === undefined
       ? mainPath.map(({ to }) => to).filter(({ kind }) => kind === 'container')
       : highlighted.flatMap(stopsOf);
-  const notes = notesOf(paths, counts, focus, labels.value);
+  const notes = notesOf(paths, counts, focus, texts.value.networkLabels);
   const active = new Set(activeStops.map(placeKey));
   const scene: Scene = { steps, present: highlighted, active, gone, notes, focus };
   const packetStep = focus?.showsPacket === false ? undefined : highlighted.find(hasPacket);
@@ -127,7 +126,7 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
           )}
         </div>
         <div class="net-underlay">
-          <b class="net-underlay-name">{labels.value.machinesNetwork}</b>
+          <b class="net-underlay-name">{texts.value.networkLabels.machinesNetwork}</b>
           <div class="net-freight">
             {packetStep && <Packet step={packetStep} />}
             <Notes place={wireKey} scene={scene} />
@@ -193,7 +192,7 @@ function hasPacket(step: TraceStep): boolean {
 
 /** The packet that a request has on the machines' network, with its addresses. */
 function Packet({ step }: { readonly step: TraceStep }): JSX.Element | null {
-  const t = labels.value;
+  const t = texts.value.networkLabels;
   if (step.kind === 'failure' && step.failure.why === 'no machine') {
     return (
       <p class="net-packet inner">

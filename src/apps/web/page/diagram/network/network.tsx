@@ -31,7 +31,6 @@ import { texts } from '../../texts/texts.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { services } from '../swarms.ts';
 import { type Focus, focusedMap, focusOf } from './focus.ts';
-import { labels } from './labels.ts';
 import { OverlayMap } from './map.tsx';
 import { Steps } from './steps.tsx';
 
@@ -78,7 +77,7 @@ function Subject({ model, focus }: SubjectProps): JSX.Element {
           <ul class="net-outcomes" aria-label={t.outcomes}>
             {outcomeLines(requests).map(({ title, request }) => (
               <li key={request.id} class={hasFailed(request) ? 'alarm' : ''}>
-                {title}: <b>{labels.value.outcome(request.outcome)}</b>
+                {title}: <b>{texts.value.networkLabels.outcome(request.outcome)}</b>
               </li>
             ))}
           </ul>
@@ -146,7 +145,7 @@ function Requests({
     >
       {all.toReversed().map(({ id, at, client, target, outcome }) => (
         <option key={id} value={id}>
-          {`${client} → ${target} · ${labels.value.outcome(outcome)} · ${moment(at, 3)}`}
+          {`${client} → ${target} · ${texts.value.networkLabels.outcome(outcome)} · ${moment(at, 3)}`}
         </option>
       ))}
     </select>

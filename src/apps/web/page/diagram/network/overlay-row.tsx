@@ -11,7 +11,6 @@ import { texts } from '../../texts/texts.ts';
 import { Name } from '../name.tsx';
 import { colourOf, serviceMarks } from '../service-colours.ts';
 import { isAbout } from './focus.ts';
-import { labels } from './labels.ts';
 import { bandsOf, type Cell, type Row } from './layout.ts';
 import { markOf, Notes, type Scene } from './place.tsx';
 import { placeKey } from './route.ts';
@@ -62,7 +61,7 @@ export function OverlayRow({ row, gridRow, scene }: OverlayRowProps): JSX.Elemen
 function absenceIn(cell: Cell, overlay: OverlayViewModel | undefined, { focus }: Scene): string {
   if (overlay === undefined) return cell.containers.length > 0 ? texts.value.network.noOverlay : '';
   const isMissing = focus?.networks.includes(overlay.name) && !overlay.hosts.includes(cell.host);
-  return isMissing ? labels.value.notSetUp(overlay.name) : '';
+  return isMissing ? texts.value.networkLabels.notSetUp(overlay.name) : '';
 }
 
 function Legend({
@@ -72,7 +71,7 @@ function Legend({
   readonly overlay: OverlayViewModel;
   readonly scene: Scene;
 }): JSX.Element {
-  const t = labels.value;
+  const t = texts.value.networkLabels;
   const { name, subnet, isIngress, services } = overlay;
   const isUsed = (service: OverlayService, steps = scene.steps) =>
     steps.some((step) => isAbout(step, overlay, service));
