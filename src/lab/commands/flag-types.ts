@@ -2,7 +2,7 @@
 
 import type { FlagType } from '../../simulation/docker/command-line/flag.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
-import { ParseFailure } from '../../simulation/model/failure.ts';
+import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { isNonNegativeInteger } from '../base/validate.ts';
 import { joinWords } from '../base/wording.ts';
 
@@ -45,7 +45,6 @@ export const clockSpeed: FlagType = {
   },
 };
 
-/** A non-negative duration, such as `500ms` or `0s`. */
 export const cpuPercent: FlagType = {
   name: 'percent',
   check: (given) => {
@@ -54,6 +53,7 @@ export const cpuPercent: FlagType = {
   },
 };
 
+/** A non-negative duration, such as `500ms` or `0s`. */
 export const time: FlagType = { name: 'duration', check: (given) => checkDuration(given, 0) };
 
 /** A positive duration. */
@@ -77,13 +77,8 @@ export const stopTime: FlagType = {
 };
 
 function checkDuration(given: string, min: number): void {
-  let duration: number;
-  try {
-    duration = parseDuration(given);
-  } catch (error) {
-    if (!(error instanceof ParseFailure)) throw error;
-    throw new ParseFailure('must be a duration such as 500ms, 10s or 1m30s');
-  }
+  const duration = attempt(ParseFailure, () => parseDuration(given));
+  if (duration === undefined) throw new ParseFailure('must be a duration such as 500ms, 10s or 1m30s');
   if (Math.abs(duration) > maxDuration) throw new ParseFailure('must be at most 24000h');
   if (duration < min) throw new ParseFailure(min === 0 ? 'must not be negative' : 'must be positive');
 }

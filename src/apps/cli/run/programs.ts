@@ -5,6 +5,7 @@ import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { clusterShape, isCluster } from '../../../lab/setup/cluster.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
 import type { Exportable } from '../../../tools/export/workloads.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
 import { warnOfModuleEncodings } from '../../../tools/io/scenario-modules.ts';
@@ -114,16 +115,8 @@ function withCluster(spec: SourceSpec, text: string | undefined): SourceSpec {
   if (spec.project !== undefined)
     throw new UsageError('a project has its own swarm: describe it in swarmlab.yml, and remove --cluster');
   if (spec.workload.kind !== 'script') throw new UsageError(onlyScripts);
-  const cluster = parseJson(text);
+  const cluster = attempt(SyntaxError, (): unknown => JSON.parse(text));
   if (!isCluster(cluster)) throw new UsageError(`--cluster must be JSON like '{"managers":3,"workers":4}'`);
   clusterShape(cluster);
   return { ...spec, workload: { ...spec.workload, cluster } };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -3,6 +3,7 @@
 import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { bareJson, memberOf } from '../../base/json-text.ts';
 import { text as checkText } from '../../base/validate.ts';
@@ -64,12 +65,9 @@ const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 function parseClusterRequest(file: string): ClusterRequest | undefined {
   const text = bareJson(file);
   if (memberOf(text, 'managers') === undefined) return undefined;
-  let data: unknown;
-  try {
-    data = JSON.parse(text);
-  } catch {
+  const data = attempt(SyntaxError, (): unknown => JSON.parse(text));
+  if (data === undefined)
     throw new ScenarioFailure('the cluster in the file is not valid JSON, or is truncated');
-  }
   if (!isCluster(data)) throw new ScenarioFailure('a cluster must be like { "managers": 3, "workers": 3 }');
   clusterShape(data);
   return data;
