@@ -79,18 +79,11 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
         options[i] ?? {},
       ]),
     );
-    const { report } = reviewed;
-    const skipsFixes = flags.json === true && html === undefined;
-    const isDiagnosed = !skipsFixes || shard === undefined;
+    const isDiagnosed = !skipsFixes(flags) || shard === undefined;
     const printer = new ReportPrinter(reviewed, flags);
-    const failures = await failuresOf(report, isDiagnosed ? prepared : [], options, {
-      require: required,
-      skipsFixes,
-      onOutage: printer.begin,
-      ...stepOptionsOf(flags),
-    });
+    const failures = await printer.diagnose(isDiagnosed ? prepared : [], options);
     const subjects = prepared.map(({ runner }) => runner.subject);
-    const links = await causeLinks(flags.playground, report, subjects);
+    const links = await causeLinks(flags.playground, reviewed.report, subjects);
     await printer.end({ failures, subjects, links }, html, shard && shardJson(shard, id, searches));
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
@@ -125,12 +118,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
       : [];
     const options = answers.map(([, each]) => each);
     const printer = new ReportPrinter(reviewed, flags);
-    const failures = await failuresOf(report, prepared, options, {
-      onOutage: printer.begin,
-      require: flags.require ?? 0,
-      skipsFixes: flags.json === true && html === undefined,
-      ...stepOptionsOf(flags),
-    });
+    const failures = await printer.diagnose(prepared, options);
     const subjects = prepared.map(({ runner }) => runner.subject);
     await printer.end({ failures, subjects }, html);
     return exitCodeOf(reviewed, flags);
@@ -166,24 +154,8 @@ async function runSearch(
   return { plan, spec, options, ...(await runSweep(strategy, { ...flags, jobs, size, onOutcome })) };
 }
 
-async function failuresOf(
-  { files }: ToleranceReport,
-  searches: readonly PreparedSearch[],
-  options: readonly CaveatOptions[],
-  scope: Parameters<typeof diagnosed>[2],
-): Promise<NonNullable<SearchContext['failures']>> {
-  deferSignals();
-  const steps = {
-    mayFix: mayDiagnose,
-    mayTrySeed: (events: number) => events < eventBudget && mayDiagnose(),
-  };
-  const found = [];
-  for (const [i, file] of files.entries()) {
-    const search = searches[i];
-    if (search !== undefined && causesOf(file).length > 0 && (await mayDiagnose()))
-      found.push(...(await diagnosed(file, search, { ...options[i], ...scope, ...steps })));
-  }
-  return new Map(found);
+function skipsFixes({ json, html }: ToleranceFlags): boolean {
+  return json === true && html === undefined;
 }
 
 /** Prints a report up to the outage of its first cause as soon as that is known, and the rest at the end. */
@@ -199,7 +171,29 @@ class ReportPrinter {
     this.#flags = flags;
   }
 
-  readonly begin = (example: Counterexample, found: RunFailure): void => {
+  async diagnose(
+    searches: readonly PreparedSearch[],
+    options: readonly CaveatOptions[],
+  ): Promise<NonNullable<SearchContext['failures']>> {
+    deferSignals();
+    const scope = {
+      require: this.#flags.require ?? 0,
+      skipsFixes: skipsFixes(this.#flags),
+      onOutage: this.#begin,
+      ...stepOptionsOf(this.#flags),
+      mayFix: mayDiagnose,
+      mayTrySeed: (events: number) => events < eventBudget && mayDiagnose(),
+    };
+    const found = [];
+    for (const [i, file] of this.#report.files.entries()) {
+      const search = searches[i];
+      if (search !== undefined && causesOf(file).length > 0 && (await mayDiagnose()))
+        found.push(...(await diagnosed(file, search, { ...options[i], ...scope })));
+    }
+    return new Map(found);
+  }
+
+  readonly #begin = (example: Counterexample, found: RunFailure): void => {
     if (this.#flags.json === true) return;
     const options = textOptionsOf(process.stdout, this.#flags);
     const text = openingText(this.#report, this.#context, [example, found], options);

@@ -113,9 +113,7 @@ async function searchAll<Result>(
   if (given.seeds?.length === 0)
     throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
 
-  const namedTargets = isList(targets)
-    ? targets.map((each) => namedTarget('tolerance', each, given))
-    : [namedTarget('tolerance', targets, given)];
+  const namedTargets = [targets].flat().map((each) => namedTarget('tolerance', each, given));
   const progress = new TestProgress(given.signal);
   const answers: (readonly [FileTolerance, CaveatOptions])[] = [];
   for (const target of namedTargets.length > 0 ? namedTargets : [{ name: given.swarm ?? '' }]) {
@@ -136,10 +134,6 @@ async function searchAll<Result>(
   for (const file of report.files) printCaveatsOf(file);
   for (const line of warnings) printError(line);
   return report;
-}
-
-function isList(targets: unknown): targets is readonly TestTarget[] {
-  return Array.isArray(targets);
 }
 
 /** The diagnosed run of each counterexample, kept outside the report because a report is plain data. */

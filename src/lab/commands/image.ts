@@ -163,21 +163,15 @@ function imageScript({ flags }: LabCall): ImageScript {
 }
 
 function servesScript(flags: Flags): Pick<ImageScript, 'serves'> {
-  const after = flags.ifGiven('listens-after', flags.text);
-  const time = flags.ifGiven('response-time', flags.text);
-  const bytes = flags.ifGiven('response-size', flags.text);
   const on = listenAddresses.find((address) => address === flags.ifGiven('listens-on', flags.text));
-  if (![after, time, bytes, on].some((each) => each !== undefined) && !flags.changed('error-percent'))
-    return {};
-  return {
-    serves: {
-      ...(after !== undefined && { after }),
-      ...(time !== undefined && { in: time }),
-      ...(bytes !== undefined && { bytes }),
-      ...(on !== undefined && { on }),
-      ...(flags.changed('error-percent') && { errorPercent: flags.number('error-percent') }),
-    },
+  const serves = {
+    ...(flags.changed('listens-after') && { after: flags.text('listens-after') }),
+    ...(flags.changed('response-time') && { in: flags.text('response-time') }),
+    ...(flags.changed('response-size') && { bytes: flags.text('response-size') }),
+    ...(on !== undefined && { on }),
+    ...(flags.changed('error-percent') && { errorPercent: flags.number('error-percent') }),
   };
+  return Object.keys(serves).length > 0 ? { serves } : {};
 }
 
 function usageScript(flags: Flags): Pick<ImageScript, 'usage'> {

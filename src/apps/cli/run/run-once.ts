@@ -5,7 +5,7 @@
 
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
-import { noColour } from '../../../lab/base/screen.ts';
+import { noColour, type Paint } from '../../../lab/base/screen.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
@@ -127,12 +127,12 @@ export async function runOnce(
 }
 
 async function pageOf(
-  { request, outcome, result, review, wallMilliseconds, metWaits }: FinishedRun,
+  finished: FinishedRun,
   checked: CheckedRun | undefined,
   chapters: readonly RecordedChapter[],
   flags: RunFlags,
 ): Promise<NarratedRun> {
-  const { name } = request.program;
+  const { request, outcome, result, review } = finished;
   const broken = checked?.broken;
   const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
   const { measurementHtml } = await import('../../../tools/report/html/measurements.ts');
@@ -140,9 +140,7 @@ async function pageOf(
   return {
     title: titleOf(request.program, flags),
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
-    summary:
-      outcomeText(name, withFullSeed(result, request), wallMilliseconds, noColour, metWaits) +
-      handledText(result),
+    summary: summaryText(finished, noColour),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
     timeline: [
@@ -180,22 +178,19 @@ function printOutcome(run: FinishedRun, flags: RunFlags): void {
   }
 }
 
-/** A reader copies the seed from the last line, so it has the suffix of an earlier release, which JSON leaves out. */
-function withFullSeed(result: ScriptOutcome, { seed }: RunRequest): ScriptOutcome {
-  return { ...result, seed: chosenSeed(result.seed, seed) };
+function summaryText({ request, result, wallMilliseconds, metWaits }: FinishedRun, paint: Paint): string {
+  // A reader copies the seed from the last line, so it has the suffix of an earlier release, which JSON leaves out.
+  const seed = chosenSeed(result.seed, request.seed);
+  const text = outcomeText(request.program.name, { ...result, seed }, wallMilliseconds, paint, metWaits);
+  const { handledFailures } = result;
+  return handledFailures === undefined ? text : `${text}; ${count(handledFailures, 'failed check')} handled`;
 }
 
-function printVerdict(
-  { request, outcome, review, result, wallMilliseconds, metWaits }: FinishedRun,
-  { json, keepGoing }: RunFlags,
-): void {
+function printVerdict(finished: FinishedRun, { json, keepGoing }: RunFlags): void {
+  const { request, outcome, review, result, wallMilliseconds } = finished;
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
-    withCaveatCount(
-      outcomeText(program.name, withFullSeed(result, request), wallMilliseconds, painter(stream), metWaits) +
-        handledText(result),
-      review.caveats,
-    );
+    withCaveatCount(summaryText(finished, painter(stream)), review.caveats);
   const measurements = summariesOf([measuredRun(outcome)]);
   const text = (stream: NodeJS.WriteStream): string =>
     [...measurements.map((each) => inert(measurementText(each))), headline(stream)].join('\n');
@@ -209,10 +204,6 @@ function printVerdict(
     print(JSON.stringify({ ...resultJson(file, program, result), ...more }, measurementJson));
   } else if (isScenario(program)) print(text(process.stdout));
   else printError(text(process.stderr));
-}
-
-function handledText({ handledFailures }: ScriptOutcome): string {
-  return handledFailures === undefined ? '' : `; ${count(handledFailures, 'failed check')} handled`;
 }
 
 function printRemarks({ request: { program }, outcome, review, report }: FinishedRun, flags: RunFlags): void {

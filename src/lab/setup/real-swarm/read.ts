@@ -43,22 +43,10 @@ export function readInspectOutput(text: string): InspectOutput {
   if (nodes.length + services.length === 0) throw new ScenarioFailure(wrongObjectsMessage(objects));
   return {
     configs: new Map(objects.flatMap(configOf)),
-    nodes: uniqueBy(
-      nodes.map((each) => decodeObject('node', each, node)),
-      ({ ID }) => ID,
-    ),
-    services: uniqueBy(
-      services.map((each) => decodeObject('service', each, service)),
-      ({ ID }) => ID,
-    ),
-    networks: uniqueBy(
-      networks.map((each) => decodeObject('network', each, network)),
-      ({ Id }) => Id,
-    ),
-    tasks: uniqueBy(
-      tasks.map((each) => decodeObject('task', each, task)),
-      ({ ID }) => ID,
-    ),
+    nodes: decodeUnique('node', nodes, node, ({ ID }) => ID),
+    services: decodeUnique('service', services, service, ({ ID }) => ID),
+    networks: decodeUnique('network', networks, network, ({ Id }) => Id),
+    tasks: decodeUnique('task', tasks, task, ({ ID }) => ID),
   };
 }
 
@@ -72,7 +60,13 @@ function configOf(fields: Fields): readonly (readonly [name: string, text: strin
 }
 
 /** A file that was appended to twice contains duplicates. The last one wins. */
-function uniqueBy<T>(found: readonly T[], idOf: (each: T) => string): readonly T[] {
+function decodeUnique<T>(
+  what: string,
+  objects: readonly Fields[],
+  schema: Schema<T>,
+  idOf: (each: T) => string,
+): readonly T[] {
+  const found = objects.map((each) => decodeObject(what, each, schema));
   return [...new Map(found.map((each) => [idOf(each), each])).values()];
 }
 
