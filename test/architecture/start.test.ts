@@ -26,7 +26,6 @@ test('the command line is read without the lab', () => {
     'commander',
     'package.json',
     'src/apps/cli/campaign/program-options.ts',
-    'src/apps/cli/compile-cache.ts',
     'src/apps/cli/ctrl-c.ts',
     'src/apps/cli/ending.ts',
     'src/apps/cli/flag-groups.ts',

@@ -6,6 +6,11 @@ import type { Assumption } from '../../tools/project/assumptions.ts';
 import { guessLines } from '../../tools/project/guess-lines.ts';
 import { readStart } from '../../tools/project/load/read-project.ts';
 import { Deployments } from '../../tools/project/workload.ts';
+import type { SwarmFlags } from './options.ts';
+
+interface Flags extends Pick<SwarmFlags, 'from' | 'engine' | 'envFile'> {
+  readonly property?: readonly string[];
+}
 
 /**
  * Replaces the world of a session with the deployed project, and prints the guesses. The user breaks things on purpose
@@ -16,17 +21,7 @@ import { Deployments } from '../../tools/project/workload.ts';
 export function enterProject(
   session: Session,
   path: string,
-  {
-    from,
-    engine,
-    envFile,
-    property = [],
-  }: {
-    readonly from?: string;
-    readonly engine?: string;
-    readonly envFile?: readonly string[];
-    readonly property?: readonly string[];
-  },
+  { from, engine, envFile, property = [] }: Flags,
 ): readonly Assumption[] {
   const deployments = new Deployments(readStart(path, { swarm: from, envFile, engine }));
   deployments.enter(session, property, true);

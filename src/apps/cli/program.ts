@@ -1,6 +1,7 @@
 // The `swarmlab` command: parses the command line and calls a handler. Handlers are imported on
 // demand, so that no command waits for the modules of another (test/architecture/start.test.ts).
 
+import Module from 'node:module';
 import process from 'node:process';
 import { Command, CommanderError, Option } from 'commander';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
@@ -11,7 +12,6 @@ import type { StepOptions } from '../../tools/run/report-steps.ts';
 import type { CampaignFlags } from './campaign/flags.ts';
 import { addProgramOptions, programOf } from './campaign/program-options.ts';
 import type { CheckFlags } from './check/check.ts';
-import { enableCompileCache } from './compile-cache.ts';
 import { allowClosedOutput, deferSignals, runToEnd } from './ending.ts';
 import { collect, maxSeeds, seedList, seedText, serverSpeed, speed, wholeNumber } from './flag-values.ts';
 import { arrangeHelp } from './help.ts';
@@ -44,12 +44,8 @@ import { OutputOption, OutputRefused } from './output-option.ts';
 import type { PlayFlags } from './play.ts';
 import type { RunFlags } from './run/flags.ts';
 import type { ServeFlags } from './serve.ts';
+import type { ShellFlags } from './shell.ts';
 import type { ToleranceFlags } from './tolerance.ts';
-
-interface ShellFlags extends SwarmFlags {
-  readonly paused?: boolean;
-  readonly plan?: string;
-}
 
 const program = new Command('swarmlab')
   .usage('[command] [options]')
@@ -402,22 +398,11 @@ addSwarmOptions(addProjectArgument(shell))
       'on exit, write the commands as a plan, or as a script if the name ends in .sh',
     ),
   )
-  .action(
-    async (
-      project: string | undefined,
-      { managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags,
-      command: Command,
-    ) => {
-      warnAboutReplacedSetup(command, files);
-      const { runShell } = await import('./shell.ts');
-      const beginning = { seed, cluster: { managers, workers }, fresh };
-      exitCode = await runShell(beginning, {
-        project,
-        ...files,
-        rate: rate === 'max' ? Number.POSITIVE_INFINITY : rate,
-      });
-    },
-  );
+  .action(async (project: string | undefined, flags: ShellFlags, command: Command) => {
+    warnAboutReplacedSetup(command, flags);
+    const { runShell } = await import('./shell.ts');
+    exitCode = await runShell({ ...flags, project });
+  });
 
 program
   .command('learn')
@@ -519,7 +504,9 @@ arrangeHelp(program);
 
 /** Runs a command line, and sets the exit code of this process. Call it once. */
 export async function runProgram(given: readonly string[], steps: StepOptions = {}): Promise<void> {
-  enableCompileCache();
+  // Lets Node.js keep the compiled code of the modules that a command loads later. Node.js 20 has no such cache.
+  if ('enableCompileCache' in Module && typeof Module.enableCompileCache === 'function')
+    Module.enableCompileCache();
 
   args = given;
   program.hook('preAction', (_program, command) => void Object.assign(command.opts(), steps));

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { wrapped } from '../../lab/base/wrap.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
-import { type Beginning, Session } from '../../lab/session/session.ts';
+import { Session } from '../../lab/session/session.ts';
 import { withEngine } from '../../lab/setup/cluster.ts';
 import { greeting } from '../../lab/shell/greeting.ts';
 import { InteractiveShell } from '../../lab/shell/shell-loop.ts';
@@ -23,9 +23,7 @@ import { exitWhenStopped } from './ending.ts';
 import { userLanguage } from './language.ts';
 import type { SwarmFlags } from './options.ts';
 
-export interface ShellFlags extends Pick<SwarmFlags, 'envFile' | 'from' | 'engine' | 'load' | 'save'> {
-  /** Virtual seconds per real second; Infinity for no limit. */
-  readonly rate: number;
+export interface ShellFlags extends SwarmFlags {
   /** Start with time paused at the prompt. */
   readonly paused?: boolean;
   /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
@@ -39,13 +37,15 @@ export interface ShellFlags extends Pick<SwarmFlags, 'envFile' | 'from' | 'engin
  *
  * @returns the exit code
  */
-export async function runShell(beginning: Beginning, flags: ShellFlags): Promise<number> {
-  const { rate, paused = false, from, project, load, plan } = flags;
+export async function runShell(flags: ShellFlags): Promise<number> {
+  const { seed, managers, workers, fresh = false, paused = false, from, project, load, plan } = flags;
+  // Virtual seconds per real second.
+  const rate = flags.speed === 'max' ? Number.POSITIVE_INFINITY : flags.speed;
   let save: OutputFile | undefined;
   let session: Session;
   try {
-    const cluster = from === undefined ? beginning.cluster : swarmFromFile(from).cluster;
-    session = new Session({ ...beginning, cluster: withEngine(cluster, flags.engine) });
+    const cluster = from === undefined ? { managers, workers } : swarmFromFile(from).cluster;
+    session = new Session({ seed, cluster: withEngine(cluster, flags.engine), fresh });
     if (plan !== undefined) hideValuesIn(session);
     save = sessionOutput(flags.save);
     if (load !== undefined) loadSession(session, load);

@@ -109,7 +109,7 @@ export class RaftHarness {
     const raft = this.#running(name);
     if (raft.role === 'leader') throw new ScenarioFailure(`${name} is already the leader`);
     campaign(raft, environment);
-    this.#report(name, `asks for votes in term ${raft.term}`);
+    this.#onLine(name, `asks for votes in term ${raft.term}`);
     this.#settle(name);
   }
 
@@ -145,7 +145,7 @@ export class RaftHarness {
   /** Drops all messages in flight from one node to another. */
   drop(from: string, to: string): void {
     for (let message = this.#take(from, to); message !== undefined; message = this.#take(from, to)) {
-      this.#report(from, `-> ${to}: ${messageText(message)} (lost)`);
+      this.#onLine(from, `-> ${to}: ${messageText(message)} (lost)`);
     }
   }
 
@@ -154,7 +154,7 @@ export class RaftHarness {
     const { id } = this.#running(name);
     this.#node(name).raft = undefined;
     this.#inFlight = this.#inFlight.filter(({ from, to }) => from !== id && to !== id);
-    this.#report(name, 'crashes');
+    this.#onLine(name, 'crashes');
   }
 
   /** Restarts a crashed node from its durable state. */
@@ -162,7 +162,7 @@ export class RaftHarness {
     const node = this.#node(name);
     if (node.raft !== undefined) throw new ScenarioFailure(`${name} is already running`);
     this.#boot(node);
-    this.#report(name, `restarts in term ${node.hardState.term}, with ${logText(this.log(name))}`);
+    this.#onLine(name, `restarts in term ${node.hardState.term}, with ${logText(this.log(name))}`);
   }
 
   // Queries.
@@ -221,7 +221,7 @@ export class RaftHarness {
   #receive(message: Message<null, null>): void {
     const from = this.#name(message.from);
     const to = this.#name(message.to);
-    this.#report(from, `-> ${to}: ${messageText(message)}`);
+    this.#onLine(from, `-> ${to}: ${messageText(message)}`);
     step(this.#running(to), environment, message);
     this.#settle(to);
   }
@@ -238,14 +238,14 @@ export class RaftHarness {
       if (first !== undefined) node.entries.length = first.index - 1;
       node.entries.push(...entries);
       node.hardState = hardState ?? node.hardState;
-      if (softState?.role === 'leader') this.#report(name, `wins the election of term ${raft.term}`);
+      if (softState?.role === 'leader') this.#onLine(name, `wins the election of term ${raft.term}`);
       for (const message of messages) if (this.#isRunning(message.to)) this.#inFlight.push(message);
       advance(raft, environment);
     }
     const now = logText(this.log(name));
-    if (now !== log) this.#report(name, `has ${now}`);
+    if (now !== log) this.#onLine(name, `has ${now}`);
     if (node.hardState.commit !== commit)
-      this.#report(name, `knows ${node.hardState.commit} entries to be committed`);
+      this.#onLine(name, `knows ${node.hardState.commit} entries to be committed`);
   }
 
   /** Messages to a crashed node are dropped. */
@@ -257,10 +257,6 @@ export class RaftHarness {
     const name = this.#names.get(id);
     assert(name !== undefined, 'messages go from member to member');
     return name;
-  }
-
-  #report(who: string, text: string): void {
-    this.#onLine(who, text);
   }
 }
 

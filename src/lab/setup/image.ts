@@ -113,23 +113,7 @@ export type LogScript = ({ readonly after: string } | { readonly every: string }
   readonly to?: 'stdout' | 'stderr';
 };
 
-/** The union types of `exits` and `logs`, flattened for validation. */
-interface Exits {
-  readonly after?: string;
-  readonly code?: number;
-  readonly outOfMemory?: boolean;
-}
-interface LogLine {
-  readonly after?: string;
-  readonly every?: string;
-  readonly line: string;
-  readonly to?: string;
-}
-
-const checkHealth = options<{ readonly after: string; readonly until?: string }>({
-  after: time,
-  until: time,
-});
+const checkHealth = options({ after: time, until: time });
 
 const check = options<ImageScript>({
   content: text,
@@ -138,7 +122,7 @@ const check = options<ImageScript>({
   start: time,
   startError: text,
   oneOffExit: number,
-  exits: options<Exits>({ after: time, code: number, outOfMemory: boolean }),
+  exits: options({ after: time, code: number, outOfMemory: boolean }),
   health: (what, value) => (value === 'never' ? undefined : checkHealth(what, value)),
   stop: text,
   serves: options<NonNullable<ImageScript['serves']>>({
@@ -155,7 +139,7 @@ const check = options<ImageScript>({
     cpuPerRequest: time,
     memory: text,
   }),
-  logs: list(options<LogLine>({ after: time, every: time, line: text, to: oneOf('stdout', 'stderr') })),
+  logs: list(options({ after: time, every: time, line: text, to: oneOf('stdout', 'stderr') })),
 });
 
 /** The HEALTHCHECK of an image that sets `health`. */
