@@ -143,10 +143,7 @@ export function* reportEndedJobs(shell: Shell): Fiber<void> {
 /** Waits for a job as if it had been started without `&`. */
 export function* foreground(shell: Shell, [word = '%%']: readonly string[]): Fiber<number> {
   const proc = find(shell, word);
-  if (proc === undefined) {
-    yield* shell.printError(`fg: ${word === '%%' ? 'current' : word}: no such job`);
-    return 1;
-  }
+  if (proc === undefined) throw new BuiltinError(`${word === '%%' ? 'current' : word}: no such job`);
   try {
     yield until(() => proc.status !== undefined);
   } catch (error) {

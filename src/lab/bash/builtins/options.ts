@@ -127,10 +127,7 @@ export function* alias(shell: Shell, args: readonly string[]): Fiber<number> {
     const text = shell.aliases.get(word);
     if (at > 0) shell.aliases.set(word.slice(0, at), word.slice(at + 1));
     else if (text !== undefined) yield* shell.write(1, `alias ${word}=${singleQuoted(text)}\n`);
-    else {
-      yield* shell.printError(`alias: ${word}: not found`);
-      return 1;
-    }
+    else throw new BuiltinError(`${word}: not found`);
   }
   return 0;
 }

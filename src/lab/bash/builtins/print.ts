@@ -4,6 +4,7 @@ import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { microsecondsPerSecond, requireUtc, strftime } from '../../../simulation/text/calendar.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { echoText, type PrintfDialect, printfText } from '../../../simulation/text/print.ts';
+import { BuiltinError } from '../errors.ts';
 import { backslashed } from '../quote.ts';
 import type { Shell } from '../shell.ts';
 import { setVariable } from '../variable-access.ts';
@@ -19,10 +20,7 @@ export function* printf(shell: Shell, given: readonly string[]): Fiber<number> {
   const variable = values.get('v');
   if (variable !== undefined) checkAssignable(variable, 2);
   const [format, ...args] = rest;
-  if (format === undefined) {
-    yield* shell.printError('printf: usage: printf [-v var] format [arguments]');
-    return 2;
-  }
+  if (format === undefined) throw new BuiltinError('usage: printf [-v var] format [arguments]', 2);
   const problems: string[] = [];
   let text = '';
   try {
