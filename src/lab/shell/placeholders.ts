@@ -1,5 +1,6 @@
 // Expands the placeholders of usage lines for completion: `SERVICE` becomes the names of existing services.
 
+import { stackOf } from '../explain/network/service-names.ts';
 import { nodeStates, updateStates } from '../observe/views.ts';
 import type { Session } from '../session/session.ts';
 
@@ -52,7 +53,7 @@ function objectNames(placeholder: string, { swarm, inspector, docker, forks }: S
     case 'VOLUME':
       return specs('volume');
     case 'STACK':
-      return stacksOf(state?.list('service') ?? []);
+      return (state?.list('service') ?? []).flatMap((service) => stackOf(service) ?? []);
     case 'TASK':
       return taskNames();
     case 'CONTAINER':
@@ -68,14 +69,4 @@ function objectNames(placeholder: string, { swarm, inspector, docker, forks }: S
     default:
       return [];
   }
-}
-
-interface Labelled {
-  readonly spec: { readonly labels: readonly (readonly [string, string])[] };
-}
-
-function stacksOf(services: readonly Labelled[]): readonly string[] {
-  const stack = ({ spec }: Labelled) =>
-    spec.labels.filter(([key]) => key === 'com.docker.stack.namespace').map(([, name]) => name);
-  return [...new Set(services.flatMap(stack))];
 }

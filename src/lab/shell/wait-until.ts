@@ -5,7 +5,7 @@ import { evaluateText, startShell } from '../bash/lifecycle.ts';
 import { until } from '../bash/processes.ts';
 import type { Shell, System } from '../bash/shell.ts';
 import { Capture, TextInput } from '../bash/streams.ts';
-import { parseBash, ShellSyntaxError } from '../bash/syntax.ts';
+import { parseScript } from '../bash/syntax.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt } from '../session/terminal.ts';
 
@@ -14,8 +14,8 @@ const noCommand: ReadonlySet<number | undefined> = new Set([126, 127]);
 
 /** Runs a line until it ends or `deadline` is reached. */
 export function* attempt(line: string, deadline: number, shell: Shell, session: Session): Fiber<Attempt> {
-  const syntaxError = syntaxErrorIn(line);
-  if (syntaxError !== undefined) return { status: 2, errorText: syntaxError, isFatal: true };
+  const { error } = parseScript(line);
+  if (error !== undefined) return { status: 2, errorText: error.message, isFatal: true };
   let rejection: string | undefined;
   const system: System = {
     ...shell.system,
@@ -46,14 +46,4 @@ export function* attempt(line: string, deadline: number, shell: Shell, session: 
   const complaint = rejection ?? stderr.text.trim().split('\n').at(-1) ?? '';
   const isHopeless = rejection !== undefined || noCommand.has(child.status);
   return { status: child.status ?? 1, errorText: complaint, isFatal: isHopeless };
-}
-
-function syntaxErrorIn(line: string): string | undefined {
-  try {
-    parseBash(line);
-    return undefined;
-  } catch (error) {
-    if (error instanceof ShellSyntaxError) return error.message;
-    throw error;
-  }
 }

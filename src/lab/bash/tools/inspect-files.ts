@@ -1,6 +1,7 @@
 // Tools that print names and properties of files.
 
 import { escapedByte } from '../../../simulation/model/encoding/bytes.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
 import { microsecondsPerSecond, strftime } from '../../../simulation/text/calendar.ts';
 import { readEscapes } from '../../../simulation/text/escapes.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
@@ -56,15 +57,8 @@ const readlink = instantTool('readlink', { options: readlinkOptions, operands: [
     if (node.kind !== 'link') throw new FileSystemError('Invalid argument');
     return node.target;
   };
-  const targets = call.operands.flatMap((path) => {
-    try {
-      return [resolve(path)];
-    } catch (error) {
-      if (!(error instanceof FileSystemError)) throw error;
-      call.status = 1;
-      return [];
-    }
-  });
+  const targets = call.operands.flatMap((path) => attempt(FileSystemError, () => resolve(path)) ?? []);
+  if (targets.length < call.operands.length) call.status = 1;
   return joinLines(targets, options.has('n') ? '' : '\n');
 });
 

@@ -1,6 +1,7 @@
 // The input and output of an awk program: its main input, and the files and commands that it opens by name.
 
 import type { Fiber } from '../../../../simulation/engine/fiber.ts';
+import { attempt } from '../../../../simulation/model/failure.ts';
 import { ToolFailure, unsupported } from '../../../../simulation/text/failure.ts';
 import { Matcher } from '../../../../simulation/text/matcher/matcher.ts';
 import { FileSystemError } from '../../files.ts';
@@ -89,16 +90,13 @@ export class Streams {
 
   /** The file or command that `getline` reads; undefined if it cannot be opened. */
   reader(mode: string, name: string): LineReader | undefined {
-    try {
+    return attempt(FileSystemError, () => {
       const reader =
         this.#readers.get(name) ??
         new LineReader(mode === '|' ? this.#pipe(name, 1).input : this.#call.open(name));
       this.#readers.set(name, reader);
       return reader;
-    } catch (error) {
-      if (error instanceof FileSystemError) return undefined;
-      throw error;
-    }
+    });
   }
 
   /** The file or command that `print` writes to. */
