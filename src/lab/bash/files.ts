@@ -296,6 +296,13 @@ export class FileTree {
     this.onFolder(path);
   }
 
+  /** Unlike `mkdir -p`, it replaces a file that is in the way, and does not call `onFolder`. */
+  forceFolder(path: string, time: number): void {
+    if (this.find(path)?.kind === 'folder') return;
+    this.forceFolder(path.slice(0, path.lastIndexOf('/')), time);
+    this.put(path, new Folder(time));
+  }
+
   /** Names, sorted. @throws FileSystemError */
   list(path: string): readonly string[] {
     const node = this.find(path);

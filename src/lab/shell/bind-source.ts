@@ -4,7 +4,7 @@
 import { folderMark } from '../../simulation/agent/mounts.ts';
 import { join, volumeEntries } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { FileNode, type FileTree, Folder, type Node } from '../bash/files.ts';
+import { FileNode, type FileTree, type Node } from '../bash/files.ts';
 
 /** Content by path, relative to the source. The source itself is ''. */
 type Files = ReadonlyMap<string, string>;
@@ -63,19 +63,12 @@ export class BindSource {
     if (text === undefined) {
       const isRemovable = node?.kind === 'folder' ? isMark && node.entries.size === 0 : node !== undefined;
       if (isRemovable) this.#tree.remove(target);
-    } else if (isMark) this.#makeFolder(target);
+    } else if (isMark) this.#tree.forceFolder(target, this.#now());
     else if (node?.kind === 'file') node.text = text;
     else {
-      this.#makeFolder(parentOf(path));
+      this.#tree.forceFolder(parentOf(path), this.#now());
       this.#tree.put(path, new FileNode(text, 0o644, this.#now()));
     }
-  }
-
-  /** Unlike `mkdir -p`, it replaces a file that is in the way. */
-  #makeFolder(path: string): void {
-    if (this.#tree.find(path)?.kind === 'folder') return;
-    this.#makeFolder(parentOf(path));
-    this.#tree.put(path, new Folder(this.#now()));
   }
 }
 

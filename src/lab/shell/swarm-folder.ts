@@ -114,24 +114,18 @@ export class SwarmFolder {
     if (old?.kind === 'folder') for (const path of swarmPaths) old.entries.delete(path.replace(/\/.*/, ''));
     // The daemon creates the folder when it starts.
     const boots = this.#swarm.world.bootsOf(this.#host);
-    if (files.size > 0 || boots !== this.#boots) this.#makeFolder(swarmFolder);
+    if (files.size > 0 || boots !== this.#boots) this.#tree.forceFolder(swarmFolder, this.#now());
     this.#boots = boots;
     for (const [path, content] of files) {
       const file = new ViewFile(content, this.#now(), () => {
         if (path.startsWith('raft/') && this.#swarm.world.isUp(this.#host)) this.#onSimplified(liveBackup);
       });
-      this.#makeFolder(`${swarmFolder}/${path}`.replace(/\/[^/]*$/, ''));
+      this.#tree.forceFolder(`${swarmFolder}/${path}`.replace(/\/[^/]*$/, ''), this.#now());
       this.#tree.put(`${swarmFolder}/${path}`, file);
       shown.set(path, file);
-      if (path.startsWith('raft/')) this.#makeFolder(`${swarmFolder}/raft/snap-v3-encrypted`);
+      if (path.startsWith('raft/'))
+        this.#tree.forceFolder(`${swarmFolder}/raft/snap-v3-encrypted`, this.#now());
     }
-  }
-
-  /** Unlike `mkdir`, it does not register the folder as a mount source. */
-  #makeFolder(path: string): void {
-    if (path === '' || this.#tree.find(path)?.kind === 'folder') return;
-    this.#makeFolder(path.replace(/\/[^/]*$/, ''));
-    this.#tree.put(path, new Folder(this.#now()));
   }
 
   /**
