@@ -100,14 +100,7 @@ export interface Frame {
   readonly line: number;
 }
 
-interface ShellOptions {
-  readonly host: string;
-  readonly name: string;
-  readonly cwd: string;
-  readonly isInteractive?: boolean;
-  readonly id?: number;
-  readonly mainId?: number;
-}
+type ShellOptions = Pick<Shell, 'host' | 'name' | 'cwd' | 'isInteractive' | 'id' | 'mainId'>;
 
 export class Shell {
   readonly system: System;
@@ -117,19 +110,19 @@ export class Shell {
   /** `$$`: the ID of the top-level shell, also in a subshell. */
   readonly mainId: number;
   variables = new Variables();
-  readonly functions: Map<string, Command<'FunctionDef'>>;
-  readonly exportedFunctions: Set<string>;
-  descriptors: Descriptors;
+  readonly functions = new Map<string, Command<'FunctionDef'>>();
+  readonly exportedFunctions = new Set<string>();
+  descriptors = new Descriptors();
   /** `$0`. */
   name: string;
   positional: readonly string[] = [];
   cwd: string;
   readonly options: Set<string>;
-  readonly aliases: Map<string, string>;
+  readonly aliases = new Map<string, string>();
   /** The aliases whose text is running, and which do not expand again. */
   activeAliases: readonly string[] = [];
   /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
-  readonly traps: Map<string, string>;
+  readonly traps = new Map<string, string>();
   /** The traps of its parent, which a subshell lists until it sets one. */
   parentTraps: ReadonlyMap<string, string> | undefined;
   readonly pendingSignals: Signal[] = [];
@@ -148,7 +141,7 @@ export class Shell {
   substitutionStatus: number | undefined;
   /** The nesting depth of conditions, in which `set -e` ignores a failure. */
   conditionDepth = 0;
-  /** Like `tested`, but inherited by child shells, and without `a && b`, which does not handle a failure of `a`. */
+  /** Like `conditionDepth`, but inherited by child shells, and without `a && b`, which handles no failure of `a`. */
   handledDepth = 0;
   loops = 0;
   line = 1;
@@ -175,8 +168,7 @@ export class Shell {
   /** The directory stack of `pushd`. */
   readonly directoryStack: string[] = [];
 
-  constructor(system: System, proc: Process, options: ShellOptions) {
-    const { host, name, cwd, isInteractive = false, id = proc.pid, mainId = proc.pid } = options;
+  constructor(system: System, proc: Process, { host, name, cwd, isInteractive, id, mainId }: ShellOptions) {
     this.system = system;
     this.proc = proc;
     this.id = id;
@@ -185,12 +177,7 @@ export class Shell {
     this.name = name;
     this.cwd = cwd;
     this.isInteractive = isInteractive;
-    this.functions = new Map();
-    this.exportedFunctions = new Set();
-    this.descriptors = new Descriptors();
     this.options = new Set(isInteractive ? [...defaultOptions, 'expand_aliases'] : defaultOptions);
-    this.aliases = new Map();
-    this.traps = new Map();
     this.startedAt = system.now();
   }
 

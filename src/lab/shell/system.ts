@@ -60,8 +60,8 @@ export class LabSystem implements System {
   readonly onFailure: System['onFailure'];
   readonly onError: System['onError'];
   readonly onTrace: System['onTrace'];
+  readonly history: System['history'];
   readonly #interrupt: Interrupt;
-  readonly #history: () => readonly string[];
   readonly #programs: ReadonlyMap<string, ShellProgram>;
   readonly #recorder: Recorder | undefined;
 
@@ -70,7 +70,7 @@ export class LabSystem implements System {
    */
   constructor(surroundings: ProgramContext, sibling?: LabSystem) {
     const { session, tools, interrupt, history = () => [] } = surroundings;
-    this.#history = history;
+    this.history = history;
     this.session = session;
     this.onFailure = surroundings.onFailure;
     this.onError = surroundings.onError;
@@ -121,8 +121,6 @@ export class LabSystem implements System {
 
   onAssign = (name: string, value: string, isSourced: boolean): void =>
     this.session.valueWatcher?.variable(name, value, isSourced);
-
-  history = (): readonly string[] => this.#history();
 
   takeInterrupt = (): boolean => this.#interrupt.take();
 

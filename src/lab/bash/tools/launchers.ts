@@ -122,7 +122,7 @@ function* doNothing(): Fiber<number> {
   return 0;
 }
 
-export const launcherPrograms: readonly (readonly [string, ShellProgram])[] = [
+export const launcherPrograms: readonly Tool[] = [
   ...['bash', 'sh', 'dash'].map((name) => [name, shellProgram(name)] as const),
   ...builtins.map((name): readonly [string, ShellProgram] => [
     name,

@@ -7,6 +7,7 @@ import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { FileSystemError } from '../../bash/files.ts';
 import { runProgram } from '../../bash/programs.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
+import type { Tool } from '../../bash/tools/tool.ts';
 import { quotedForTerminal, withInput } from '../../session/plan/input.ts';
 import type { ProgramContext } from '../program-context.ts';
 
@@ -29,10 +30,7 @@ export type Editor = (request: EditRequest) => EditResult;
 const editors = ['editor', 'vi', 'vim', 'nvim', 'nano', 'pico', 'emacs', 'sudoedit'];
 const pagers = ['less', 'more', 'pager'];
 
-export function editorPrograms({
-  session,
-  typing,
-}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
+export function editorPrograms({ session, typing }: ProgramContext): readonly Tool[] {
   const queued: { readonly path: string; readonly result: EditResult }[] = [];
   let hasExplained = false;
 

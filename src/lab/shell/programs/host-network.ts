@@ -2,6 +2,7 @@
 // that would change addresses, links, routes or packet filters fail, and name the `lab` command to use.
 
 import type { Call, ShellProgram } from '../../bash/shell.ts';
+import type { Tool } from '../../bash/tools/tool.ts';
 import { addressOf } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 
@@ -35,9 +36,7 @@ export function refuse({ errors, shell }: Call, name: string, what: string, reme
   return 1;
 }
 
-export function hostNetworkPrograms({
-  session,
-}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
+export function hostNetworkPrograms({ session }: ProgramContext): readonly Tool[] {
   const addressAt = ({ shell }: Call): string => addressOf(session.swarm, shell.host);
   const gatewayAt = (call: Call): string => addressAt(call).replace(/\d+$/, '1');
   const wordsOf = ({ args }: Call): readonly string[] => args.filter((arg) => !arg.startsWith('-'));

@@ -6,6 +6,7 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
+import type { Tool } from '../../bash/tools/tool.ts';
 import { addressOf, isPoweredOn } from '../machine.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 
@@ -36,9 +37,7 @@ const curlTimedOut = 28;
 /** In seconds. */
 const defaultTimeout = 10;
 
-export function reachabilityPrograms({
-  session,
-}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
+export function reachabilityPrograms({ session }: ProgramContext): readonly Tool[] {
   const answers = (host: string, from: string): boolean => {
     const { world } = session.swarm;
     return (

@@ -10,6 +10,7 @@ import { runScript } from '../../bash/programs.ts';
 import type { Call, Shell, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { TextInput } from '../../bash/streams.ts';
+import type { Tool } from '../../bash/tools/tool.ts';
 import { addressOf, isPoweredOn } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 import { homeOf, type Login, loginFolderOf, startFolderOf, userOf } from './home.ts';
@@ -21,11 +22,7 @@ const noConnection = 255;
 const optionsWithValue = 'bcDeFIiJLlmOopQRSWw';
 const switches = 'AaCfGgKkMNnqsTtVvXxYy46';
 
-export function remotePrograms({
-  session,
-  typing,
-  hostStandIns,
-}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
+export function remotePrograms({ session, typing, hostStandIns }: ProgramContext): readonly Tool[] {
   const isOn = (host: string): boolean => isPoweredOn(session, host);
   const isBlocked = (host: string, port: string, from: string): boolean =>
     host !== from && session.swarm.world.isClosed(host, port, from);
