@@ -46,8 +46,6 @@ const gracePeriod = second;
 /** The most commands that a terminal may run while no virtual time passes. This stops busy-wait loops. */
 const maxCommandsPerInstant = 100_000;
 
-type Display = Pick<TerminalOptions, 'print' | 'screen' | 'edit' | 'formatTime'>;
-
 interface QueuedLine {
   readonly machine: string;
   readonly line: string;
@@ -59,9 +57,7 @@ interface QueuedLine {
  */
 export class Terminals {
   readonly #session: Session;
-  readonly #display: Display;
-  readonly #onFailure: TerminalOptions['onFailure'];
-  readonly #skipsLab: TerminalOptions['skipsLab'];
+  readonly #options: TerminalOptions;
   readonly #tools = new Tools();
   readonly #asyncPrograms: AsyncPrograms;
   /** Owns the processes and files that the terminals' systems share. */
@@ -70,12 +66,11 @@ export class Terminals {
   /** Lines that are not read yet, for all machines, in the order they were typed. */
   #queue: QueuedLine[] = [];
 
-  constructor({ session, fill, onFailure, skipsLab, programs = {}, ...display }: TerminalOptions) {
+  constructor(options: TerminalOptions) {
+    const { session, fill, programs = {} } = options;
     this.#asyncPrograms = new AsyncPrograms(programs);
-    this.#onFailure = onFailure;
-    this.#skipsLab = skipsLab;
     this.#session = session;
-    this.#display = display;
+    this.#options = options;
     this.#system = new LabSystem({
       session,
       tools: this.#tools,
@@ -206,10 +201,10 @@ export class Terminals {
   }
 
   #open(machine: string): Terminal {
-    const onFailure = this.#onFailure;
-    const terminal = new Terminal(machine, this.#system, this.#display, {
+    const { onFailure, skipsLab } = this.#options;
+    const terminal = new Terminal(machine, this.#system, this.#options, {
       onFailure: onFailure && ((failure) => onFailure(machine, failure)),
-      skipsLab: this.#skipsLab,
+      skipsLab,
       programs: this.#asyncPrograms.programs,
       session: this.#session,
       tools: this.#tools,
@@ -260,7 +255,7 @@ class Terminal {
   constructor(
     machine: string,
     sibling: LabSystem,
-    { print, screen, edit, formatTime: format = formatTime }: Display,
+    { print, screen, edit, formatTime: format = formatTime }: TerminalOptions,
     surroundings: Pick<ProgramContext, 'session' | 'tools' | 'onFailure' | 'skipsLab' | 'programs'>,
   ) {
     this.#machine = machine;
