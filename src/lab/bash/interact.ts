@@ -67,9 +67,6 @@ export class Keyboard extends Input {
   }
 }
 
-/** The exit status after Ctrl-C. */
-const interrupted = 130;
-
 /** Runs commands until `exit` or the end of the input, and returns the shell's exit status. */
 export function* interact(
   shell: Shell,
@@ -97,7 +94,7 @@ function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
   shell.loops = 0;
   shell.conditionDepth = 0;
   shell.handledDepth = 0;
-  if (error instanceof Killed && error.signal === 'INT') return interrupted;
+  if (error instanceof Killed && error.signal === 'INT') return error.status;
   if (error instanceof LoopControl || error instanceof Return) return 0;
   if (!(error instanceof ShellError || error instanceof LimitExceeded || error instanceof ShellSyntaxError))
     throw error;

@@ -6,7 +6,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { JournalEntry } from '../../simulation/sim/event.ts';
 import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts';
-import { Killed } from '../bash/processes.ts';
+import { Killed, signalStatus } from '../bash/processes.ts';
 import type { Call, CommandFailure, ShellProgram } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import { statesProperty } from '../properties/lines.ts';
@@ -27,9 +27,6 @@ const maxFileSize = 100_000;
 
 /** The exit status of `command not found`. */
 const notFound = 127;
-
-/** The exit status after SIGINT. */
-const interrupted = 130;
 
 /** A call of a program that may have to be recorded. */
 interface Started {
@@ -86,7 +83,7 @@ export class Recorder {
     let end: End = 'unfinished';
     try {
       const status = yield* program({ ...call, input });
-      end = status === interrupted ? 'killed' : status;
+      end = status === signalStatus('INT') ? 'killed' : status;
       return status;
     } catch (error) {
       if (error instanceof Killed) end = 'killed';

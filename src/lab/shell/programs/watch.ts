@@ -5,7 +5,7 @@ import { formatInstant } from '../../../simulation/engine/encoding/time.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Screen } from '../../base/screen.ts';
 import { startShell } from '../../bash/lifecycle.ts';
-import { until } from '../../bash/processes.ts';
+import { signalStatus, until } from '../../bash/processes.ts';
 import { runText } from '../../bash/programs.ts';
 import type { Shell, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
@@ -17,8 +17,6 @@ import { inWorld, type ProgramContext } from '../program-context.ts';
 const minInterval = 0.1;
 /** procps' status for a command that failed under `--errexit`. */
 const commandFailed = 8;
-/** The exit status after Ctrl-C. */
-const interrupted = 130;
 
 const shortNames: ReadonlyMap<string, string> = new Map([
   ['--interval', '-n'],
@@ -82,7 +80,7 @@ export function watchProgram({ session, interrupt }: ProgramContext): ShellProgr
           })(),
         );
       }
-      return interrupted;
+      return signalStatus('INT');
     } finally {
       interrupt.watchers -= 1;
       if (screen !== undefined) output.print(leaveAlternateScreen);
