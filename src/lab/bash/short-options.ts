@@ -1,4 +1,4 @@
-// A lenient parser for single-letter options: `-rn 5`, `-n5`, `--`. For strict parsing see tools/options.ts.
+// A lenient parser for single-letter options: `-rn 5`, `-n5`, `--`. The strict one is text/options.ts.
 
 export interface ShortOptions {
   /** The options without a value. */

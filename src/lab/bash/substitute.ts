@@ -77,7 +77,7 @@ function pathOf(descriptor: number): string {
   return `/dev/fd/${descriptor}`;
 }
 
-/** Closes the pipes of process substitutions, from index `since` of `shell.opened`. */
+/** Closes the pipes of process substitutions, from index `since` of `shell.substitutionDescriptors`. */
 export function closeProcessSubstitutions(shell: Shell, since: number): void {
   for (const descriptor of shell.substitutionDescriptors.splice(since)) {
     shell.descriptors.close(descriptor);
