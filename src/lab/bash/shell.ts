@@ -110,7 +110,7 @@ export class Shell {
   /** `$$`: the ID of the top-level shell, also in a subshell. */
   readonly mainId: number;
   variables = new Variables();
-  readonly functions = new Map<string, Command<'FunctionDef'>>();
+  readonly functions: Map<string, Command<'FunctionDef'>> = new Map();
   readonly exportedFunctions = new Set<string>();
   descriptors = new Descriptors();
   /** `$0`. */
