@@ -44,7 +44,7 @@ export interface ApiRequest {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
   /** Without version and query, not encoded: `/nodes/node1`. */
   readonly path: string;
-  readonly query?: Query;
+  readonly query?: Query | undefined;
   /** Sent as JSON, unless it is a `RawBody`. */
   readonly body?: unknown;
   readonly headers?: ReadonlyMap<string, string>;
@@ -135,12 +135,16 @@ export function* fetchList<T>(client: ApiClient, path: string, query?: Query): F
 
 /** GETs a response body as unparsed text. */
 export function* fetchText(client: ApiClient, path: string, query?: Query): Fiber<string> {
-  const optionalQuery = query === undefined ? {} : { query };
-  return yield* readBodyText(yield* call(client, { method: 'GET', path, ...optionalQuery }));
+  return yield* readBodyText(yield* call(client, { method: 'GET', path, query }));
 }
 
 export function* postJson<T>(client: ApiClient, path: string, body: unknown, query: Query = {}): Fiber<T> {
-  return parseResponse(yield* readBodyText(yield* call(client, { method: 'POST', path, query, body })));
+  return yield* callJson<T>(client, { method: 'POST', path, query, body });
+}
+
+/** Sends a request and parses the JSON response. */
+export function* callJson<T>(client: ApiClient, request: ApiRequest): Fiber<T> {
+  return parseResponse(yield* readBodyText(yield* call(client, request)));
 }
 
 /** Sends a request and ignores the response body. */

@@ -1,6 +1,6 @@
 // The content of configs and secrets, from a file or standard input.
 
-import { CommandFailure, failureText } from './failure.ts';
+import { CommandFailure, withErrorPrefixSync } from './failure.ts';
 import type { DockerHost } from './process.ts';
 
 /**
@@ -9,11 +9,9 @@ import type { DockerHost } from './process.ts';
  */
 export function readContent(file: string, host: DockerHost): string {
   const from = file === '-' ? 'STDIN' : file;
-  try {
+  return withErrorPrefixSync(`error reading from ${from}`, () => {
     const content = file === '-' ? host.stdin() : host.readFile(file);
     if (content === '') throw new CommandFailure('data is empty');
     return content;
-  } catch (error) {
-    throw new CommandFailure(`error reading from ${from}: ${failureText(error)}`);
-  }
+  });
 }

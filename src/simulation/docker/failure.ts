@@ -42,3 +42,25 @@ export function* withErrorPrefix<R>(prefix: string, fiber: Fiber<R>): Fiber<R> {
     throw new CommandFailure(`${prefix}: ${failureText(error)}`);
   }
 }
+
+/** `withErrorPrefix` for an action that does not wait. */
+export function withErrorPrefixSync<R>(prefix: string, action: () => R): R {
+  try {
+    return action();
+  } catch (error) {
+    throw new CommandFailure(`${prefix}: ${failureText(error)}`);
+  }
+}
+
+/**
+ * Parses or executes a template, for commands that do not call its errors a "template parsing error".
+ * @throws CommandFailure with `prefix` directly before the template's own message
+ */
+export function withTemplateFailure<R>(action: () => R, prefix = '', exitCode = 1): R {
+  try {
+    return action();
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error;
+    throw new CommandFailure(prefix + error.message, exitCode);
+  }
+}

@@ -70,28 +70,17 @@ function commandBlocks(group: Command, abilities: DaemonFeatures): string[] {
   const width = Math.max(11, ...all.map(({ name }) => name.length)) + 1;
   const shown = all.filter((command) => isShown(command, abilities));
   const sorted = [...shown].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const block = (title: string, commands: readonly Command[]): string[] =>
-    commands.length === 0
-      ? []
-      : [`${title}:\n${commands.map(({ name, short }) => `  ${name.padEnd(width)}${short}`).join('\n')}`];
+  const block = (title: string, wanted: Command['section'], commands: readonly Command[]): string[] => {
+    const inSection = commands.filter(({ section }) => section === wanted);
+    const lines = inSection.map(({ name, short }) => `  ${name.padEnd(width)}${short}`);
+    return lines.length === 0 ? [] : [`${title}:\n${lines.join('\n')}`];
+  };
   return [
     // Common commands keep their definition order.
-    ...block(
-      'Common Commands',
-      shown.filter(({ section }) => section === 'common'),
-    ),
-    ...block(
-      'Management Commands',
-      sorted.filter(({ section }) => section === 'management'),
-    ),
-    ...block(
-      'Swarm Commands',
-      sorted.filter(({ section }) => section === 'swarm'),
-    ),
-    ...block(
-      'Commands',
-      sorted.filter(({ section }) => section === undefined),
-    ),
+    ...block('Common Commands', 'common', shown),
+    ...block('Management Commands', 'management', sorted),
+    ...block('Swarm Commands', 'swarm', sorted),
+    ...block('Commands', undefined, sorted),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { readTimestamp } from '../../engine/encoding/timestamp.ts';
 import { quote } from '../../model/encoding/quote.ts';
-import { CommandFailure, failureText } from '../failure.ts';
+import { withErrorPrefixSync } from '../failure.ts';
 import type { Flags } from './flags.ts';
 
 /**
@@ -12,9 +12,5 @@ import type { Flags } from './flags.ts';
 export function flagTimestamp(flags: Flags, name: string, now: number): string | undefined {
   const text = flags.text(name);
   if (text === '') return undefined;
-  try {
-    return readTimestamp(text, now);
-  } catch (error) {
-    throw new CommandFailure(`invalid value for ${quote(name)}: ${failureText(error)}`);
-  }
+  return withErrorPrefixSync(`invalid value for ${quote(name)}`, () => readTimestamp(text, now));
 }

@@ -5,7 +5,7 @@ import { decodeBase64, encodeBase64 } from '../../model/encoding/base64.ts';
 import { quote } from '../../model/encoding/quote.ts';
 import { exactly } from '../command-line/command.ts';
 import { readContent } from '../content.ts';
-import { CommandFailure, failureText } from '../failure.ts';
+import { CommandFailure, withErrorPrefixSync } from '../failure.ts';
 import { capitalise } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
 import { createFile, creationFlags, fileCommand, labelLines, type SwarmFile } from '../swarm/files.ts';
@@ -34,12 +34,10 @@ export const config = fileCommand({
 
 /** @throws CommandFailure */
 function readConfig(path: string, host: DockerHost): string {
-  try {
+  return withErrorPrefixSync(`Error reading content from ${quote(path)}`, () => {
     if (path === '') throw new CommandFailure('config file is required');
     return readContent(path, host);
-  } catch (error) {
-    throw new CommandFailure(`Error reading content from ${quote(path)}: ${failureText(error)}`);
-  }
+  });
 }
 
 function pretty({ ID, CreatedAt, UpdatedAt, Spec }: SwarmFile): string {

@@ -7,7 +7,7 @@ import { logFlags } from '../command-line/common-flags.ts';
 import { bool, string } from '../command-line/flag.ts';
 import { flagTimestamp } from '../command-line/timestamp.ts';
 import { objectPath } from '../object-path.ts';
-import { copyChunks, copyFrames, createChunkReader, streamOf } from '../service/log-frames.ts';
+import { copyChunks, copyFrames, withChunks } from '../service/log-frames.ts';
 
 export const containerLogs: Command = {
   name: 'logs',
@@ -46,12 +46,7 @@ function* run({ args: [reference = ''], flags, client, host }: Invocation): Fibe
     tail: flags.text('tail'),
   };
   const response = yield* call(client, { method: 'GET', path: `/containers/${Id}/logs`, query });
-  const stream = streamOf(response);
-  const nextPiece = createChunkReader(stream);
-  try {
-    yield* Config.Tty ? copyChunks(nextPiece, host) : copyFrames(nextPiece, host);
-  } finally {
-    stream.close();
-  }
+  const copy = Config.Tty ? copyChunks : copyFrames;
+  yield* withChunks(response, (nextPiece) => copy(nextPiece, host));
   return 0;
 }

@@ -1,6 +1,5 @@
 // docker stop, docker restart, docker container stop, docker container restart
 
-import type { Fiber } from '../../engine/fiber.ts';
 import { type Query, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { signalFlag } from '../command-line/common-flags.ts';
@@ -22,35 +21,27 @@ const flags: readonly Flag[] = [
   },
 ];
 
-export const containerStop: Command = {
-  name: 'stop',
-  usage: '[OPTIONS] CONTAINER [CONTAINER...]',
-  short: 'Stop one or more running containers',
-  aliasesHelp: 'docker container stop, docker stop',
-  arity: atLeast(1),
-  flags,
-  *run(invocation) {
-    const query = queryOf(invocation);
-    return yield* forEachConcurrently(invocation.args, invocation.host, (container) =>
-      sendAction(invocation, container, 'stop', query),
-    );
-  },
-};
+export const containerStop = stopCommand('stop', 'Stop one or more running containers', forEachConcurrently);
+export const containerRestart = stopCommand('restart', 'Restart one or more containers', forEach);
 
-export const containerRestart: Command = {
-  name: 'restart',
-  usage: '[OPTIONS] CONTAINER [CONTAINER...]',
-  short: 'Restart one or more containers',
-  aliasesHelp: 'docker container restart, docker restart',
-  arity: atLeast(1),
-  flags,
-  *run(invocation) {
-    const query = queryOf(invocation);
-    return yield* forEach(invocation.args, invocation.host, (container) =>
-      sendAction(invocation, container, 'restart', query),
-    );
-  },
-};
+/** @param runAll goes through the containers, concurrently or in turn */
+function stopCommand(name: 'stop' | 'restart', short: string, runAll: typeof forEach): Command {
+  return {
+    name,
+    usage: '[OPTIONS] CONTAINER [CONTAINER...]',
+    short,
+    aliasesHelp: `docker container ${name}, docker ${name}`,
+    arity: atLeast(1),
+    flags,
+    *run(invocation) {
+      const { args, client, host } = invocation;
+      const query = queryOf(invocation);
+      return yield* runAll(args, host, (container) =>
+        send(client, { method: 'POST', path: `${objectPath('container', container)}/${name}`, query }),
+      );
+    },
+  };
+}
 
 /** @throws CommandFailure if both `--timeout` and `--time` are given */
 function queryOf({ flags }: Invocation): Query {
@@ -63,13 +54,4 @@ function queryOf({ flags }: Invocation): Query {
     signal: flags.text('signal') || undefined,
     t: name === undefined ? undefined : String(flags.number(name)),
   };
-}
-
-function* sendAction(
-  { client }: Invocation,
-  container: string,
-  action: 'stop' | 'restart',
-  query: Query,
-): Fiber<void> {
-  yield* send(client, { method: 'POST', path: `${objectPath('container', container)}/${action}`, query });
 }

@@ -5,13 +5,12 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import { execute } from '../../model/template/evaluate.ts';
-import { TemplateError } from '../../model/template/parse.ts';
 import { type GoValue, slice } from '../../model/template/value.ts';
 import { fetchJson } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { listFormatFlag } from '../command-line/common-flags.ts';
 import { bool } from '../command-line/flag.ts';
-import { CommandFailure } from '../failure.ts';
+import { withTemplateFailure } from '../failure.ts';
 import { decimalSize, preciseSize } from '../output/format.ts';
 import { parseFormat } from '../output/inspect.ts';
 import { type Listing, printRows, rowOf } from '../output/listing.ts';
@@ -227,10 +226,6 @@ function renderTemplate({ Images, Containers, Volumes }: DiskUsage, format: stri
       list('BuildCache', buildListing.type, [], (none: never) => rowOf(buildListing, none)),
     ],
   };
-  try {
-    return execute(template, { kind: 'pointer', type: '*formatter.diskUsageContext', to: all });
-  } catch (error) {
-    if (error instanceof TemplateError) throw new CommandFailure(error.message);
-    throw error;
-  }
+  const report: GoValue = { kind: 'pointer', type: '*formatter.diskUsageContext', to: all };
+  return withTemplateFailure(() => execute(template, report));
 }

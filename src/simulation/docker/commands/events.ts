@@ -8,13 +8,13 @@ import { formatInstantPadded } from '../../engine/encoding/time.ts';
 import { readTimestamp } from '../../engine/encoding/timestamp.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { execute } from '../../model/template/evaluate.ts';
-import { parseTemplate, type Template, TemplateError } from '../../model/template/parse.ts';
+import { parseTemplate, type Template } from '../../model/template/parse.ts';
 import { call, parseResponse } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { eventFormatFlag, filterFlag } from '../command-line/common-flags.ts';
 import { encodeFilters, readFilters } from '../command-line/filters.ts';
 import { string } from '../command-line/flag.ts';
-import { CommandFailure } from '../failure.ts';
+import { withTemplateFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
 import { entriesOf } from '../maps.ts';
 import { badTemplateExitCode } from '../output/inspect.ts';
@@ -58,23 +58,16 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
  */
 function readTemplate(format: string, apiVersion: string): Template | undefined {
   if (format === '') return undefined;
-  try {
+  const check = (): Template => {
     const template = parseTemplate(format === 'json' ? '{{json .}}' : format, dockerFunctions);
     execute(template, typed(pointer(typeAsOf(event, apiVersion)), {}));
     return template;
-  } catch (error) {
-    if (!(error instanceof TemplateError)) throw error;
-    throw new CommandFailure(`Error parsing format: ${error.message}`, badTemplateExitCode);
-  }
+  };
+  return withTemplateFailure(check, 'Error parsing format: ', badTemplateExitCode);
 }
 
 function show(template: Template, line: string): string {
-  try {
-    return execute(template, typed(pointer(event), parseResponse(line)));
-  } catch (error) {
-    if (error instanceof TemplateError) throw new CommandFailure(error.message);
-    throw error;
-  }
+  return withTemplateFailure(() => execute(template, typed(pointer(event), parseResponse(line))));
 }
 
 /** `2026-11-23T08:57:22.525000000Z service create <id> (name=web)` */

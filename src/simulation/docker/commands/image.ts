@@ -4,12 +4,12 @@ import { imageDetails } from '../../engine/api/image.ts';
 import type { ImageDeleteResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { canonicalImage, type ImageReference, parseImage, withDefaultTag } from '../../model/images/image.ts';
-import { call, fetchText, parseResponse, readBodyText, send } from '../client.ts';
+import { callJson, fetchText, parseResponse, send } from '../client.ts';
 import { atLeast, type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { bool, string, strings } from '../command-line/flag.ts';
 import { platformParameter } from '../command-line/platform.ts';
-import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
+import { CommandFailure, failureText, NotFoundError, withErrorPrefixSync } from '../failure.ts';
 import { inspectAll } from '../output/inspect.ts';
 import { pruneCommand, pruneFlags, pruneImages } from '../prune.ts';
 import { typed } from '../template/typed.ts';
@@ -53,8 +53,8 @@ function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
   let fatal = !force;
   for (const image of args) {
     try {
-      const response = yield* call(client, { method: 'DELETE', path: `/images/${image}`, query });
-      const records = parseResponse<readonly ImageDeleteResponse[]>(yield* readBodyText(response));
+      const request = { method: 'DELETE', path: `/images/${image}`, query } as const;
+      const records = yield* callJson<readonly ImageDeleteResponse[]>(client, request);
       for (const { Deleted, Untagged } of records) {
         host.out(Deleted ? `Deleted: ${Deleted}\n` : `Untagged: ${Untagged}\n`);
       }
@@ -92,12 +92,8 @@ const imageTag: Command = {
 
 /** @throws CommandFailure */
 function readReference(text: string): ImageReference {
-  try {
-    return parseImage(text);
-  } catch (error) {
-    const what = `Error parsing reference: ${JSON.stringify(text)} is not a valid repository/tag`;
-    throw new CommandFailure(`${what}: ${failureText(error)}`);
-  }
+  const what = `Error parsing reference: ${JSON.stringify(text)} is not a valid repository/tag`;
+  return withErrorPrefixSync(what, () => parseImage(text));
 }
 
 const imageInspect: Command = {

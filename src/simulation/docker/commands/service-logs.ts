@@ -9,13 +9,7 @@ import { bool } from '../command-line/flag.ts';
 import { flagTimestamp } from '../command-line/timestamp.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
 import { findService } from '../service/find.ts';
-import {
-  type ChunkReader,
-  copyChunks,
-  createChunkReader,
-  readFrames,
-  streamOf,
-} from '../service/log-frames.ts';
+import { type ChunkReader, copyChunks, readFrames, withChunks } from '../service/log-frames.ts';
 import { createLineFormatter } from '../service/log-lines.ts';
 
 export const serviceLogs: Command = {
@@ -47,14 +41,9 @@ function* run(invocation: Invocation): Fiber<number> {
   const { path, isTerminal, slotDigits } = yield* findSource(client, args[0] ?? '');
   if (isTerminal && !flags.on('raw')) throw new CommandFailure('tty service logs only supported with --raw');
   const response = yield* call(client, { method: 'GET', path: `${path}/logs`, query: logQuery(invocation) });
-  const stream = streamOf(response);
-  const nextPiece = createChunkReader(stream);
-  try {
-    if (isTerminal) yield* copyChunks(nextPiece, host);
-    else yield* printLines(nextPiece, slotDigits, invocation);
-  } finally {
-    stream.close();
-  }
+  yield* withChunks(response, (nextPiece) =>
+    isTerminal ? copyChunks(nextPiece, host) : printLines(nextPiece, slotDigits, invocation),
+  );
   return 0;
 }
 

@@ -25,14 +25,8 @@ function* run(invocation: Invocation): Fiber<number> {
   const { client } = invocation;
   const [ref = ''] = invocation.args;
   const service = yield* findService(client, ref);
-  const { ID: id, Version, Spec } = service;
   // The API requires a spec, but the engine ignores it and restores the previous one.
   const options = { auth: undefined, queryRegistry: false, rollback: 'previous' };
-  const warnings = yield* updateService(
-    client,
-    { id, version: Version.Index ?? 0 },
-    normalizeSpec(Spec),
-    options,
-  );
+  const warnings = yield* updateService(client, service, normalizeSpec(service.Spec), options);
   return yield* finishServiceChange(invocation, ref, warnings);
 }

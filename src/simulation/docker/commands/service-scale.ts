@@ -61,8 +61,7 @@ function* scale(client: ApiClient, ref: string, count: string, host: DockerHost)
   const replicas = readReplicas(count);
   const service = yield* findService(client, ref);
   const spec = normalizeSpec({ ...service.Spec, Mode: withReplicas(service.Spec.Mode, replicas) });
-  const target = { id: service.ID, version: service.Version.Index ?? 0 };
-  const warnings = yield* updateService(client, target, spec, { auth: undefined, queryRegistry: false });
+  const warnings = yield* updateService(client, service, spec, { auth: undefined, queryRegistry: false });
   for (const warning of warnings) host.err(`${warning}\n`);
   host.out(`${ref} scaled to ${replicas}\n`);
 }

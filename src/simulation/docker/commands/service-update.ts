@@ -120,19 +120,14 @@ function* run(invocation: Invocation): Fiber<number> {
   }
   const spec = yield* updateSpec(invocation, normalizeSpec(service.Spec));
   const auth = authOf(spec, invocation);
-  const warnings = yield* updateService(
-    client,
-    { id: service.ID, version: service.Version.Index ?? 0 },
-    spec,
-    {
-      auth,
-      queryRegistry:
-        flags.changed('image') &&
-        !flags.on('no-resolve-image') &&
-        !hasChange(client.release.version, 'unpinnedUpdate'),
-      ...(auth === undefined && { authFrom: 'spec' }),
-      ...(isRollback && { rollback: 'previous' }),
-    },
-  );
+  const warnings = yield* updateService(client, service, spec, {
+    auth,
+    queryRegistry:
+      flags.changed('image') &&
+      !flags.on('no-resolve-image') &&
+      !hasChange(client.release.version, 'unpinnedUpdate'),
+    ...(auth === undefined && { authFrom: 'spec' }),
+    ...(isRollback && { rollback: 'previous' }),
+  });
   return yield* finishServiceChange(invocation, ref, warnings);
 }

@@ -30,7 +30,13 @@ import { checkStackName, composeFileFlag, createWarningLogger, orchestratorFlag 
 import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
 import { strayCharacterIn } from '../compose/yaml/stray-characters.ts';
-import { CommandFailure, failureText, NotFoundError, withErrorPrefix } from '../failure.ts';
+import {
+  CommandFailure,
+  failureText,
+  NotFoundError,
+  withErrorPrefix,
+  withErrorPrefixSync,
+} from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { compareText } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
@@ -178,12 +184,10 @@ function loadStack(names: readonly string[], host: DockerHost): LoadedStack {
 }
 
 function checkImage(key: string, image: string): void {
-  try {
+  withErrorPrefixSync(`invalid image reference for service ${key}`, () => {
     if (image === '') throw new CommandFailure('no image specified');
     parseImage(image);
-  } catch (error) {
-    throw new CommandFailure(`invalid image reference for service ${key}: ${failureText(error)}`);
-  }
+  });
 }
 
 function* checkManager(client: ApiClient): Fiber<void> {
@@ -379,8 +383,7 @@ function* deployService(
     },
   };
   const query = resolve === 'always' || (resolve === 'changed' && !same);
-  const target = { id: service.ID, version: service.Version.Index ?? 0 };
-  const updated = updateService(client, target, sent, { auth, queryRegistry: query });
+  const updated = updateService(client, service, sent, { auth, queryRegistry: query });
   const warnings = yield* withErrorPrefix(`failed to update service ${name}`, updated);
   for (const warning of warnings) host.err(`${warning}\n`);
   return service.ID;

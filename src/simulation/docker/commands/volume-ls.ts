@@ -27,27 +27,19 @@ export const volumeListing: Listing<Volume> = {
       'SIZE',
       ({ UsageData: usage }) => (usage === undefined ? none : decimalSize(Number(usage.Size))),
     ],
-    [
-      'Group',
-      'GROUP',
-      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : (cluster.Spec.Group ?? '')),
-    ],
-    [
-      'Availability',
-      'AVAILABILITY',
-      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : (cluster.Spec.Availability ?? '')),
-    ],
-    [
-      'Status',
-      'STATUS',
-      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : statusText(cluster)),
-    ],
+    ['Group', 'GROUP', clusterCell(({ Spec }) => Spec.Group ?? '')],
+    ['Availability', 'AVAILABILITY', clusterCell(({ Spec }) => Spec.Availability ?? '')],
+    ['Status', 'STATUS', clusterCell(statusText)],
   ],
   lookups: [['Label', ({ Labels }, key) => labelOf(Labels, key)]],
   table: '{{.Driver}}\t{{.Name}}',
   quiet: '{{.Name}}',
   raw: 'name: {{.Name}}\ndriver: {{.Driver}}\n',
 };
+
+function clusterCell(show: (cluster: ClusterVolume) => string): (volume: Volume) => string {
+  return ({ ClusterVolume: cluster }) => (cluster === undefined ? none : show(cluster));
+}
 
 const clusterTable = 'table {{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{.Status}}';
 

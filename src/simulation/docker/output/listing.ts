@@ -13,7 +13,7 @@ import {
   string,
 } from '../../model/template/value.ts';
 import type { Flags } from '../command-line/flags.ts';
-import { CommandFailure } from '../failure.ts';
+import { withTemplateFailure } from '../failure.ts';
 import { entriesOf } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { dockerFunctions, headerFunctions } from '../template/functions.ts';
@@ -81,21 +81,11 @@ export function printRows<Row>(listing: Listing<Row>, format: Format, rows: read
  * @throws CommandFailure
  */
 export function validateFormat<Row>(listing: Listing<Row>, format: string, row: Row): void {
-  const wrapError = (what: string, error: unknown): unknown =>
-    error instanceof TemplateError
-      ? new CommandFailure(`failed to ${what} template: ${error.message}`)
-      : error;
-  let template: Template;
-  try {
-    template = parseTemplate(format, dockerFunctions);
-  } catch (error) {
-    throw wrapError('parse', error);
-  }
-  try {
-    execute(template, rowOf(listing, row));
-  } catch (error) {
-    throw wrapError('execute', error);
-  }
+  const template = withTemplateFailure(
+    () => parseTemplate(format, dockerFunctions),
+    'failed to parse template: ',
+  );
+  withTemplateFailure(() => execute(template, rowOf(listing, row)), 'failed to execute template: ');
 }
 
 /** The header of a label column: `com.example.some-key` becomes `some key`. */

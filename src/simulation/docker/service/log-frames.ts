@@ -2,7 +2,7 @@
 
 import { concat } from '../../engine/encoding/frames.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import type { Response, Stream } from '../../engine/http.ts';
+import type { Response } from '../../engine/http.ts';
 import { textOfBytes } from '../../model/encoding/bytes.ts';
 import { readChunk } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
@@ -18,10 +18,6 @@ export type ChunkReader = () => Fiber<Uint8Array | undefined>;
 
 const headerLength = 8;
 const systemError = 3;
-
-export function createChunkReader(stream: Stream): ChunkReader {
-  return () => readChunk(stream);
-}
 
 /**
  * Creates a frame reader. An incomplete last frame is dropped. The reader throws CommandFailure for an error
@@ -60,12 +56,19 @@ export function* copyFrames(nextPiece: ChunkReader, host: DockerHost): Fiber<voi
 }
 
 /**
- * The body stream of a response.
+ * Passes the chunks of a response body to `consume`, and then closes the body.
  * @throws CommandFailure if the body is not streamed
  */
-export function streamOf({ body }: Response): Stream {
+export function* withChunks(
+  { body }: Response,
+  consume: (nextPiece: ChunkReader) => Fiber<void>,
+): Fiber<void> {
   if (typeof body === 'string') throw new CommandFailure('unexpected EOF');
-  return body;
+  try {
+    yield* consume(() => readChunk(body));
+  } finally {
+    body.close();
+  }
 }
 
 /** Infinity until the header is complete. */

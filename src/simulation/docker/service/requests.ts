@@ -4,22 +4,15 @@
 import type {
   Distribution,
   Platform,
+  Service,
   ServiceCreateResponse,
   ServiceSpec,
   ServiceUpdateResponse,
 } from '../../engine/api.ts';
-import type { Fiber } from '../../engine/fiber.ts';
-import type { Integer } from '../../model/encoding/integer.ts';
+import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
-import {
-  type ApiClient,
-  call,
-  fetchDaemonFeatures,
-  parseResponse,
-  type Query,
-  readBodyText,
-} from '../client.ts';
+import { type ApiClient, callJson, fetchDaemonFeatures, type Query } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
 import { normalizeSpec } from './normalize-spec.ts';
 
@@ -44,18 +37,17 @@ export function* createService(
   options: SendOptions,
 ): Fiber<CreateServiceResult> {
   const { sent, warning } = yield* resolveImage(client, spec, options);
-  const text = yield* post(client, '/services/create', {}, sent, options);
-  const { ID, Warnings } = parseResponse<ServiceCreateResponse>(text);
+  const { ID, Warnings } = yield* post<ServiceCreateResponse>(client, '/services/create', {}, sent, options);
   return { id: ID, warnings: [...(Warnings ?? []), ...warning] };
 }
 
 /**
- * Updates a service, given its full ID and the version that was read.
+ * Updates a service at the version that was read.
  * @returns the warnings
  */
 export function* updateService(
   client: ApiClient,
-  { id, version }: { readonly id: string; readonly version: Integer },
+  { ID, Version }: Service,
   spec: ServiceSpec,
   options: SendOptions & { readonly authFrom?: string; readonly rollback?: string },
 ): Fiber<readonly string[]> {
@@ -63,22 +55,21 @@ export function* updateService(
   const query = {
     registryAuthFrom: options.authFrom,
     rollback: options.rollback,
-    version: String(version),
+    version: String(Version.Index ?? 0),
   };
-  const text = yield* post(client, `/services/${id}/update`, query, sent, options);
-  const { Warnings } = parseResponse<ServiceUpdateResponse>(text);
+  const path = `/services/${ID}/update`;
+  const { Warnings } = yield* post<ServiceUpdateResponse>(client, path, query, sent, options);
   return [...(Warnings ?? []), ...warning];
 }
 
-function* post(
+function post<T>(
   client: ApiClient,
   path: string,
   query: Query,
   spec: ServiceSpec,
   { auth }: SendOptions,
-): Fiber<string> {
-  const request = { method: 'POST', path, query, body: spec, headers: authHeaders(auth) } as const;
-  return yield* readBodyText(yield* call(client, request));
+): Fiber<T> {
+  return callJson(client, { method: 'POST', path, query, body: spec, headers: authHeaders(auth) });
 }
 
 function* resolveImage(
@@ -106,14 +97,8 @@ function* inspectDistribution(
   auth: string | undefined,
 ): Fiber<Distribution | undefined> {
   if (image === '') return undefined;
-  try {
-    const path = `/distribution/${image}/json`;
-    const response = yield* call(client, { method: 'GET', path, headers: authHeaders(auth) });
-    return parseResponse<Distribution>(yield* readBodyText(response));
-  } catch (error) {
-    if (error instanceof CommandFailure) return undefined;
-    throw error;
-  }
+  const request = { method: 'GET', path: `/distribution/${image}/json`, headers: authHeaders(auth) } as const;
+  return yield* attemptFiber(CommandFailure, callJson<Distribution>(client, request));
 }
 
 function withImage(

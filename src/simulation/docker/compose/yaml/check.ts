@@ -14,8 +14,7 @@ export function checkYaml(text: string): readonly number[] {
   let directives = false;
   for (; scanner.peek().kind === 'directive'; directives = true) scanner.take();
   if (scanner.peek().kind === 'stream end') return [];
-  if (scanner.peek().kind === 'document start') {
-    scanner.take();
+  if (scanner.accept('document start')) {
     checkOptionalNode(state, ['directive', 'document start', 'document end', 'stream end'], true);
   } else if (directives) {
     throw parserError('did not find expected <document start>', scanner.peek(), scanner.peek());
@@ -89,18 +88,15 @@ function checkOptionalNode(
 function checkBlockSequence(state: ParserState): void {
   const { scanner } = state;
   const start = scanner.take();
-  while (scanner.peek().kind === 'block entry') {
-    scanner.take();
+  while (scanner.accept('block entry')) {
     checkOptionalNode(state, ['block entry', 'block end'], true);
   }
-  const end = scanner.peek();
-  if (end.kind !== 'block end') throw parserError("did not find expected '-' indicator", start, end);
-  scanner.take();
+  if (!scanner.accept('block end'))
+    throw parserError("did not find expected '-' indicator", start, scanner.peek());
 }
 
 function checkIndentless(state: ParserState): void {
-  while (state.scanner.peek().kind === 'block entry') {
-    state.scanner.take();
+  while (state.scanner.accept('block entry')) {
     checkOptionalNode(state, ['block entry', 'key', 'value', 'block end'], true);
   }
 }
@@ -108,13 +104,10 @@ function checkIndentless(state: ParserState): void {
 function checkBlockMapping(state: ParserState): void {
   const { scanner } = state;
   const start = scanner.take();
-  while (scanner.peek().kind === 'key') {
-    scanner.take();
+  while (scanner.accept('key')) {
     checkPair(state, ['key', 'value', 'block end'], ['key', 'value', 'block end'], true);
   }
-  const end = scanner.peek();
-  if (end.kind !== 'block end') throw parserError('did not find expected key', start, end);
-  scanner.take();
+  if (!scanner.accept('block end')) throw parserError('did not find expected key', start, scanner.peek());
 }
 
 /**
@@ -129,8 +122,7 @@ function checkPair(
   inBlock: boolean,
 ): void {
   checkOptionalNode(state, noKey, inBlock, inBlock);
-  if (state.scanner.peek().kind !== 'value') return;
-  state.scanner.take();
+  if (!state.scanner.accept('value')) return;
   checkOptionalNode(state, noValue, inBlock, inBlock);
 }
 
@@ -139,15 +131,10 @@ function checkFlow(state: ParserState, end: TokenKind, closing: string): void {
   const { scanner } = state;
   const start = scanner.take();
   for (let first = true; scanner.peek().kind !== end; first = false) {
-    if (!first) {
-      const comma = scanner.peek();
-      if (comma.kind !== 'flow entry') {
-        throw parserError(`did not find expected ',' or '${closing}'`, start, comma);
-      }
-      scanner.take();
+    if (!first && !scanner.accept('flow entry')) {
+      throw parserError(`did not find expected ',' or '${closing}'`, start, scanner.peek());
     }
-    if (scanner.peek().kind === 'key') {
-      scanner.take();
+    if (scanner.accept('key')) {
       checkPair(state, ['value', 'flow entry', end], ['flow entry', end], false);
     } else checkOptionalNode(state, [end], false);
   }

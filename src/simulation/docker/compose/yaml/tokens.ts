@@ -92,6 +92,13 @@ export class Scanner {
     return token;
   }
 
+  /** Consumes the next token if it is of this kind, and returns whether it was. */
+  accept(kind: TokenKind): boolean {
+    if (this.peek().kind !== kind) return false;
+    this.take();
+    return true;
+  }
+
   /** Whether a key token may still be inserted before the first queued token. */
   #mayBecomeKey(): boolean {
     return this.#keys.some((key, level) => key?.token === this.#taken && this.#isValid(level));
@@ -188,6 +195,13 @@ export class Scanner {
     this.#insert({ kind, line }, before);
   }
 
+  /** Outside flow collections, an indicator needs a block collection at the cursor's column. */
+  #openBlock(kind: TokenKind, what: string): void {
+    if (this.#level > 0) return;
+    if (!this.#keyAllowed) throw this.#cursor.error(`${what} are not allowed in this context`);
+    this.#roll(this.#cursor.column, kind, this.#cursor.line);
+  }
+
   #insert(token: Token, before?: number): void {
     this.#queue.splice(before === undefined ? this.#queue.length : before - this.#taken, 0, token);
   }
@@ -278,12 +292,7 @@ export class Scanner {
   }
 
   #fetchBlockEntry(): void {
-    if (this.#level === 0) {
-      if (!this.#keyAllowed) {
-        throw this.#cursor.error('block sequence entries are not allowed in this context');
-      }
-      this.#roll(this.#cursor.column, 'block sequence start', this.#cursor.line);
-    }
+    this.#openBlock('block sequence start', 'block sequence entries');
     this.#dropKey(this.#level);
     this.#keyAllowed = true;
     this.#push('block entry');
@@ -291,10 +300,7 @@ export class Scanner {
   }
 
   #fetchKey(): void {
-    if (this.#level === 0) {
-      if (!this.#keyAllowed) throw this.#cursor.error('mapping keys are not allowed in this context');
-      this.#roll(this.#cursor.column, 'block mapping start', this.#cursor.line);
-    }
+    this.#openBlock('block mapping start', 'mapping keys');
     this.#dropKey(this.#level);
     this.#keyAllowed = this.#level === 0;
     this.#push('key');
@@ -309,10 +315,7 @@ export class Scanner {
       this.#keys[this.#level] = undefined;
       this.#keyAllowed = false;
     } else {
-      if (this.#level === 0) {
-        if (!this.#keyAllowed) throw this.#cursor.error('mapping values are not allowed in this context');
-        this.#roll(this.#cursor.column, 'block mapping start', this.#cursor.line);
-      }
+      this.#openBlock('block mapping start', 'mapping values');
       this.#keyAllowed = this.#level === 0;
     }
     this.#push('value');
