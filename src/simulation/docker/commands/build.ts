@@ -6,6 +6,7 @@ import { parseImage } from '../../model/images/image.ts';
 import { readBuildContext } from '../build-context.ts';
 import { call, parseResponse } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { platformFlag } from '../command-line/common-flags.ts';
 import { asProgress, delegate } from '../command-line/delegate.ts';
 import { bool, type Flag, int, labels, list, string, strings, text } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
@@ -94,12 +95,7 @@ export const imageBuild: Command = {
     },
     { name: 'iidfile', kind: string, usage: 'Write the image ID to the file' },
     { name: 'label', kind: labels, usage: 'Set metadata for an image' },
-    {
-      name: 'platform',
-      kind: string,
-      usage: 'Set platform if server is multi-platform capable',
-      version: '1.38',
-    },
+    { ...platformFlag, version: '1.38' },
     { name: 'pull', kind: bool, usage: 'Always attempt to pull a newer version of the image' },
     {
       name: 'quiet',

@@ -1,7 +1,7 @@
 // docker cp, docker container cp
 
 import { folderModeBit, type PathStat, pathStatHeader } from '../../engine/api/container.ts';
-import type { Fiber } from '../../engine/fiber.ts';
+import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { decodeBase64 } from '../../model/encoding/base64.ts';
 import { absolute } from '../../text/path.ts';
 import { packTar, type TarMember, unpackTar } from '../../text/tar-format.ts';
@@ -163,18 +163,11 @@ function* copyIn(invocation: Invocation, given: string, destination: Place): Fib
 
 /** Undefined after any error of the daemon, as in docker. */
 function* kindIn(client: ApiClient, place: Place): Fiber<Kind | undefined> {
-  try {
-    const { headers } = yield* call(client, {
-      method: 'HEAD',
-      path: archivePath(place),
-      query: { path: place.path },
-    });
-    const { mode } = parseResponse<PathStat>(decodeBase64(headers.get(pathStatHeader) ?? ''));
-    return mode >= folderModeBit ? 'folder' : 'file';
-  } catch (error) {
-    if (error instanceof DaemonError) return undefined;
-    throw error;
-  }
+  const request = { method: 'HEAD', path: archivePath(place), query: { path: place.path } } as const;
+  const response = yield* attemptFiber(DaemonError, call(client, request));
+  if (response === undefined) return undefined;
+  const { mode } = parseResponse<PathStat>(decodeBase64(response.headers.get(pathStatHeader) ?? ''));
+  return mode >= folderModeBit ? 'folder' : 'file';
 }
 
 function report({ flags, host }: Invocation, size: number, destination: string): void {

@@ -8,6 +8,7 @@ import { between, type Command, type Invocation } from '../command-line/command.
 import { CommandFailure } from '../failure.ts';
 import { objectPath } from '../object-path.ts';
 import { compareNatural } from '../output/format.ts';
+import { readDigits } from '../service/numbers.ts';
 
 export const containerPort: Command = {
   name: 'port',
@@ -44,11 +45,10 @@ function* run({ args: [container = '', port = ''], client, host }: Invocation): 
  */
 function readPort(text: string): string {
   const [number = '', ...rest] = text.split('/');
-  const isNumber = /^[0-9]+$/.test(number);
-  if (!isNumber || BigInt(number) >= 2n ** 16n) {
-    const reason = isNumber ? 'value out of range' : 'invalid syntax';
+  const value = readDigits(number, 10, 2 ** 16);
+  if (typeof value === 'string') {
     throw new CommandFailure(
-      `Error: invalid port (${number}): strconv.ParseUint: parsing ${quote(number)}: ${reason}`,
+      `Error: invalid port (${number}): strconv.ParseUint: parsing ${quote(number)}: ${value}`,
     );
   }
   return `${number}/${rest.join('/') || 'tcp'}`;

@@ -1,6 +1,6 @@
 // docker system df
 
-import type { ContainerSummary, DiskUsage, ImageSummary, Volume } from '../../engine/api.ts';
+import type { DiskUsage, ImageSummary, Volume } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { repositoryOf } from '../../model/images/image-behaviour.ts';
@@ -15,7 +15,7 @@ import { decimalSize, preciseSize } from '../output/format.ts';
 import { parseFormat } from '../output/inspect.ts';
 import { type Listing, printRows, rowOf } from '../output/listing.ts';
 import { type ImageRow, imageListing } from './images.ts';
-import { type ContainerRow, containerListing } from './ps.ts';
+import { type ContainerRow, containerListing, type SizedContainer } from './ps.ts';
 import { volumeListing } from './volume-ls.ts';
 
 export const systemDf: Command = {
@@ -109,10 +109,6 @@ function rowsOf({ LayersSize = 0, Images, Containers, Volumes }: DiskUsage): rea
 }
 
 type VolumeUsage = NonNullable<Volume['UsageData']>;
-
-interface SizedContainer extends ContainerSummary {
-  readonly SizeRw?: number;
-}
 
 function sum<T>(list: readonly T[], size: (item: T) => number): number {
   return list.reduce((total, item) => total + size(item), 0);

@@ -4,6 +4,7 @@ import type { Info, Nanoseconds, SwarmInfo } from '../../engine/api.ts';
 import { encodeJson } from '../../engine/encoding/json.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
+import { attempt } from '../../model/failure.ts';
 import { execute } from '../../model/template/evaluate.ts';
 import { parseTemplate, TemplateError } from '../../model/template/parse.ts';
 import type { GoValue } from '../../model/template/value.ts';
@@ -81,13 +82,8 @@ function* fetchInfo(
 /** A template that uses only client fields is rendered without contacting the engine. */
 function needsEngine(format: string, ClientInfo: object): boolean {
   if (!/\.[a-zA-Z]/.test(format)) return true;
-  try {
-    execute(parseTemplate(format, dockerFunctions), typed(clientOnlyInfo, { ClientInfo }));
-    return false;
-  } catch (error) {
-    if (error instanceof TemplateError) return true;
-    throw error;
-  }
+  const render = () => execute(parseTemplate(format, dockerFunctions), typed(clientOnlyInfo, { ClientInfo }));
+  return attempt(TemplateError, render) === undefined;
 }
 
 function show(format: string, value: GoValue, host: DockerHost): void {

@@ -3,9 +3,9 @@
 import type { Network } from '../../engine/api.ts';
 import { fetchList } from '../client.ts';
 import { type Command, noArguments } from '../command-line/command.ts';
-import { listFormatFlag } from '../command-line/common-flags.ts';
+import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
 import { encodeFilters, readFilters } from '../command-line/filters.ts';
-import { bool, filter } from '../command-line/flag.ts';
+import { bool } from '../command-line/flag.ts';
 import { compareNatural, shortId } from '../output/format.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../output/listing.ts';
 import { printTime } from '../template/time.ts';
@@ -46,12 +46,7 @@ export const networkLs: Command = {
   aliasesHelp: 'docker network ls, docker network list',
   arity: noArguments,
   flags: [
-    {
-      name: 'filter',
-      shorthand: 'f',
-      kind: filter,
-      usage: 'Provide filter values (e.g. "driver=bridge")',
-    },
+    { ...filterFlag, usage: 'Provide filter values (e.g. "driver=bridge")' },
     listFormatFlag,
     { name: 'no-trunc', kind: bool, usage: 'Do not truncate the output' },
     { name: 'quiet', shorthand: 'q', kind: bool, usage: 'Only display network IDs' },

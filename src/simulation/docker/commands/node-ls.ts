@@ -8,6 +8,7 @@ import { filterFlag, listFormatFlag, quietIdsFlag } from '../command-line/common
 import { encodeFilters, readFilters } from '../command-line/filters.ts';
 import { capitalise, compareNatural } from '../output/format.ts';
 import { type Listing, listFormat, printRows } from '../output/listing.ts';
+import { matchesTlsInfo } from './swarm-ca.ts';
 
 export const nodeLs: Command = {
   name: 'ls',
@@ -75,11 +76,7 @@ function tlsStatus({ node, info }: Row): string {
   const cluster = info?.Swarm.Cluster?.TLSInfo ?? {};
   const nodeTls = node.Description.TLSInfo;
   if (isEmpty(cluster) || isEmpty(nodeTls)) return 'Unknown';
-  const same =
-    cluster.TrustRoot === nodeTls.TrustRoot &&
-    cluster.CertIssuerSubject === nodeTls.CertIssuerSubject &&
-    cluster.CertIssuerPublicKey === nodeTls.CertIssuerPublicKey;
-  return same ? 'Ready' : 'Needs Rotation';
+  return matchesTlsInfo(nodeTls, cluster) ? 'Ready' : 'Needs Rotation';
 }
 
 function isEmpty({ TrustRoot, CertIssuerSubject, CertIssuerPublicKey }: TlsInfo): boolean {

@@ -67,13 +67,13 @@ export const containerLs: Command = {
 export const ps: Command = { ...containerLs, name: 'ps', aliases: [], section: 'common' };
 
 export interface ContainerRow {
-  readonly container: Container;
+  readonly container: SizedContainer;
   readonly noTrunc: boolean;
   readonly now: number;
 }
 
 /** The engine includes sizes only on request. */
-interface Container extends ContainerSummary {
+export interface SizedContainer extends ContainerSummary {
   readonly SizeRw?: number;
   readonly SizeRootFs?: number;
 }
@@ -138,7 +138,7 @@ function listingOf({ version }: Release): Listing<ContainerRow> {
 function* run({ flags, client, host }: Invocation): Fiber<number> {
   const last = flags.on('latest') && flags.number('last') === -1 ? 1 : flags.number('last');
   const format = readFormat(flags, host);
-  const containers = yield* fetchList<Container>(client, '/containers/json', {
+  const containers = yield* fetchList<SizedContainer>(client, '/containers/json', {
     all: flags.on('all') ? '1' : undefined,
     filters: encodeFilters(readFilters(flags.list('filter'))),
     limit: last > 0 ? String(last) : undefined,
@@ -175,7 +175,7 @@ function readFormat(flags: Flags, host: DockerHost): Format {
   return { text: given === 'raw' ? 'raw' : 'table', quiet: true };
 }
 
-const emptyContainer: Container = {
+const emptyContainer: SizedContainer = {
   Id: '',
   Names: [],
   Image: '',
@@ -208,7 +208,7 @@ function command({ container, noTrunc }: ContainerRow): string {
   return quote(noTrunc ? container.Command : ellipsis(container.Command, 20));
 }
 
-function sizeText({ SizeRw: own = 0, SizeRootFs: all = 0 }: Container): string {
+function sizeText({ SizeRw: own = 0, SizeRootFs: all = 0 }: SizedContainer): string {
   return all > 0 ? `${decimalSize(own)} (virtual ${decimalSize(all)})` : decimalSize(own);
 }
 

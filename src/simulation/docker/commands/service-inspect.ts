@@ -8,7 +8,7 @@ import { atLeast, type Command, type Invocation } from '../command-line/command.
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { bool } from '../command-line/flag.ts';
 import { CommandFailure, DaemonError, NotFoundError } from '../failure.ts';
-import { inspectAll } from '../output/inspect.ts';
+import { inspectAll, prettyAll } from '../output/inspect.ts';
 import { servicePath } from '../service/find.ts';
 import { prettyService } from '../service/pretty.ts';
 import { typed } from '../template/typed.ts';
@@ -41,18 +41,15 @@ function* run(invocation: Invocation): Fiber<number> {
 }
 
 /** Prints nothing if any service is missing. */
-function* inspectPretty({ args, client, host }: Invocation): Fiber<number> {
-  let text = '';
-  for (const ref of args) {
+function inspectPretty({ args, client, host }: Invocation): Fiber<number> {
+  return prettyAll(args, host, function* (ref) {
     const service = parseResponse<Service>(yield* fetchService(client, ref));
     const names: string[] = [];
     for (const { Target = '' } of service.Spec.TaskTemplate.Networks ?? []) {
       names.push(yield* networkName(client, Target));
     }
-    text += prettyService(service, names, host.now());
-  }
-  host.out(text);
-  return 0;
+    return prettyService(service, names, host.now());
+  });
 }
 
 /** @returns JSON @throws CommandFailure when there is no such service */

@@ -77,13 +77,7 @@ export interface NamedObject {
   readonly name: string;
 }
 
-export function toNamedObject({
-  ID,
-  Spec,
-}: {
-  readonly ID: string;
-  readonly Spec: { readonly Name?: string | undefined };
-}): NamedObject {
+export function toNamedObject({ ID, Spec }: Service | Secret | Config): NamedObject {
   return { id: ID, name: Spec.Name ?? '' };
 }
 

@@ -140,7 +140,7 @@ function* waitForRotation(client: ApiClient, host: DockerHost, print: (text: str
   }
 }
 
-function matchesTlsInfo(info: TlsInfo, desired: TlsInfo): boolean {
+export function matchesTlsInfo(info: TlsInfo, desired: TlsInfo): boolean {
   return (
     info.CertIssuerPublicKey === desired.CertIssuerPublicKey &&
     info.CertIssuerSubject === desired.CertIssuerSubject &&

@@ -4,9 +4,9 @@ import type { ClusterVolume, Volume, VolumeList } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
-import { listFormatFlag } from '../command-line/common-flags.ts';
+import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
 import { encodeFilters, readFilters } from '../command-line/filters.ts';
-import { bool, filter } from '../command-line/flag.ts';
+import { bool } from '../command-line/flag.ts';
 import { compareNatural, decimalSize } from '../output/format.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../output/listing.ts';
 
@@ -65,12 +65,7 @@ export const volumeLs: Command = {
       version: '1.42',
       swarm: 'manager',
     },
-    {
-      name: 'filter',
-      shorthand: 'f',
-      kind: filter,
-      usage: 'Provide filter values (e.g. "dangling=true")',
-    },
+    { ...filterFlag, usage: 'Provide filter values (e.g. "dangling=true")' },
     listFormatFlag,
     { name: 'quiet', shorthand: 'q', kind: bool, usage: 'Only display volume names' },
   ],

@@ -1,11 +1,12 @@
 // `--generic-resource`: quantities of user-defined resources, such as `gpu=2`.
 
 import type { GenericResource } from '../../engine/api.ts';
-import { type Integer, integerOf } from '../../model/encoding/integer.ts';
-import { ParseFailure } from '../../model/failure.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
+import { attempt, ParseFailure } from '../../model/failure.ts';
 import { splitPair } from '../../model/labels.ts';
 import { CommandFailure } from '../failure.ts';
 import { compareText } from '../output/format.ts';
+import { parseInt64 } from './numbers.ts';
 
 /** @throws ParseFailure unless the value has the form `name=value` */
 export function checkGenericResource(text: string): void {
@@ -54,21 +55,16 @@ function readKind(
   values: readonly string[],
 ): { readonly kind: string; readonly amount: Integer; readonly names: readonly string[] } {
   const [first = ''] = values;
-  const isAmount = (value: string): boolean => /^[+-]?[0-9]+$/.test(value) && fitsInt64(value);
+  // A number that does not fit an int64 counts as a name.
+  const isAmount = (value: string): boolean => attempt(ParseFailure, () => parseInt64(value)) !== undefined;
   if (values.length > 1) {
     if (!values.some(isAmount)) return { kind, amount: 0, names: values };
     throw malformed(`mixed discrete and named resources in expression '${kind}=[${values.join(' ')}]'`);
   }
   if (!isAmount(first)) return { kind, amount: 0, names: values };
-  const amount = integerOf(BigInt(first.replace('+', '')));
+  const amount = parseInt64(first);
   if (amount < 0) throw malformed(`cannot ask for negative resource ${kind}`);
   return { kind, amount, names: [] };
-}
-
-/** Whether the digits fit an int64. A larger number counts as a name. */
-function fitsInt64(digits: string): boolean {
-  const value = BigInt(digits.replace('+', ''));
-  return value === BigInt.asIntN(64, value);
 }
 
 function malformed(reason: string): CommandFailure {

@@ -3,7 +3,7 @@
 import type { BindOptions, Mount, StringMap, TmpfsOptions } from '../../engine/api.ts';
 import { parseBool } from '../../engine/encoding/query.ts';
 import { parseBytes } from '../../model/encoding/size.ts';
-import { ParseFailure } from '../../model/failure.ts';
+import { attempt, ParseFailure } from '../../model/failure.ts';
 import { splitPair } from '../../model/labels.ts';
 import { absolute } from '../../text/path.ts';
 import { readCsvRecord } from '../command-line/csv.ts';
@@ -241,12 +241,9 @@ function readBool(key: string, text: string): boolean {
 }
 
 function readSize(text: string): number {
-  try {
-    return parseBytes(text);
-  } catch (error) {
-    if (error instanceof ParseFailure) throw invalid('tmpfs-size', text);
-    throw error;
-  }
+  const size = attempt(ParseFailure, () => parseBytes(text));
+  if (size === undefined) throw invalid('tmpfs-size', text);
+  return size;
 }
 
 function readMode(text: string): number {

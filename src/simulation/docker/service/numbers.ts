@@ -2,6 +2,7 @@
 
 import { floatFailure, parseFloat64 } from '../../model/encoding/float.ts';
 import { type Integer, integerOf } from '../../model/encoding/integer.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
 
 const nano = 10n ** 9n;
@@ -66,4 +67,14 @@ export function readDigits(text: string, base: 8 | 10, limit: number): number | 
   if (!digits.test(text)) return 'invalid syntax';
   const value = Number.parseInt(text, base);
   return value < limit ? value : 'value out of range';
+}
+
+/** Parses a decimal integer with an optional sign. @throws ParseFailure with the message of Go's strconv */
+export function parseInt64(text: string): Integer {
+  const fail = (reason: string): ParseFailure =>
+    new ParseFailure(`strconv.ParseInt: parsing ${quote(text)}: ${reason}`);
+  if (!/^[+-]?[0-9]+$/.test(text)) throw fail('invalid syntax');
+  const value = BigInt(text.replace('+', ''));
+  if (value !== BigInt.asIntN(64, value)) throw fail('value out of range');
+  return integerOf(value);
 }

@@ -4,17 +4,17 @@ import type {
   ContainerSpec,
   Placement,
   PortConfig,
+  ResourceRequirements,
   Service,
   StringMap,
   TaskSpec,
   UpdateConfig,
 } from '../../engine/api.ts';
-import { parseInstant } from '../../engine/encoding/time.ts';
-import { formatNanoseconds, humanDuration } from '../../model/duration.ts';
+import { formatNanoseconds } from '../../model/duration.ts';
 import { formatFloat } from '../../model/encoding/float.ts';
-import type { Integer } from '../../model/encoding/integer.ts';
 import { entriesOf } from '../maps.ts';
 import { binarySize } from '../output/format.ts';
+import { age } from '../output/time-format.ts';
 
 /**
  * @param networks the names of the service's networks, in its order
@@ -71,12 +71,11 @@ function modeLines({ Spec: { Mode } }: Service): readonly string[] {
 function updateStatusLines({ UpdateStatus }: Service, now: number): readonly string[] {
   if (!UpdateStatus?.State) return [];
   const { State: state, StartedAt: started, CompletedAt: completed, Message: message = '' } = UpdateStatus;
-  const age = (instant: string): string => `${humanDuration(now - (parseInstant(instant) ?? 0))} ago`;
   return [
     'UpdateStatus:',
     ` State:\t\t${state}`,
-    ...(started ? [` Started:\t${age(started)}`] : []),
-    ...(completed && state === 'completed' ? [` Completed:\t${age(completed)}`] : []),
+    ...(started ? [` Started:\t${age(started, now)}`] : []),
+    ...(completed && state === 'completed' ? [` Completed:\t${age(completed, now)}`] : []),
     ` Message:\t${message}`,
   ];
 }
@@ -168,15 +167,9 @@ function resourceLines({ Resources }: TaskSpec): readonly string[] {
   ];
 }
 
-function amountLines({
-  NanoCPUs = 0,
-  MemoryBytes = 0,
-  Pids = 0,
-}: {
-  readonly NanoCPUs?: Integer | undefined;
-  readonly MemoryBytes?: Integer | undefined;
-  readonly Pids?: Integer | undefined;
-}): readonly string[] {
+type Amounts = NonNullable<ResourceRequirements['Limits']>;
+
+function amountLines({ NanoCPUs = 0, MemoryBytes = 0, Pids = 0 }: Amounts): readonly string[] {
   return [
     ...(NanoCPUs > 0 ? [`  CPU:\t\t${formatFloat(Number(NanoCPUs) / 1e9)}`] : []),
     ...(MemoryBytes > 0 ? [`  Memory:\t${binarySize(Number(MemoryBytes))}`] : []),

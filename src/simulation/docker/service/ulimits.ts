@@ -1,10 +1,9 @@
 // `--ulimit`: `nofile=1024:2048`.
 
 import type { Ulimit } from '../../engine/api.ts';
-import { type Integer, integerOf } from '../../model/encoding/integer.ts';
-import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { compareText } from '../output/format.ts';
+import { parseInt64 } from './numbers.ts';
 
 const names: readonly string[] = [
   'core',
@@ -23,7 +22,7 @@ const names: readonly string[] = [
   'sigpending',
   'stack',
 ];
-const limit = 2n ** 63n;
+
 const unlimited = -1;
 
 /**
@@ -42,8 +41,8 @@ export function parseUlimit(text: string): Ulimit {
       `too many limit value arguments - ${values}, can only have up to two, \`soft[:hard]\``,
     );
   }
-  const soft = readLimit(first);
-  const hard = second === undefined ? soft : readLimit(second);
+  const soft = parseInt64(first);
+  const hard = second === undefined ? soft : parseInt64(second);
   if (hard !== unlimited && soft === unlimited) throw softExceedsHard(`soft: -1 (unlimited), hard: ${hard}`);
   if (hard !== unlimited && soft > hard) throw softExceedsHard(`${soft} > ${hard}`);
   return { Name: name, Hard: hard, Soft: soft };
@@ -53,15 +52,6 @@ export function parseUlimit(text: string): Ulimit {
 export function sortUlimits(ulimits: readonly Ulimit[]): readonly Ulimit[] {
   const byName = new Map(ulimits.map((ulimit) => [ulimit.Name, ulimit]));
   return [...byName.values()].sort((a, b) => compareText(a.Name, b.Name));
-}
-
-function readLimit(text: string): Integer {
-  const fail = (reason: string): ParseFailure =>
-    new ParseFailure(`strconv.ParseInt: parsing ${quote(text)}: ${reason}`);
-  if (!/^[+-]?[0-9]+$/.test(text)) throw fail('invalid syntax');
-  const value = BigInt(text.replace('+', ''));
-  if (value < -limit || value >= limit) throw fail('value out of range');
-  return integerOf(value);
 }
 
 function softExceedsHard(detail: string): ParseFailure {

@@ -2,7 +2,7 @@
 // `oneOf` alternative matter, because validate.ts uses them to pick the one that docker reports.
 
 import { parseDuration } from '../../../model/duration.ts';
-import { ParseFailure } from '../../../model/failure.ts';
+import { attempt, ParseFailure } from '../../../model/failure.ts';
 import { parsePorts } from '../ports.ts';
 import {
   isMapping,
@@ -194,13 +194,7 @@ function numerator(value: number): string {
 
 function parses(value: Value, read: (text: string) => unknown): boolean {
   if (typeof value !== 'string') return false;
-  try {
-    read(value);
-    return true;
-  } catch (error) {
-    if (error instanceof ParseFailure) return false;
-    throw error;
-  }
+  return attempt(ParseFailure, () => read(value)) !== undefined;
 }
 
 function typeOf(value: Value): TypeName {
