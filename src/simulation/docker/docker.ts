@@ -301,7 +301,7 @@ function usageFailure(path: string, command: Command, text: string, exitCode = 1
 function argumentFailure(path: string, command: Command, count: number): CommandFailure | undefined {
   const { arity } = command;
   if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
-  if (arity.terse === true) return new CommandFailure(terseArityMessage(arity, count));
+  if (arity.terse === true) return new CommandFailure(`accepts ${arity.min} arg(s), received ${count}`);
   const [rule, hint] = arityMessage(arity);
   const usage = `Usage:  ${usageLine(path, command)}`;
   const more = `${hint} '${path} --help' for more information`;
@@ -315,14 +315,6 @@ function arityMessage({ min, max }: Arity): readonly [rule: string, hint: string
   if (max === Number.POSITIVE_INFINITY) return [`requires at least ${min} ${argumentWord(min)}`, 'See'];
   if (min === 0) return [`requires at most ${max} ${argumentWord(max)}`, 'SRun'];
   return [`requires at least ${min} and at most ${max} ${argumentWord(max)}`, 'Run'];
-}
-
-/** Cobra's default arity messages, which some commands use unchanged. */
-function terseArityMessage({ min, max }: Arity, count: number): string {
-  if (min === max) return `accepts ${min} arg(s), received ${count}`;
-  return count < min
-    ? `requires at least ${min} arg(s), only received ${count}`
-    : `accepts at most ${max} arg(s), received ${count}`;
 }
 
 function argumentWord(count: number): string {

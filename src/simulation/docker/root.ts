@@ -26,7 +26,7 @@ import { swarm } from './commands/swarm.ts';
 import { system } from './commands/system.ts';
 import { version } from './commands/version.ts';
 import { volume } from './commands/volume.ts';
-import { unsupportedCommonCommands, unsupportedGroups } from './unsupported.ts';
+import { search, unsupportedGroups } from './unsupported.ts';
 
 /** @param folder the client's configuration directory, shown in help */
 export function rootCommand(folder: string): Command {
@@ -85,7 +85,7 @@ export function rootCommand(folder: string): Command {
       images,
       login,
       logout,
-      unsupportedCommonCommands.search,
+      search,
       version,
       info,
       ...unsupportedGroups,

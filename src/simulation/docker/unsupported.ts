@@ -40,10 +40,7 @@ export const unsupportedImageCommands: readonly Command[] = [
   unsupportedCommand('import', 'Import the contents from a tarball to create a filesystem image'),
 ];
 
-/** Unsupported commands of the "Common Commands" section, in help order. */
-export const unsupportedCommonCommands = {
-  search: unsupportedCommand('search', 'Search Docker Hub for images', { section: 'common' }),
-} as const satisfies Readonly<Record<string, Command>>;
+export const search = unsupportedCommand('search', 'Search Docker Hub for images', { section: 'common' });
 
 const manifestHelp = `The **docker manifest** command has subcommands for managing image manifests and
 manifest lists. A manifest list allows you to use one name to refer to the same image

@@ -64,7 +64,7 @@ export interface Invocation {
 export interface Arity {
   readonly min: number;
   readonly max: number;
-  /** Report a violation with cobra's short message, without the usage. */
+  /** Report a violation with cobra's short message, without the usage. Only for an exact number. */
   readonly terse?: true;
 }
 

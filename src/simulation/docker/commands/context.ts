@@ -1,9 +1,10 @@
 // docker context
 
+import { any, map, struct, text } from '../../engine/api/schema.ts';
 import { quote } from '../../model/encoding/quote.ts';
 import { sha256 } from '../../model/encoding/sha256.ts';
 import { configFolder, contextNotFound, currentContext, defaultAddress, defaultContext } from '../address.ts';
-import { type Arity, type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { inspectFormatFlag, listFormatFlag } from '../command-line/common-flags.ts';
 import { bool, string, stringToString } from '../command-line/flag.ts';
 import type { Flags } from '../command-line/flags.ts';
@@ -16,15 +17,10 @@ import { badTemplateExitCode, inspectAll } from '../output/inspect.ts';
 import { type Listing, listFormat, printRows } from '../output/listing.ts';
 import type { ContextRecord, DockerHost } from '../process.ts';
 import { typed } from '../template/typed.ts';
-import { contextListing } from '../types/context.ts';
 import { unsupportedCommand } from '../unsupported.ts';
 
 const defaultDescription = 'Current DOCKER_HOST based configuration';
 const namePattern = '^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$';
-
-function terse(arity: Arity): Arity {
-  return { ...arity, terse: true };
-}
 
 const endpointFlags = [
   { name: 'description', kind: string, usage: 'Description of the context' },
@@ -200,7 +196,7 @@ const use: Command = {
   name: 'use',
   usage: 'CONTEXT',
   short: 'Set the current docker context',
-  arity: terse(exactly(1)),
+  arity: { ...exactly(1), terse: true },
   run: immediate(({ args: [name = ''], host }) => {
     if (name !== defaultContext) checkName(name);
     recordOf(name, host);
@@ -239,6 +235,15 @@ const remove: Command = {
       if (config.currentContext === name) config.currentContext = '';
     }),
 };
+
+/** The Go type of a context, as `docker context inspect` shows it. */
+const contextListing = struct('context.contextWithTLSListing', {
+  Name: text,
+  Metadata: any,
+  Endpoints: map(any),
+  TLSMaterial: map(any),
+  Storage: struct('store.StorageInfo', { MetadataPath: text, TLSPath: text }),
+});
 
 const inspect: Command = {
   name: 'inspect',

@@ -131,8 +131,8 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   const deployment = { stack, version, config, fileOrder, client, host };
   if (flags.on('prune')) yield* prune(deployment);
   yield* createNetworks(deployment);
-  yield* storeSecrets(deployment);
-  yield* storeConfigs(deployment);
+  for (const spec of convertSecrets(stack, config.secrets, host)) yield* store('secret', spec, deployment);
+  for (const spec of convertConfigs(stack, config.configs, host)) yield* store('config', spec, deployment);
   const ids = yield* deployServices(
     deployment,
     isOlder(version, firstWithDigests) ? 'never' : resolve,
@@ -265,16 +265,6 @@ function* checkExternal(name: string, client: ApiClient): Fiber<void> {
   throw new CommandFailure(
     `network "${name}" is declared as external, but it is not in the right scope: "${network.Scope}" instead of "swarm"`,
   );
-}
-
-function* storeSecrets(deployment: Deployment): Fiber<void> {
-  const { stack, config, host } = deployment;
-  for (const spec of convertSecrets(stack, config.secrets, host)) yield* store('secret', spec, deployment);
-}
-
-function* storeConfigs(deployment: Deployment): Fiber<void> {
-  const { stack, config, host } = deployment;
-  for (const spec of convertConfigs(stack, config.configs, host)) yield* store('config', spec, deployment);
 }
 
 /** Creates the object, or updates an existing one because its labels may have changed. */

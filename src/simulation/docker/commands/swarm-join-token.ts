@@ -1,12 +1,12 @@
 // docker swarm join-token
 
-import type { Swarm } from '../../engine/api.ts';
+import type { Info, Swarm } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { ownNodeId, printJoinCommand } from '../swarm/instructions.ts';
+import { printJoinCommand } from '../swarm/instructions.ts';
 import { updateSwarm } from '../swarm/spec.ts';
 
 export const swarmJoinToken: Command = {
@@ -37,6 +37,7 @@ function* run({ args: [role = ''], flags, client, host }: Invocation): Fiber<num
     host.out(`${role === 'worker' ? tokens.Worker : tokens.Manager}\n`);
     return 0;
   }
-  yield* printJoinCommand(client, host, yield* ownNodeId(client), role);
+  const info = yield* fetchJson<Info>(client, '/info');
+  yield* printJoinCommand(client, host, info.Swarm.NodeID, role);
   return 0;
 }

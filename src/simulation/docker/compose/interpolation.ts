@@ -9,11 +9,6 @@ import { isMapping, isSequence, type Mapping, sortedEntries, type Value } from '
 
 export type Variables = ReadonlyMap<string, string>;
 
-/** A template that cannot be substituted. The message is the part that docker's error quotes. */
-class BadTemplate extends Error {
-  override readonly name = 'BadTemplate';
-}
-
 const reference = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)\}|)/gi;
 
 /** @throws CommandFailure with the path of the value */
@@ -29,16 +24,7 @@ export function interpolate(file: Mapping, variables: Variables): Mapping {
 
 function interpolateText(text: string, path: readonly string[], variables: Variables): Value {
   const fieldPath = path.join('.');
-  let substituted: string;
-  try {
-    substituted = substitute(text, variables);
-  } catch (error) {
-    if (!(error instanceof BadTemplate)) throw error;
-    throw new CommandFailure(
-      `invalid interpolation format for ${fieldPath}: ${quote(error.message)}; ` +
-        'you may need to escape any $ with another $',
-    );
-  }
+  const substituted = substitute(text, variables, fieldPath);
   if (substituted === text) return text;
   const cast = castFor(path);
   if (cast === undefined) return substituted;
@@ -51,8 +37,8 @@ function interpolateText(text: string, path: readonly string[], variables: Varia
   return value;
 }
 
-/** @throws BadTemplate */
-function substitute(text: string, variables: Variables): string {
+/** @throws CommandFailure that names `fieldPath` */
+function substitute(text: string, variables: Variables, fieldPath: string): string {
   // As in docker, only the last reference decides: a valid one clears the error of any earlier one.
   let problem: string | undefined;
   const substituted = text.replace(reference, (_, escaped?: string, named?: string, braced?: string) => {
@@ -66,8 +52,11 @@ function substitute(text: string, variables: Variables): string {
     problem = typeof result === 'string' ? undefined : result.problem;
     return typeof result === 'string' ? result : '';
   });
-  if (problem !== undefined) throw new BadTemplate(problem);
-  return substituted;
+  if (problem === undefined) return substituted;
+  throw new CommandFailure(
+    `invalid interpolation format for ${fieldPath}: ${quote(problem)}; ` +
+      'you may need to escape any $ with another $',
+  );
 }
 
 /** Operators are tried in this order, regardless of their position in the string. */

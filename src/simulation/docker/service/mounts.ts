@@ -96,24 +96,15 @@ function readField(draft: Draft, field: string, cwd: string): void {
     case 'tmpfs-mode':
       tmpfsOf(draft).mode = readMode(value);
       return;
-    default:
-      if (!readBindField(draft, key, value) && !readVolumeField(draft, key, value)) {
-        throw new ParseFailure(`unexpected key '${key}' in '${field}'`);
-      }
-  }
-}
-
-function readBindField(draft: Draft, key: string, value: string): boolean {
-  switch (key) {
     case 'bind-propagation':
       bindOf(draft).propagation = value.toLowerCase();
-      return true;
+      return;
     case 'bind-nonrecursive':
       bindOf(draft).nonRecursive = readBool(key, value);
-      return true;
+      return;
     case 'bind-create-src':
       bindOf(draft).createsSource = readBool(key, value);
-      return true;
+      return;
     case 'bind-recursive':
       if (value === 'disabled') bindOf(draft).nonRecursive = true;
       else if (value === 'writable') bindOf(draft).readOnlyNonRecursive = true;
@@ -121,31 +112,24 @@ function readBindField(draft: Draft, key: string, value: string): boolean {
       else if (value !== 'enabled') {
         throw invalid(key, `${value} (must be "enabled", "disabled", "writable", or "readonly")`);
       }
-      return true;
-    default:
-      return false;
-  }
-}
-
-function readVolumeField(draft: Draft, key: string, value: string): boolean {
-  switch (key) {
+      return;
     case 'volume-subpath':
       volumeOf(draft).subpath = value;
-      return true;
+      return;
     case 'volume-nocopy':
       volumeOf(draft).noCopy = readBool(key, value);
-      return true;
+      return;
     case 'volume-driver':
       volumeOf(draft).driver = value;
-      return true;
+      return;
     case 'volume-label':
       setPair(volumeOf(draft).labels, value);
-      return true;
+      return;
     case 'volume-opt':
       setPair(volumeOf(draft).options, value);
-      return true;
+      return;
     default:
-      return false;
+      throw new ParseFailure(`unexpected key '${key}' in '${field}'`);
   }
 }
 

@@ -1,6 +1,6 @@
 // Join and unlock instructions, printed by several `docker swarm` commands.
 
-import type { Info, Node, Swarm, UnlockKey } from '../../engine/api.ts';
+import type { Node, Swarm, UnlockKey } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type ApiClient, fetchJson } from '../client.ts';
 import { withErrorPrefix } from '../failure.ts';
@@ -21,12 +21,6 @@ export function* printJoinCommand(
   host.out(
     `To add a ${role} to this swarm, run the following command:\n\n    docker swarm join --token ${token} ${status.Addr ?? ''}\n\n`,
   );
-}
-
-/** The node ID of the connected engine. */
-export function* ownNodeId(client: ApiClient): Fiber<string> {
-  const info = yield* fetchJson<Info>(client, '/info');
-  return info.Swarm.NodeID;
 }
 
 /** @throws CommandFailure */
