@@ -1,5 +1,6 @@
 // Route definitions (method, path pattern, handler), route matching and reply helpers.
 
+import { memoized } from '../model/memoized.ts';
 import type { Omission } from '../model/not-simulated.ts';
 import type { Schema } from './api/schema.ts';
 import { encodeAs, encodeJson } from './encoding/json.ts';
@@ -53,13 +54,13 @@ export function jsonList(items: readonly string[]): Reply {
   return encodedJson(`[${items.join(',')}]`);
 }
 
-/** A body that is not text. */
-export function binaryBody(bytes: Uint8Array): Stream {
-  const chunks = [bytes];
+/** A body whose chunks are all known, and need not be text. */
+export function binaryBody(parts: readonly Uint8Array[]): Stream {
+  const chunks = [...parts];
   return {
     *next() {
       yield* [];
-      return chunks.pop();
+      return chunks.shift();
     },
     close: () => {},
   };
@@ -83,14 +84,7 @@ export function findRoute(
   return undefined;
 }
 
-const patterns = new Map<string, RegExp>();
-
-function patternOf(path: string): RegExp {
-  let pattern = patterns.get(path);
-  if (pattern === undefined) {
-    const source = path.replaceAll('{*}', '(.+)').replaceAll('{}', '([^/]+)');
-    pattern = new RegExp(`^${source}$`, 's');
-    patterns.set(path, pattern);
-  }
-  return pattern;
-}
+const patternOf = memoized((path) => {
+  const source = path.replaceAll('{*}', '(.+)').replaceAll('{}', '([^/]+)');
+  return new RegExp(`^${source}$`, 's');
+});

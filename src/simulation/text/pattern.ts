@@ -115,7 +115,7 @@ function closingAt(pattern: string, from: number): number {
   return pattern.length;
 }
 
-function literal(letter: string): string {
+export function literal(letter: string): string {
   return letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&');
 }
 

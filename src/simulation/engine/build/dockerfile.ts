@@ -1,6 +1,6 @@
 // Parses a Dockerfile into instructions: directives, comments, continuation lines, flags and heredocs.
 
-import { ParseFailure } from '../../model/failure.ts';
+import { attempt, ParseFailure } from '../../model/failure.ts';
 import { splitWords } from './words.ts';
 
 export interface Instruction {
@@ -144,11 +144,6 @@ function heredocsOf({ text, argument }: Pick<Instruction, 'text' | 'argument'>):
 /** The argument as a JSON array; undefined if it is in shell form. */
 export function jsonArray(argument: string): readonly unknown[] | undefined {
   if (!argument.startsWith('[')) return undefined;
-  try {
-    const value: unknown = JSON.parse(argument);
-    return Array.isArray(value) ? value : undefined;
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
+  const value = attempt<unknown>(SyntaxError, () => JSON.parse(argument));
+  return Array.isArray(value) ? value : undefined;
 }

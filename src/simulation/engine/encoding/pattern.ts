@@ -3,6 +3,7 @@
 import { attempt } from '../../model/failure.ts';
 import { RegexTooComplex } from '../../text/matcher/compile.ts';
 import { Matcher } from '../../text/matcher/matcher.ts';
+import { literal } from '../../text/pattern.ts';
 
 /** Syntax that JavaScript accepts and Go rejects: lookarounds, backreferences and unknown escapes. */
 const notInGo = /\(\?<?[=!]|\\(?![DSWBabdfnrstvwx0])[A-Za-z1-9]/;
@@ -32,11 +33,7 @@ function compile(expression: string): Matcher | undefined {
     .replaceAll('\\A', '^')
     .replaceAll('\\z', '$');
   if (notInGo.test(source.replaceAll('\\\\', ''))) return undefined;
-  try {
-    return new Matcher(source, [...new Set(flags)].join(''));
-  } catch {
-    return undefined;
-  }
+  return attempt(Error, () => new Matcher(source, [...new Set(flags)].join('')));
 }
 
 /**
@@ -51,13 +48,5 @@ export function matchesGlob(glob: string, text: string): boolean | undefined {
     else if (part === '[' || part === '\\') return undefined;
     else source += part.length > 2 && part.startsWith('[') ? part : literal(part.replace(/^\\/, ''));
   }
-  try {
-    return new Matcher(`^${source}$`, 'su').test(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function literal(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  return attempt(Error, () => new Matcher(`^${source}$`, 'su').test(text));
 }

@@ -2,32 +2,22 @@
 // instant is an integer count of microseconds since 1970, UTC.
 
 import { assert } from '../../sim/assert.ts';
-import { civilFromDays, daysFromCivil, daysInMonth } from '../../text/civil-date.ts';
-
-const microsecondsPerDay = 86_400_000_000;
+import { fieldsOf } from '../../text/calendar.ts';
+import { daysFromCivil, daysInMonth } from '../../text/civil-date.ts';
 
 /** Formats an instant as Go's RFC3339Nano, without trailing zeros: `2026-01-05T10:00:00.1Z`. */
 export function formatInstant(microseconds: number): string {
-  assert(Number.isSafeInteger(microseconds), 'an instant is an integer count of microseconds');
-  const days = Math.floor(microseconds / microsecondsPerDay);
-  const { year, month, day } = civilFromDays(days);
-  const rest = microseconds - days * microsecondsPerDay;
-  const seconds = Math.floor(rest / 1_000_000);
-  const fraction = String(rest % 1_000_000)
-    .padStart(6, '0')
-    .replace(/0+$/, '');
-  const date = `${digits(year, 4)}-${digits(month, 2)}-${digits(day, 2)}`;
-  const clock = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, seconds % 60];
-  const time = clock.map((part) => digits(part, 2)).join(':');
-  return `${date}T${time}${fraction === '' ? '' : `.${fraction}`}Z`;
+  return formatInstantPadded(microseconds).replace(/\.?0+Z$/, 'Z');
 }
 
 /** Formats an instant with all nine decimals, as in log timestamps. */
 export function formatInstantPadded(microseconds: number): string {
-  const text = formatInstant(microseconds);
-  const dot = text.indexOf('.');
-  const fraction = dot < 0 ? '' : text.slice(dot + 1, -1);
-  return `${text.slice(0, dot < 0 ? -1 : dot)}.${fraction.padEnd(9, '0')}Z`;
+  assert(Number.isSafeInteger(microseconds), 'an instant is an integer count of microseconds');
+  const [year, month, day, hours, minutes, seconds] = fieldsOf(microseconds);
+  const date = `${digits(year, 4)}-${digits(month, 2)}-${digits(day, 2)}`;
+  const time = `${digits(hours, 2)}:${digits(minutes, 2)}:${digits(seconds, 2)}`;
+  const fraction = microseconds - Math.floor(microseconds / 1_000_000) * 1_000_000;
+  return `${date}T${time}.${digits(fraction, 6)}000Z`;
 }
 
 const instantPattern =

@@ -4,6 +4,7 @@
 import type { AgentState } from '../../agent/agent.ts';
 import { probeArgv } from '../../agent/commands/start.ts';
 import type { Container } from '../../agent/container.ts';
+import { killedExitCode } from '../../agent/container.ts';
 import type { ProbeResult } from '../../agent/health.ts';
 import { swarmNetworksOnNode } from '../../agent/network/network.ts';
 import type { ImageNote, PruneNote } from '../../cluster/daemon/images.ts';
@@ -16,9 +17,6 @@ import { predefinedLabel } from '../../model/validate.ts';
 import { labelsOf } from '../containers/local-containers.ts';
 import { findLocalNetwork } from '../networks/local-networks.ts';
 import { type Attributes, emitEvent, type RecordingEngine } from './emit-event.ts';
-
-/** The exit code of a program that was killed. */
-const killedCode = 137;
 
 /** A network as events describe it. */
 interface SeenNetwork {
@@ -220,7 +218,7 @@ export class LocalEventWatcher {
     if (before !== phase && phase === 'exited' && container.finishedAt !== seen.finishedAt) {
       seen.finishedAt = container.finishedAt;
       // A container's exit kills its running probe.
-      if (seen.probing) this.#emitProbeEnd(seen, killedCode);
+      if (seen.probing) this.#emitProbeEnd(seen, killedExitCode);
       this.#emitExit(seen);
     }
   }
@@ -385,7 +383,7 @@ function execId({ container, probes }: SeenContainer): string {
 
 /** A probe that takes too long is killed. */
 function exitCodeOf(probe: ProbeResult | undefined): number {
-  if (probe?.result === 'timed-out') return killedCode;
+  if (probe?.result === 'timed-out') return killedExitCode;
   return probe?.result === 'failed' ? 1 : 0;
 }
 

@@ -10,7 +10,7 @@ import { ToolFailure, UnsupportedFeature } from '../../text/failure.ts';
 import { gunzip, isGzip } from '../../text/gzip-format.ts';
 import { absolute } from '../../text/path.ts';
 import { packTar, type TarMember, unpackTar } from '../../text/tar-format.ts';
-import { toBytes } from '../../text/text.ts';
+import { arrayOfBytes, toBytes } from '../../text/text.ts';
 import { folderModeBit, type PathStat, pathStatHeader } from '../api/container.ts';
 import { findContainer, type LocalContainer } from '../containers/local-containers.ts';
 import { encodeJson } from '../encoding/json.ts';
@@ -70,7 +70,7 @@ function* read(engine: Engine, call: RouteCall): Fiber<Reply> {
       : { ...entry, name: `${name}/`, content: '', time };
   });
   addRequestEvent(engine, containerEvent(engine, target, 'archive-path'));
-  const body = binaryBody(Uint8Array.from(packTar(members), (byte) => byte.charCodeAt(0)));
+  const body = binaryBody([arrayOfBytes(packTar(members))]);
   return { ...statReply(engine, target, entries), type: 'application/x-tar', body };
 }
 

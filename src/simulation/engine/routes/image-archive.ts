@@ -6,6 +6,7 @@ import { sha256 } from '../../model/encoding/sha256.ts';
 import { tryParseImage } from '../../model/images/image.ts';
 import { type ImageConfig, imageConfig } from '../../model/images/image-config.ts';
 import { packTar, type TarMember } from '../../text/tar-format.ts';
+import { arrayOfBytes } from '../../text/text.ts';
 import { queryValues } from '../encoding/query.ts';
 import { NotSimulatedRequest } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
@@ -49,7 +50,7 @@ function save(engine: Engine, { request, query, params }: RouteCall): Reply {
     const content = JSON.stringify(image);
     return { name: memberName(content), kind: 'file', content, mode: 0o644, uid: 0, gid: 0, time: 0 };
   });
-  const body = binaryBody(Uint8Array.from(packTar(members), (byte) => byte.charCodeAt(0)));
+  const body = binaryBody([arrayOfBytes(packTar(members))]);
   return { status: 200, type: 'application/x-tar', body };
 }
 

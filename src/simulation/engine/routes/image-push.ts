@@ -23,6 +23,7 @@ import {
 } from '../node.ts';
 import { checkPlatform } from '../platform.ts';
 import type { Reply, RouteCall } from '../route.ts';
+import { binaryBody } from '../route.ts';
 
 const connectTimeout = 15 * second;
 const timeoutText =
@@ -33,11 +34,7 @@ const manifestSize = 528;
 /** A stream with one JSON object per line. */
 export function jsonLines(messages: readonly object[]): Reply {
   const lines = messages.map((message) => new TextEncoder().encode(`${encodeJson(message)}\r\n`));
-  function* next(): Fiber<Uint8Array | undefined> {
-    yield* [];
-    return lines.shift();
-  }
-  return { status: 200, type: 'application/json', body: { next, close: () => {} } };
+  return { status: 200, type: 'application/json', body: binaryBody(lines) };
 }
 
 /** Without a tag, all tags of the repository are pushed. A failure ends the output. */

@@ -1,7 +1,7 @@
 // Converts service and task specs between the model and the API. A client's spec round-trips unchanged, apart
 // from the defaults that the daemon fills in.
 
-import { emptyPlacement, emptyResources } from '../../model/defaults.ts';
+import { defaultUpdateConfig, emptyPlacement, emptyResources } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
 import { sizeLimits } from '../../model/limits.ts';
@@ -171,14 +171,6 @@ export function toPort({
   };
 }
 
-const defaultUpdateConfig: api.UpdateConfig = {
-  Parallelism: 1,
-  FailureAction: 'pause',
-  Monitor: toNanoseconds(5 * second),
-  MaxFailureRatio: 0,
-  Order: 'stop-first',
-};
-
 /** Fills absent fields with their defaults (`insertDefaults`: D-E29, R-O128). */
 export function withDefaults(spec: api.ServiceSpec): api.ServiceSpec {
   const { TaskTemplate: task } = spec;
@@ -203,7 +195,7 @@ export function withDefaults(spec: api.ServiceSpec): api.ServiceSpec {
 }
 
 function withMonitor(config: api.UpdateConfig | undefined): api.UpdateConfig {
-  if (config === undefined) return defaultUpdateConfig;
+  if (config === undefined) return toUpdateConfig(defaultUpdateConfig);
   return { ...config, Monitor: config.Monitor || toNanoseconds(5 * second) };
 }
 
