@@ -1,5 +1,7 @@
 // Looks up a swarm object by full ID, name or unique ID prefix.
 
+import type { Service, Task } from '../model/objects.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import { RequestFailure } from './failure.ts';
 
 /** Whether a record's name matches the key that the user gave. */
@@ -34,4 +36,12 @@ export function find<R extends { readonly id: string }>(
     throw new RequestFailure(400, `${what} ${key} is ambiguous (${found.length} matches found)`);
   }
   return first;
+}
+
+export function findService(key: string, services: readonly Service[]): Service {
+  return find('service', key, services, ({ spec }) => spec.name);
+}
+
+export function findTask(key: string, tasks: readonly Task[]): Task {
+  return find('task', key, tasks, fullTaskName);
 }

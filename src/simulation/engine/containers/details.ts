@@ -14,7 +14,7 @@ import { healthOf } from './health.ts';
 import { hostConfigOf, logDriverOf, networkModeOf, portKey } from './host-config.ts';
 import { isRunning, type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { endpointsOf, sandboxOf } from './networks.ts';
-import { type CreateRequest, requestOf } from './request.ts';
+import { requestOf } from './request.ts';
 import { configuredImageOf, mountsOf, portsOf } from './summary.ts';
 
 export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerDetails {
@@ -94,7 +94,7 @@ function containerConfigOf(engine: Engine, local: LocalContainer): api.Container
   const entrypoint = config.entrypoint.length > 0 ? config.entrypoint : image.entrypoint;
   const cmd = config.entrypoint.length > 0 || config.cmd.length > 0 ? config.cmd : image.cmd;
   const usesNodeHostname = config.hostname === '' && usesHostNetwork(engine, local);
-  const requested = withoutHostSettings(requestOf(container));
+  const { HostConfig: _host, NetworkingConfig: _networks, ...requested } = requestOf(container);
   const exposed = task === undefined ? Object.keys(requested.ExposedPorts ?? {}) : config.ports.map(portKey);
   return {
     ...requested,
@@ -119,10 +119,6 @@ function containerConfigOf(engine: Engine, local: LocalContainer): api.Container
     Labels: labelsOf(local),
     StopSignal: config.stopSignal || image.stopSignal,
   };
-}
-
-function withoutHostSettings({ HostConfig: _host, NetworkingConfig: _networks, ...config }: CreateRequest) {
-  return config;
 }
 
 /** Go encodes a set as an object whose values are empty. */

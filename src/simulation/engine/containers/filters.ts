@@ -9,6 +9,7 @@ import {
   checkFilterKeys,
   type Filters,
   hasLabels,
+  matchesAny,
   matchesExactly,
   matchesPattern,
   valuesFor,
@@ -118,15 +119,9 @@ function indexOfNamed(
 
 /** An ID prefix matches only if it is unambiguous. */
 function hasId(containers: readonly ListedContainer[], id: string, filters: Filters): boolean {
-  const beginnings = valuesFor(filters, 'id');
-  return (
-    beginnings.length === 0 ||
-    beginnings.some(
-      (text) =>
-        id.startsWith(text) &&
-        containers.filter(({ container }) => container.id.startsWith(text)).length === 1,
-    )
-  );
+  const isUnambiguous = (prefix: string): boolean =>
+    containers.filter(({ container }) => container.id.startsWith(prefix)).length === 1;
+  return matchesAny(filters, 'id', (prefix) => id.startsWith(prefix) && isUnambiguous(prefix));
 }
 
 /** The values that the `volume` filter matches: the name (or host path) and the path in the container. */
@@ -136,12 +131,8 @@ function volumeKeysOf({ Name, Source, Destination }: api.ContainerMount): readon
 
 function isOnNetwork({ NetworkSettings }: api.ContainerSummary, filters: Filters): boolean {
   const networks = Object.entries(NetworkSettings.Networks);
-  const wanted = valuesFor(filters, 'network');
-  return (
-    wanted.length === 0 ||
-    wanted.some((value) =>
-      networks.some(([name, { NetworkID }]) => name === value || NetworkID.startsWith(value)),
-    )
+  return matchesAny(filters, 'network', (value) =>
+    networks.some(([name, { NetworkID }]) => name === value || NetworkID.startsWith(value)),
   );
 }
 

@@ -58,15 +58,19 @@ export function valuesFor(filters: Filters, key: string): readonly string[] {
   return filters.get(key) ?? [];
 }
 
+/** True if the key is absent, or one of its values passes the test. */
+export function matchesAny(filters: Filters, key: string, test: (value: string) => boolean): boolean {
+  const values = valuesFor(filters, key);
+  return values.length === 0 || values.some(test);
+}
+
 /** True if the key is absent, or one of its values is a prefix of one of the texts. */
 export function matchesPrefix(filters: Filters, key: string, ...texts: readonly string[]): boolean {
-  const values = valuesFor(filters, key);
-  return values.length === 0 || values.some((value) => texts.some((text) => text.startsWith(value)));
+  return matchesAny(filters, key, (value) => texts.some((text) => text.startsWith(value)));
 }
 
 export function matchesExactly(filters: Filters, key: string, ...texts: readonly string[]): boolean {
-  const values = valuesFor(filters, key);
-  return values.length === 0 || values.some((value) => texts.includes(value));
+  return matchesAny(filters, key, (value) => texts.includes(value));
 }
 
 /**

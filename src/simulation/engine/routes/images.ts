@@ -15,6 +15,7 @@ import {
   checkFilterKeys,
   type Filters,
   hasLabels,
+  matchesAny,
   parseFilters,
   parseFilterTime,
   valuesFor,
@@ -112,15 +113,11 @@ function list(engine: Engine, { query, version }: RouteCall): Reply {
  * @throws RequestFailure 500
  */
 function matchesReference(filters: Filters, reference: string): boolean {
-  const patterns = valuesFor(filters, 'reference');
-  return (
-    patterns.length === 0 ||
-    patterns.some((pattern) => {
-      const matches = [reference, repositoryOf(reference)].map((text) => matchesGlob(pattern, text));
-      if (matches.includes(undefined)) throw new RequestFailure(500, 'syntax error in pattern');
-      return matches.includes(true);
-    })
-  );
+  return matchesAny(filters, 'reference', (pattern) => {
+    const matches = [reference, repositoryOf(reference)].map((text) => matchesGlob(pattern, text));
+    if (matches.includes(undefined)) throw new RequestFailure(500, 'syntax error in pattern');
+    return matches.includes(true);
+  });
 }
 
 /**

@@ -14,6 +14,7 @@ import { formatInstantPadded, parseUnixTime } from '../encoding/time.ts';
 import { managerFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stream, unsimulatedLogHeader } from '../http.ts';
+import { findService, findTask } from '../lookup.ts';
 import {
   type Engine,
   instantOf,
@@ -24,7 +25,6 @@ import {
   waitFor,
 } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
-import { findService, findTask } from './find.ts';
 
 export function* serviceLogs(engine: Engine, call: RouteCall): Fiber<Reply> {
   const [key = ''] = call.params;

@@ -93,11 +93,12 @@ export function findNetworkHere(engine: Engine, key: string): api.Network {
   return theOnly(candidates(networksOf(engine, []), key), key);
 }
 
-function theOnly(found: readonly api.Network[], key: string): api.Network {
+/** @param basis says in the error for an ambiguous key what the matches are based on */
+function theOnly(found: readonly api.Network[], key: string, basis = ''): api.Network {
   const [network, ...others] = found;
   if (network === undefined) throw new RequestFailure(404, `network ${key} not found`);
   if (others.length > 0) {
-    throw new RequestFailure(400, `network ${key} is ambiguous (${found.length} matches found)`);
+    throw new RequestFailure(400, `network ${key} is ambiguous (${found.length} matches found${basis})`);
   }
   return network;
 }
@@ -114,15 +115,7 @@ function* inspect(engine: Engine, { query, version, params: [key = ''] }: RouteC
     networksOf(engine, swarm).filter(({ Scope }) => scope === '' || Scope === scope),
     key,
   );
-  const [network, ...others] = found;
-  if (network === undefined) throw new RequestFailure(404, `network ${key} not found`);
-  if (others.length > 0) {
-    const by = network.Name === key ? 'name' : 'ID prefix';
-    throw new RequestFailure(
-      400,
-      `network ${key} is ambiguous (${found.length} matches found based on ${by})`,
-    );
-  }
+  const network = theOnly(found, key, ` based on ${found[0]?.Name === key ? 'name' : 'ID prefix'}`);
   return typedJson(networkType, {
     ...(boolParameter(query, 'verbose') && tables !== undefined
       ? withVerboseDetails(network, tables)

@@ -1,7 +1,6 @@
 // The routes that inspect, list, update and remove nodes.
 
 import type { Node } from '../../model/objects.ts';
-import type { NodeRole } from '../../model/state.ts';
 import { node, nodeSpec } from '../api/node.ts';
 import type * as api from '../api.ts';
 import { readBody } from '../encoding/body.ts';
@@ -55,12 +54,8 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
   requireManager(engine);
   checkFilterKeys(filters, ['name', 'id', 'label', 'role', 'membership', 'node.label']);
-  const roles = valuesFor(filters, 'role')
-    .filter((word) => word !== '')
-    .map(roleOf);
-  const memberships = valuesFor(filters, 'membership')
-    .filter((word) => word !== '')
-    .map(membershipOf);
+  const roles = wordsFor(filters, 'role', ['worker', 'manager']);
+  const memberships = wordsFor(filters, 'membership', ['accepted', 'pending']);
   const tables = yield* queryTables(engine, 'node', 'cluster');
   const found = tables.node.filter(
     (node) =>
@@ -80,16 +75,12 @@ function matches({ id, spec, description }: Node, filters: Filters): boolean {
   );
 }
 
-function roleOf(word: string): NodeRole {
-  const role = word.toLowerCase();
-  if (role === 'worker' || role === 'manager') return role;
-  throw new RequestFailure(500, `Invalid role filter: '${word}'`);
-}
-
-function membershipOf(word: string): 'accepted' | 'pending' {
-  const membership = word.toLowerCase();
-  if (membership === 'accepted' || membership === 'pending') return membership;
-  throw new RequestFailure(500, `Invalid membership filter: '${word}'`);
+/** The values of a filter that takes only certain words, in lower case. Empty values are ignored. */
+function wordsFor(filters: Filters, key: string, allowed: readonly string[]): readonly string[] {
+  const words = valuesFor(filters, key).filter((word) => word !== '');
+  const unknown = words.find((word) => !allowed.includes(word.toLowerCase()));
+  if (unknown !== undefined) throw new RequestFailure(500, `Invalid ${key} filter: '${unknown}'`);
+  return words.map((word) => word.toLowerCase());
 }
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {

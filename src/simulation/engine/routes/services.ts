@@ -24,6 +24,7 @@ import { cachedJson } from '../encoding/json-cache.ts';
 import { parseVersion, strictBool } from '../encoding/query.ts';
 import { managerFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
+import { findService } from '../lookup.ts';
 import { randomName } from '../names.ts';
 import { findLocalNetwork } from '../networks/local-networks.ts';
 import { type Engine, mutate, queryTables, requestFromNode, requireManager } from '../node.ts';
@@ -31,7 +32,6 @@ import { serviceAsOf } from '../older-versions.ts';
 import { empty, encodedJson, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { toService, toServiceStatus } from '../wire/service.ts';
 import { fromServiceSpec, withDefaults } from '../wire/service-spec.ts';
-import { findService } from './find.ts';
 import { serviceLogs } from './logs.ts';
 
 export const serviceRoutes: readonly Route[] = [
@@ -53,17 +53,13 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   checkFilterKeys(filters, ['name', 'id', 'label', 'mode', 'runtime']);
   const { service, task } = yield* queryTables(engine, 'service', ...(status ? (['task'] as const) : []));
   const found = service.filter((each) => matches(each, filters));
-  if (!status)
-    return typedJson(
-      slice(serviceType),
-      found.map((each) => toService(each, engine.view)),
-    );
+
   const tasks = groupTasks(task, ({ serviceId }) => serviceId);
   return typedJson(
     slice(serviceType),
     found.map((each) => ({
       ...toService(each, engine.view),
-      ServiceStatus: toServiceStatus(each, tasks.get(each.id) ?? []),
+      ServiceStatus: status ? toServiceStatus(each, tasks.get(each.id) ?? []) : undefined,
     })),
   );
 }

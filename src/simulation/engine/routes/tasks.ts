@@ -1,7 +1,7 @@
 // The routes that inspect and list tasks.
 
 import { isDirty } from '../../manager/orchestrator/dirty.ts';
-import type { Kind, Network, Node, Records, Service, Task } from '../../model/objects.ts';
+import type { Kind, Network, Records, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { fullTaskName } from '../../model/task-name.ts';
 import type { Reader } from '../../store/reader.ts';
@@ -18,10 +18,10 @@ import { encodeAs } from '../encoding/json.ts';
 import { cachedJson } from '../encoding/json-cache.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
+import { findService, findTask } from '../lookup.ts';
 import { type Engine, queryTables, type RecordLists, requireManager } from '../node.ts';
 import { jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { toTask } from '../wire/task.ts';
-import { findService, findTask } from './find.ts';
 import { taskLogs } from './logs.ts';
 import { findNode } from './nodes.ts';
 
@@ -45,7 +45,8 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   requireManager(engine);
   const tables = yield* queryTables(engine, 'task', 'service', 'node', 'network');
   checkFilterKeys(filters, accepted);
-  const chosen = { services: servicesOf(filters, tables.service), nodes: nodesOf(filters, tables.node) };
+  const serviceIds = valuesFor(filters, 'service').map((key) => findService(key, tables.service).id);
+  const nodeIds = valuesFor(filters, 'node').map((key) => findNode(key, tables.node).id);
   const states = valuesFor(filters, 'desired-state')
     .filter((word) => word !== '')
     .map(desiredState);
@@ -54,8 +55,8 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const found = tables.task.filter((task) => {
     const service = services.get(task.serviceId);
     return (
-      (chosen.services === undefined || chosen.services.has(task.serviceId)) &&
-      (chosen.nodes === undefined || chosen.nodes.has(task.nodeId)) &&
+      (serviceIds.length === 0 || serviceIds.includes(task.serviceId)) &&
+      (nodeIds.length === 0 || nodeIds.includes(task.nodeId)) &&
       (states.length === 0 || states.includes(task.desiredState)) &&
       matchesPrefix(filters, 'name', fullTaskName(task)) &&
       matchesPrefix(filters, 'id', task.id) &&
@@ -77,18 +78,6 @@ function matchesRuntime(filters: Filters, { spec }: Task): boolean {
   const values = valuesFor(filters, 'runtime');
   if (spec.attachment !== undefined) return values.includes('attachment');
   return values.length === 0 || values.includes('container');
-}
-
-function servicesOf(filters: Filters, services: readonly Service[]): ReadonlySet<string> | undefined {
-  const values = valuesFor(filters, 'service');
-  if (values.length === 0) return undefined;
-  return new Set(values.map((key) => findService(key, services).id));
-}
-
-function nodesOf(filters: Filters, nodes: readonly Node[]): ReadonlySet<string> | undefined {
-  const values = valuesFor(filters, 'node');
-  if (values.length === 0) return undefined;
-  return new Set(values.map((key) => findNode(key, nodes).id));
 }
 
 function desiredState(word: string): TaskState {

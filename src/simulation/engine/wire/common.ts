@@ -5,6 +5,7 @@ import type { Meta } from '../../model/objects.ts';
 import type { Driver, GenericResource, Labels } from '../../model/spec.ts';
 import type * as api from '../api.ts';
 import { formatInstant } from '../encoding/time.ts';
+import { invalid } from '../failure.ts';
 import type { View } from '../view.ts';
 import { numberOf } from './exact.ts';
 
@@ -61,4 +62,11 @@ export function fromGenericResources(
       ? { kind: named.Kind ?? '', named: named.Value ?? '' }
       : { kind: discrete?.Kind ?? '', value: numberOf(discrete?.Value ?? 0) },
   );
+}
+
+/** Reads a word of an enumeration, ignoring case. @throws RequestFailure 400 */
+export function oneOf<const W extends string>(what: string, word: string, words: readonly W[]): W {
+  const found = words.find((each) => each === word.toLowerCase());
+  if (found === undefined) throw invalid(`invalid ${what}: ${JSON.stringify(word)}`);
+  return found;
 }

@@ -5,9 +5,8 @@ import { nodeSpec as defaultNodeSpec } from '../../model/defaults.ts';
 import type { Node, NodeDescription } from '../../model/objects.ts';
 import type { NodeSpec } from '../../model/spec.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
 import type { View } from '../view.ts';
-import { fromMap, toGenericResources, toMap, toMeta } from './common.ts';
+import { fromMap, oneOf, toGenericResources, toMap, toMeta } from './common.ts';
 
 export function toNode(node: Node, manager: ManagerView | undefined, tls: api.TlsInfo, view: View): api.Node {
   const { spec, status, description } = node;
@@ -57,14 +56,10 @@ function toDescription(description: NodeDescription, tls: api.TlsInfo): api.Node
 
 /** @throws RequestFailure 400 for an invalid role or availability */
 export function fromNodeSpec({ Name = '', Labels, Role = '', Availability = '' }: api.NodeSpec): NodeSpec {
-  const role = Role.toLowerCase();
-  if (role !== '' && role !== 'worker' && role !== 'manager') {
-    throw new RequestFailure(400, `invalid Role: ${JSON.stringify(Role)}`);
-  }
   return defaultNodeSpec({
     name: Name,
     labels: fromMap(Labels),
-    role: role === '' ? 'worker' : role,
+    role: oneOf('Role', Role || 'worker', ['worker', 'manager']),
     availability: parseAvailability(Availability),
     membership: 'pending',
   });
@@ -72,8 +67,5 @@ export function fromNodeSpec({ Name = '', Labels, Role = '', Availability = '' }
 
 /** @throws RequestFailure 400 */
 export function parseAvailability(text: string): NodeSpec['availability'] {
-  const word = text.toLowerCase();
-  if (word === '') return 'active';
-  if (word === 'active' || word === 'pause' || word === 'drain') return word;
-  throw new RequestFailure(400, `invalid Availability: ${JSON.stringify(text)}`);
+  return oneOf('Availability', text || 'active', ['active', 'pause', 'drain']);
 }

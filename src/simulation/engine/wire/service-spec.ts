@@ -242,22 +242,8 @@ function fromTaskSpec(spec: api.TaskSpec, serviceNetworks: readonly api.NetworkA
   ).flatMap(([block, sent]) => (sent === undefined ? [block] : []));
   return {
     container: { ...container, ...(limits?.Pids && { pidsLimit: numberOf(limits.Pids) }) },
-    limits:
-      limits === undefined
-        ? emptyResources
-        : {
-            nanoCpus: numberOf(limits.NanoCPUs ?? 0),
-            memoryBytes: numberOf(limits.MemoryBytes ?? 0),
-            generic: [],
-          },
-    reservations:
-      reservations === undefined
-        ? emptyResources
-        : {
-            nanoCpus: numberOf(reservations.NanoCPUs ?? 0),
-            memoryBytes: numberOf(reservations.MemoryBytes ?? 0),
-            generic: fromGenericResources(reservations.GenericResources),
-          },
+    limits: fromResources(limits),
+    reservations: fromResources(reservations),
     ...(SwapBytes !== undefined && { swapBytes: numberOf(SwapBytes) }),
     ...(MemorySwappiness !== undefined && { swappiness: numberOf(MemorySwappiness) }),
     ...(restart && { restart }),
@@ -268,6 +254,15 @@ function fromTaskSpec(spec: api.TaskSpec, serviceNetworks: readonly api.NetworkA
     forceUpdate: numberOf(spec.ForceUpdate),
     ...(unsent.length > 0 && { unsent }),
     ...exactOf(taskSpec, spec),
+  };
+}
+
+function fromResources(resources: api.ResourceRequirements['Reservations']): TaskSpec['reservations'] {
+  if (resources === undefined) return emptyResources;
+  return {
+    nanoCpus: numberOf(resources.NanoCPUs ?? 0),
+    memoryBytes: numberOf(resources.MemoryBytes ?? 0),
+    generic: fromGenericResources(resources.GenericResources),
   };
 }
 

@@ -6,9 +6,8 @@ import type { VolumeSpec } from '../../model/spec.ts';
 import { clusterVolumeSpec } from '../api/volume.ts';
 import type * as api from '../api.ts';
 import { formatInstant } from '../encoding/time.ts';
-import { RequestFailure } from '../failure.ts';
 import type { View } from '../view.ts';
-import { fromMap, toMap, toMapOrNull, toMeta } from './common.ts';
+import { fromMap, oneOf, toMap, toMapOrNull, toMeta } from './common.ts';
 import { exactOf, numberOf, withExact } from './exact.ts';
 import { parseAvailability } from './node.ts';
 import { fromSettings, toSettings } from './settings.ts';
@@ -84,18 +83,12 @@ export function fromVolumeRequest(
   rest: Pick<VolumeSpec, 'name' | 'labels' | 'driver' | 'driverOptions'>,
 ): VolumeSpec {
   const { AccessMode, AccessibilityRequirements: requirements, CapacityRange } = spec;
-  const scope = AccessMode?.Scope ?? '';
-  const sharing = AccessMode?.Sharing ?? '';
+
   return volumeSpec({
     ...rest,
     group: spec.Group ?? '',
-    scope: oneOf('Scope', scope === '' ? 'single' : scope, ['single', 'multi'] as const),
-    sharing: oneOf('Sharing', sharing === '' ? 'none' : sharing, [
-      'none',
-      'readonly',
-      'onewriter',
-      'all',
-    ] as const),
+    scope: oneOf('Scope', AccessMode?.Scope || 'single', ['single', 'multi']),
+    sharing: oneOf('Sharing', AccessMode?.Sharing || 'none', ['none', 'readonly', 'onewriter', 'all']),
     access: AccessMode?.BlockVolume === undefined || AccessMode.MountVolume !== undefined ? 'mount' : 'block',
     availability: parseAvailability(spec.Availability ?? ''),
     requisite: (requirements?.Requisite ?? []).map(({ Segments }) => fromMap(Segments)),
@@ -110,10 +103,4 @@ export function fromVolumeRequest(
     ...exactOf(clusterVolumeSpec, spec),
     secrets: (spec.Secrets ?? []).map(({ Key = '', Secret = '' }) => ({ key: Key, secret: Secret })),
   });
-}
-
-function oneOf<W extends string>(what: string, word: string, words: readonly W[]): W {
-  const found = words.find((each) => each === word.toLowerCase());
-  if (found === undefined) throw new RequestFailure(400, `invalid ${what}: ${JSON.stringify(word)}`);
-  return found;
 }
