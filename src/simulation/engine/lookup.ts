@@ -2,7 +2,7 @@
 
 import type { Service, Task } from '../model/objects.ts';
 import { fullTaskName } from '../model/task-name.ts';
-import { RequestFailure } from './failure.ts';
+import { invalid, RequestFailure } from './failure.ts';
 
 /** Whether a record's name matches the key that the user gave. */
 export type NameMatcher = (name: string, key: string) => boolean;
@@ -33,7 +33,7 @@ export function find<R extends { readonly id: string }>(
   const [first, ...others] = found;
   if (first === undefined) throw new RequestFailure(404, `${what} ${key} not found`);
   if (others.length > 0) {
-    throw new RequestFailure(400, `${what} ${key} is ambiguous (${found.length} matches found)`);
+    throw invalid(`${what} ${key} is ambiguous (${found.length} matches found)`);
   }
   return first;
 }

@@ -4,7 +4,7 @@ import { isOlder, type Release, releaseOf } from '../model/engine-versions.ts';
 import { goArchitecture } from '../model/images/platforms.ts';
 import { versionResponse } from './api/info.ts';
 import type { VersionResponse } from './api.ts';
-import { RequestFailure } from './failure.ts';
+import { invalid } from './failure.ts';
 import { configOf, type Engine } from './node.ts';
 import { type Reply, typedJson } from './route.ts';
 
@@ -17,16 +17,12 @@ export function engineRelease(engine: Engine): Release {
 /** @throws RequestFailure 400 for a version that is too new or too old */
 export function checkVersion(version: string, { api }: Release): void {
   if (isOlder(version, api.oldest)) {
-    throw new RequestFailure(
-      400,
+    throw invalid(
       `client version ${version} is too old. Minimum supported API version is ${api.oldest}, please upgrade your client to a newer version`,
     );
   }
   if (isOlder(api.newest, version)) {
-    throw new RequestFailure(
-      400,
-      `client version ${version} is too new. Maximum supported API version is ${api.newest}`,
-    );
+    throw invalid(`client version ${version} is too new. Maximum supported API version is ${api.newest}`);
   }
 }
 

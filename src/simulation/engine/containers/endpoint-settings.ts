@@ -7,7 +7,7 @@ import { isMacAddress, parseIp, parseIpv4 } from '../../model/networking/ip.ts';
 import { isInBlock } from '../../sim/firewall.ts';
 import { endpointSettings } from '../api/container.ts';
 import type * as api from '../api.ts';
-import { notSimulatedOption, RequestFailure } from '../failure.ts';
+import { invalid, notSimulatedOption } from '../failure.ts';
 import { localNetworks, predefinedNetworks } from '../networks/local-networks.ts';
 import { type Engine, volatileStateOf } from '../node.ts';
 import { fromSettings, toSettings } from '../wire/settings.ts';
@@ -24,7 +24,7 @@ export function networksOfRequest(engine: Engine, request: CreateRequest): reado
       toContainerNetwork(engine, key, endpoint, `invalid config for network ${key}: `),
     );
   const error = networkConflict(networks);
-  if (error !== undefined) throw new RequestFailure(400, error);
+  if (error !== undefined) throw invalid(error);
   return networks;
 }
 
@@ -50,7 +50,7 @@ export function toContainerNetwork(
   const local =
     all.find(({ Name }) => Name === key) ?? all.find(({ Id }) => key !== '' && Id.startsWith(key));
   const error = endpoint === null ? undefined : endpointError(engine, endpoint, local);
-  if (error !== undefined) throw new RequestFailure(400, errorPrefix + error);
+  if (error !== undefined) throw invalid(errorPrefix + error);
   const common = { addresses: [], aliases: [], ...(endpoint && settingsOf(endpoint)) };
   if (local === undefined) return { ...common, networkId: key, name: key, scope: 'swarm' };
   const network = { ...common, networkId: local.Id, name: local.Name, scope: 'local' } as const;

@@ -14,7 +14,7 @@ import {
   matchesPattern,
   valuesFor,
 } from '../encoding/filters.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { type Engine, volatileStateOf } from '../node.ts';
 import { healthStatusOf } from './health.ts';
 import { isRunning, type LocalContainer } from './local-containers.ts';
@@ -89,14 +89,14 @@ export function filterContainers(
 function readCode(text: string): number {
   if (/^[+-]?[0-9]+$/.test(text)) return Number(text);
   const reason = `strconv.Atoi: parsing ${quote(text)}: invalid syntax`;
-  throw new RequestFailure(400, `invalid filter 'exited=${text}': ${reason}`);
+  throw invalid(`invalid filter 'exited=${text}': ${reason}`);
 }
 
 function checkValues(filters: Filters, key: string, what: string, allowed: readonly string[]): void {
-  const invalid = valuesFor(filters, key).find((value) => !allowed.includes(value));
-  if (invalid === undefined) return;
-  const reason = `invalid value for ${what} (${invalid}): must be one of ${allowed.join(', ')}`;
-  throw new RequestFailure(400, `invalid filter '${key}=${invalid}': ${reason}`);
+  const unknown = valuesFor(filters, key).find((value) => !allowed.includes(value));
+  if (unknown === undefined) return;
+  const reason = `invalid value for ${what} (${unknown}): must be one of ${allowed.join(', ')}`;
+  throw invalid(`invalid filter '${key}=${unknown}': ${reason}`);
 }
 
 /**

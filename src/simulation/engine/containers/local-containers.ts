@@ -5,7 +5,7 @@ import { isRestarting } from '../../agent/lifecycle.ts';
 import type { Task } from '../../model/objects.ts';
 import { fullTaskName } from '../../model/task-name.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { type Engine, volatileStateOf } from '../node.ts';
 import { fromMap, toMap } from '../wire/common.ts';
 
@@ -40,10 +40,10 @@ export function matchingContainers(engine: Engine, key: string): readonly LocalC
 
 /** @throws RequestFailure 404, or 400 if the key is empty or an ambiguous prefix */
 export function findContainer(engine: Engine, key: string): LocalContainer {
-  if (key === '') throw new RequestFailure(400, 'invalid name or ID supplied: ""');
+  if (key === '') throw invalid('invalid name or ID supplied: ""');
   const [match, ...others] = matchingContainers(engine, key);
   if (match === undefined) throw new RequestFailure(404, `No such container: ${key}`);
-  if (others.length > 0) throw new RequestFailure(400, `multiple IDs found with provided prefix: ${key}`);
+  if (others.length > 0) throw invalid(`multiple IDs found with provided prefix: ${key}`);
   return match;
 }
 

@@ -8,7 +8,7 @@ import type { Mount } from '../../model/spec.ts';
 import { propagations } from '../../model/volume-options.ts';
 import { absolute } from '../../text/path.ts';
 import type * as api from '../api.ts';
-import { notSimulatedOption, RequestFailure } from '../failure.ts';
+import { invalid, notSimulatedOption, RequestFailure } from '../failure.ts';
 import type { Engine } from '../node.ts';
 import { fromMount } from '../wire/container-spec.ts';
 import { findContainer } from './local-containers.ts';
@@ -40,7 +40,7 @@ export function mountsOfRequest(
   const duplicate = named.find(
     ({ target }, index) => named.findIndex((other) => other.target === target) < index,
   );
-  if (duplicate !== undefined) throw new RequestFailure(400, `Duplicate mount point: ${duplicate.target}`);
+  if (duplicate !== undefined) throw invalid(`Duplicate mount point: ${duplicate.target}`);
   const anonymous = Object.keys(Volumes ?? {}).map((target) => withDriver(mountOf('volume', '', target, [])));
   const borrowed = (host.VolumesFrom ?? []).flatMap((text) => borrowedMounts(engine, text)).reverse();
   // The first mount for a target wins.
@@ -49,7 +49,7 @@ export function mountsOfRequest(
   );
   for (const mount of mounts) {
     const error = mountError(mount);
-    if (error !== undefined) throw new RequestFailure(400, error);
+    if (error !== undefined) throw invalid(error);
   }
   return mounts;
 }
@@ -57,10 +57,10 @@ export function mountsOfRequest(
 /** The mounts of `CONTAINER[:MODE]`. */
 function borrowedMounts(engine: Engine, text: string): readonly Mount[] {
   const [key = '', mode] = text.split(':');
-  if (key === '') throw new RequestFailure(400, 'volumes-from specification cannot be an empty string');
+  if (key === '') throw invalid('volumes-from specification cannot be an empty string');
   const isReadOnly = readMode(mode).includes('ro');
   const found = attempt(RequestFailure, () => findContainer(engine, key));
-  if (found === undefined) throw new RequestFailure(400, `No such container: ${key}`);
+  if (found === undefined) throw invalid(`No such container: ${key}`);
   return found.container.mounts
     .filter(({ type }) => type === 'volume' || type === 'bind')
     .map((mount) => ({ ...mount, readOnly: mount.readOnly || isReadOnly }));
@@ -69,8 +69,7 @@ function borrowedMounts(engine: Engine, text: string): readonly Mount[] {
 function readMode(mode = ''): readonly string[] {
   const words = mode === '' ? [] : mode.split(',');
   const groups = words.map((word) => modeGroups.findIndex((group) => group.includes(word)));
-  if (groups.includes(-1) || new Set(groups).size < groups.length)
-    throw new RequestFailure(400, `invalid mode: ${mode}`);
+  if (groups.includes(-1) || new Set(groups).size < groups.length) throw invalid(`invalid mode: ${mode}`);
   return words;
 }
 
@@ -78,8 +77,7 @@ function readMount(mount: api.Mount): Mount {
   const { Type = '' } = mount;
   if (Type === 'image') throw notSimulatedOption('a mount of type image');
   const reason = mountSpecError(mount);
-  if (reason !== undefined)
-    throw new RequestFailure(400, `invalid mount config for type ${quote(Type)}: ${reason}`);
+  if (reason !== undefined) throw invalid(`invalid mount config for type ${quote(Type)}: ${reason}`);
   return fromMount(mount);
 }
 
@@ -113,8 +111,7 @@ function mountOf(type: Mount['type'], source: string, target: string, options: r
 function parseBind(text: string): Mount {
   const parts = text.split(':');
   const [source = '', target, mode] = parts;
-  if (source === '' || parts.length > 3)
-    throw new RequestFailure(400, `invalid volume specification: '${text}'`);
+  if (source === '' || parts.length > 3) throw invalid(`invalid volume specification: '${text}'`);
   if (target === undefined) return mountOf('volume', '', source, []);
   const options = readMode(mode);
   const propagation = options.find((option) => propagations.includes(option)) ?? 'rprivate';
@@ -122,7 +119,7 @@ function parseBind(text: string): Mount {
     ? { ...mountOf('bind', source, target, options), bind: { propagation, createMountpoint: true } }
     : mountOf('volume', source, target, options);
   const error = targetError(mount);
-  if (error !== undefined) throw new RequestFailure(400, `invalid volume specification: '${text}': ${error}`);
+  if (error !== undefined) throw invalid(`invalid volume specification: '${text}': ${error}`);
   return mount;
 }
 

@@ -1,7 +1,7 @@
 // Validates the terminal parameters that exec and attach share.
 
 import type { Query } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 
 /** Whether a list such as `ctrl-p,q` names only single characters and control keys. */
 export function areDetachKeys(keys: string): boolean {
@@ -30,5 +30,5 @@ export function readSize(query: Query): readonly [height: number, width: number]
 function readDimension(name: string, text: string): number {
   if (/^\d+$/.test(text) && Number(text) < 2 ** 32) return Number(text);
   const reason = /^-?\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
-  throw new RequestFailure(400, `invalid resize ${name} ${JSON.stringify(text)}: ${reason}`);
+  throw invalid(`invalid resize ${name} ${JSON.stringify(text)}: ${reason}`);
 }

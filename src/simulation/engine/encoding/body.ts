@@ -2,7 +2,7 @@
 
 import { ParseFailure } from '../../model/failure.ts';
 import { decode, type Schema } from '../api/schema.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import type { Request } from '../http.ts';
 import { parseJson, trailingContent } from './parse.ts';
 
@@ -17,13 +17,12 @@ export function readBody<T>({ headers, body }: Request, schema: Schema<T>): T {
   if (body === '') return schema.zero();
   try {
     const value = parseJson(body);
-    if (value === undefined)
-      throw new RequestFailure(400, 'invalid JSON: got EOF while reading request body');
+    if (value === undefined) throw invalid('invalid JSON: got EOF while reading request body');
     return decode(value, schema);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
     const { message } = error;
-    throw new RequestFailure(400, message === trailingContent ? message : `invalid JSON: ${message}`);
+    throw invalid(message === trailingContent ? message : `invalid JSON: ${message}`);
   }
 }
 
@@ -32,8 +31,8 @@ function checkType(type: string): void {
   const name = media.trim().toLowerCase();
   if (name === 'application/json') return;
   if (/^[^\s/]+\/[^\s/]+$/.test(name)) {
-    throw new RequestFailure(400, `unsupported Content-Type header (${type}): must be 'application/json'`);
+    throw invalid(`unsupported Content-Type header (${type}): must be 'application/json'`);
   }
   const reason = name === '' ? 'no media type' : 'expected slash in media type';
-  throw new RequestFailure(400, `malformed Content-Type header (${type}): mime: ${reason}`);
+  throw invalid(`malformed Content-Type header (${type}): mime: ${reason}`);
 }

@@ -3,7 +3,7 @@
 import { ParseFailure } from '../../model/failure.ts';
 import { makeLabels, splitPair } from '../../model/labels.ts';
 import type { Labels } from '../../model/spec.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { parseJson } from './parse.ts';
 import { matchesExpression } from './pattern.ts';
 import type { Query } from './query.ts';
@@ -25,7 +25,7 @@ export function parseFilters(query: Query): Filters {
     if (!(value instanceof Map)) throw new ParseFailure('not an object');
     for (const [key, values] of value) filters.set(key, valuesOf(values));
   } catch (error) {
-    if (error instanceof ParseFailure) throw new RequestFailure(400, 'invalid filter');
+    if (error instanceof ParseFailure) throw invalid('invalid filter');
     throw error;
   }
   return filters;
@@ -49,7 +49,7 @@ function asString(value: unknown): string {
 /** @throws RequestFailure 400 `invalid filter 'x'` for a key that is not in `accepted` */
 export function checkFilterKeys(filters: Filters, accepted: readonly string[]): void {
   for (const key of filters.keys()) {
-    if (!accepted.includes(key)) throw new RequestFailure(400, `invalid filter '${key}'`);
+    if (!accepted.includes(key)) throw invalid(`invalid filter '${key}'`);
   }
 }
 
@@ -95,7 +95,7 @@ export function booleanFilter(filters: Filters, key: string, fallback: boolean):
   const no = values.includes('0') || values.includes('false');
   if (yes !== no) return yes;
   const given = values.length === 0 ? '' : `=[${values.join(' ')}]`;
-  throw new RequestFailure(400, `invalid filter '${key}${given}'`);
+  throw invalid(`invalid filter '${key}${given}'`);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Parses query strings and their values.
 
 import { splitPair } from '../../model/labels.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 
 /** The first value of each parameter. */
 export type Query = ReadonlyMap<string, string>;
@@ -11,7 +11,7 @@ export function parseQuery(text: string): Query {
   const query = new Map<string, string>();
   for (const pair of text.split('&')) {
     if (pair === '') continue;
-    if (pair.includes(';')) throw new RequestFailure(400, 'invalid semicolon separator in query');
+    if (pair.includes(';')) throw invalid('invalid semicolon separator in query');
     const [key = '', value = ''] = splitPair(pair).map(unescapeQuery);
     if (!query.has(key)) query.set(key, value);
   }
@@ -30,8 +30,8 @@ function unescapeQuery(text: string): string {
 
 /** @throws RequestFailure 400 for an invalid escape */
 export function unescapePart(text: string): string {
-  const invalid = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text);
-  if (invalid !== null) throw new RequestFailure(400, `invalid URL escape ${JSON.stringify(invalid[0])}`);
+  const malformed = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text);
+  if (malformed !== null) throw invalid(`invalid URL escape ${JSON.stringify(malformed[0])}`);
   try {
     return decodeURIComponent(text);
   } catch {
@@ -66,7 +66,7 @@ export function strictBool(query: Query, name: string): boolean {
   const value = text === '' ? false : parseBool(text);
   if (value !== undefined) return value;
   const reason = `strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`;
-  throw new RequestFailure(400, `invalid value for ${name}: ${text}: ${reason}`);
+  throw invalid(`invalid value for ${name}: ${text}: ${reason}`);
 }
 
 /**
@@ -79,8 +79,7 @@ export function parseVersion(query: Query, what: string): number {
   // No object has a version beyond 2^53, so losing precision there is harmless.
   if (isNumber && BigInt(text) < 2n ** 64n) return Number(text);
   const reason = isNumber ? 'value out of range' : 'invalid syntax';
-  throw new RequestFailure(
-    400,
+  throw invalid(
     `invalid ${what} version '${text}': strconv.ParseUint: parsing ${JSON.stringify(text)}: ${reason}`,
   );
 }

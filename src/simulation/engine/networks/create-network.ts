@@ -14,7 +14,7 @@ import { hexOf } from '../../model/encoding/hex.ts';
 import { formatIp, parseIp } from '../../model/networking/ip.ts';
 import type { IpamConfig } from '../api/network.ts';
 import type * as api from '../api.ts';
-import { notSimulatedOption, RequestFailure } from '../failure.ts';
+import { invalid, notSimulatedOption, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, mutate, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { fromMap } from '../wire/common.ts';
@@ -46,7 +46,7 @@ export function* createNetwork(
     throw new RequestFailure(403, notInSwarm);
   }
   checkIpamConfig(body);
-  if (body.Name.trim() === '') throw new RequestFailure(400, 'invalid name: name is empty');
+  if (body.Name.trim() === '') throw invalid('invalid name: name is empty');
   if (present.some(({ Name }) => Name === body.Name)) throw nameTaken(body.Name);
   const wanted = fromRequest(body);
   checkConfiguration(body);
@@ -149,8 +149,7 @@ function* createInSwarm(engine: Engine, body: api.NetworkCreateRequest): Fiber<s
         : 'Cannot create a multi-host network from a worker node. Please create the network from a manager node.',
     );
   }
-  if (body.EnableIPv4 === false)
-    throw new RequestFailure(400, 'IPv4 cannot be disabled in a Swarm scoped network');
+  if (body.EnableIPv4 === false) throw invalid('IPv4 cannot be disabled in a Swarm scoped network');
   return yield* mutate(engine, { method: 'network.create', spec: fromNetworkRequest(body) });
 }
 
@@ -161,7 +160,7 @@ function checkLocalSettings({ driver, ipv6 }: LocalNetwork, body: api.NetworkCre
   if (!hasDefaultIpam(body) && body.IPAM?.Driver !== 'null')
     throw new RequestFailure(404, `plugin "${body.IPAM?.Driver}" not found`);
   if (body.EnableIPv4 === false && !ipv6 && driver === 'bridge')
-    throw new RequestFailure(400, 'IPv4 or IPv6 must be enabled');
+    throw invalid('IPv4 or IPv6 must be enabled');
 }
 
 /** A network with IPv6 and no subnet for it gets the lowest free /64 of the machine's unique local prefix. */

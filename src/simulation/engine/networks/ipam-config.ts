@@ -11,7 +11,7 @@ import {
 } from '../../model/networking/ip.ts';
 import type { IpamConfig } from '../api/network.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 
 interface Block {
   readonly family: 'IPv4' | 'IPv6';
@@ -26,7 +26,7 @@ export function checkIpamConfig({ IPAM, EnableIPv6 }: api.NetworkCreateRequest):
   const errors = (IPAM?.Config ?? []).flatMap((config) => configErrors(config, EnableIPv6 === true));
   if (errors.length === 0) return;
   const list = errors.length === 1 ? errors.join() : errors.map((each) => `* ${each}`).join('\n');
-  throw new RequestFailure(400, `invalid network config:\n${list}`);
+  throw invalid(`invalid network config:\n${list}`);
 }
 
 function configErrors(config: IpamConfig, ipv6: boolean): readonly string[] {

@@ -18,7 +18,7 @@ import { boolParameter } from '../encoding/query.ts';
 import { formatInstant } from '../encoding/time.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { engineFailure, invalid, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, instantOf, requestFromNode } from '../node.ts';
 import { binaryBody, empty, type Reply, type Route, type RouteCall } from '../route.ts';
@@ -41,7 +41,7 @@ const folderSize = 4_096;
 function targetOf(engine: Engine, { query, params: [key = ''] }: RouteCall): Target {
   const path = query.get('path') ?? '';
   // The space is missing in Docker too.
-  if (path === '') throw new RequestFailure(400, 'bad parameter: pathcannot be empty');
+  if (path === '') throw invalid('bad parameter: pathcannot be empty');
   return { ...findContainer(engine, key), key, path };
 }
 

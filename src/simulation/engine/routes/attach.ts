@@ -10,7 +10,7 @@ import { writtenText } from '../encoding/frames.ts';
 import { boolParameter } from '../encoding/query.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { type Engine, requireWritable } from '../node.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 
@@ -32,7 +32,7 @@ function attach(engine: Engine, call: RouteCall): Reply {
   const [key = ''] = params;
   requireWritable(engine);
   const keys = query.get('detachKeys') ?? '';
-  if (!areDetachKeys(keys)) throw new RequestFailure(400, `Invalid detach keys (${keys}) provided`);
+  if (!areDetachKeys(keys)) throw invalid(`Invalid detach keys (${keys}) provided`);
   const local = findContainer(engine, key);
   const { container } = local;
   const state = stateOf(container);

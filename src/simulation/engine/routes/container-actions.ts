@@ -22,7 +22,7 @@ import {
 } from '../containers/local-containers.ts';
 import { encodeJson } from '../encoding/json.ts';
 import { boolParameter, type Query } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
 import { localNetworks } from '../networks/local-networks.ts';
@@ -47,7 +47,7 @@ function* kill(engine: Engine, { params: [key = ''], query }: RouteCall): Fiber<
   const signalName = query.get('signal') ?? '';
   const signal = signalName === '' ? killSignal : readSignal(signalName, errorPrefix);
   if (!isSignal(signal)) {
-    throw new RequestFailure(400, `${errorPrefix}: the linux daemon does not support signal ${signal}`);
+    throw invalid(`${errorPrefix}: the linux daemon does not support signal ${signal}`);
   }
   const { container } = yield* findSettled(engine, key, errorPrefix);
   if (!isRunning(container)) throw notRunning(container, `${errorPrefix}: `);
@@ -99,13 +99,11 @@ function stopCommand(
 function* start(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {
   // The daemon allows for `{}` and `null`.
   if (request.body.length > 7) {
-    throw new RequestFailure(
-      400,
+    throw invalid(
       'starting container with non-empty request body was deprecated since API v1.22 and removed in v1.24',
     );
   }
-  if (query.get('checkpoint'))
-    throw new RequestFailure(400, 'checkpoint is only supported in experimental mode');
+  if (query.get('checkpoint')) throw invalid('checkpoint is only supported in experimental mode');
   const { container } = yield* findSettled(engine, key);
   if (container.paused !== undefined) {
     throw new RequestFailure(409, 'cannot start a paused container, try unpause instead');
@@ -220,7 +218,7 @@ function readSignal(text: string, errorPrefix: string): number {
   try {
     return parseSignal(text);
   } catch (error) {
-    if (error instanceof ParseFailure) throw new RequestFailure(400, `${errorPrefix}: ${error.message}`);
+    if (error instanceof ParseFailure) throw invalid(`${errorPrefix}: ${error.message}`);
     throw error;
   }
 }
@@ -231,7 +229,7 @@ const conditions = ['not-running', 'next-exit', 'removed'];
 function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall): Reply {
   const condition = (isOlder(version, '1.30') ? '' : query.get('condition')) || 'not-running';
   if (!conditions.includes(condition)) {
-    throw new RequestFailure(400, `invalid condition: ${JSON.stringify(condition)}`);
+    throw invalid(`invalid condition: ${JSON.stringify(condition)}`);
   }
   const { container } = findContainer(engine, key);
   const { exits } = container;

@@ -22,7 +22,7 @@ import { findContainer, isGone, matchingContainers } from '../containers/local-c
 import { createRequest } from '../containers/request.ts';
 import { createRequestAsOf } from '../containers/request-versions.ts';
 import { readBody } from '../encoding/body.ts';
-import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { engineFailure, invalid, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { inspectSwarmNetworks } from '../networks/endpoints.ts';
 import { localNetworks } from '../networks/local-networks.ts';
@@ -41,8 +41,7 @@ export const containerCreateRoutes: readonly Route[] = [
 function* create(engine: Engine, { request, query, version }: RouteCall): Fiber<Reply> {
   const { request: body, warnings } = createRequestAsOf(readBody(request, createRequest), version);
   if (!isOlder(version, '1.41')) checkPlatform(engine, query.get('platform'));
-  if (body.Image === '')
-    throw new RequestFailure(400, 'config cannot be empty in order to create a container');
+  if (body.Image === '') throw invalid('config cannot be empty in order to create a container');
   const given = query.get('name') ?? '';
   const name = given.replace(/^\//, '');
   const { images } = volatileStateOf(engine);
@@ -99,13 +98,12 @@ function* connect(engine: Engine, { request, params: [key = ''] }: RouteCall): F
   if (existing?.scope === 'local') return empty(200);
   if (existing !== undefined) yield* removeConnection(engine, container, existing);
   if (network.name === 'host') {
-    throw new RequestFailure(
-      400,
+    throw invalid(
       'cannot connect container to host network - container must be created in host network mode',
     );
   }
   const conflict = networkConflict([...container.networks, network]);
-  if (conflict !== undefined) throw new RequestFailure(400, conflict);
+  if (conflict !== undefined) throw invalid(conflict);
   sendCommand(engine, { kind: 'node.connect-container', taskId: container.key, network });
   const isDone = (): boolean => {
     const added = findConnection(container, key);
@@ -127,8 +125,7 @@ function* disconnect(engine: Engine, { request, params: [key = ''] }: RouteCall)
   const network = findConnection(container, key);
   if (network === undefined) throw notConnected(engine, container, key, body.Force);
   if (network.name === 'host' && isUp(container)) {
-    throw new RequestFailure(
-      400,
+    throw invalid(
       'cannot disconnect container from host network - container was created in host network mode',
     );
   }

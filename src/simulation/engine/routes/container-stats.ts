@@ -13,7 +13,7 @@ import { findContainer, isGone, type LocalContainer } from '../containers/local-
 import { encodeAs } from '../encoding/json.ts';
 import { boolParameter } from '../encoding/query.ts';
 import { formatInstant, zeroInstant } from '../encoding/time.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
 import { configOf, type Engine, instantOf, requireWritable, volatileStateOf, waitFor } from '../node.ts';
@@ -55,7 +55,7 @@ export function* stats(engine: Engine, { query, version, params: [key = ''] }: R
   const local = findContainer(engine, key);
   const isStream = query.get('stream') === undefined || boolParameter(query, 'stream');
   const isOneShot = !isOlder(version, '1.41') && boolParameter(query, 'one-shot');
-  if (isStream && isOneShot) throw new RequestFailure(400, 'cannot have stream=true and one-shot=true');
+  if (isStream && isOneShot) throw invalid('cannot have stream=true and one-shot=true');
   const first = sample(engine, local);
   if (!isStream && (isOneShot || first.read === zeroInstant)) return typedJson(containerStats, first);
   requireWritable(engine);

@@ -14,7 +14,7 @@ import { requestOf, storeRequest } from '../containers/request.ts';
 import { readBody } from '../encoding/body.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { engineFailure, invalid, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, requestFromNode } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
@@ -45,12 +45,11 @@ function* applyChange(engine: Engine, { container }: LocalContainer, change: Con
 
 function* rename(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {
   const given = query.get('name') ?? '';
-  if (given === '') throw new RequestFailure(400, 'Neither old nor new names may be empty');
+  if (given === '') throw invalid('Neither old nor new names may be empty');
   const local = findStandalone(engine, key);
   const name = given.replace(/^\//, '');
   const oldName = local.container.config.name;
-  if (name === oldName)
-    throw new RequestFailure(400, 'Renaming a container with the same name as its current name');
+  if (name === oldName) throw invalid('Renaming a container with the same name as its current name');
   try {
     checkContainerName(`/${name}`);
     yield* applyChange(engine, local, { name });
@@ -73,7 +72,7 @@ function* update(engine: Engine, { request, params: [key = ''], version }: Route
   const { RestartPolicy, PidsLimit } = wanted;
   const restart = restartPolicyOf({ RestartPolicy, AutoRemove: false });
   const error = limitsError(engine, wanted);
-  if (error !== undefined) throw new RequestFailure(400, error);
+  if (error !== undefined) throw invalid(error);
   const local = findStandalone(engine, key);
   const current = hostConfigOf(engine, local);
   const conflict = conflictOf(current, wanted);

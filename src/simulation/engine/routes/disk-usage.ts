@@ -5,7 +5,7 @@ import type * as api from '../api.ts';
 import { listLocalContainers } from '../containers/local-containers.ts';
 import { sizesOf, toContainerSummary } from '../containers/summary.ts';
 import { boolParameter, unescapePart } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import { countContainers, listLocalImages, toImageSummary } from '../images.ts';
 import { containersUsingVolume, plainVolumes } from '../local-volumes.ts';
 import type { Engine } from '../node.ts';
@@ -19,7 +19,7 @@ function diskUsage(engine: Engine, { request, query, version }: RouteCall): Repl
   const given = [...request.target.matchAll(/[?&]type=([^&]*)/g)].map(([, type = '']) => unescapePart(type));
   const requested = given.length === 0 || isOlder(version, '1.42') ? types : given;
   const unknown = requested.find((type) => !types.includes(type));
-  if (unknown !== undefined) throw new RequestFailure(400, `unknown object type: ${unknown}`);
+  if (unknown !== undefined) throw invalid(`unknown object type: ${unknown}`);
   const only = <T>(type: string, list: () => readonly T[]): readonly T[] | null =>
     requested.includes(type) ? list() : null;
   const usage = {

@@ -17,7 +17,7 @@ import type { Query } from '../encoding/query.ts';
 import { parseUnixTime } from '../encoding/time.ts';
 import type { EngineEvent } from '../events/event-log.ts';
 import { eventLogOf } from '../events/events.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stream } from '../http.ts';
 import { type Engine, instantOf, volatileStateOf, waitFor } from '../node.ts';
@@ -32,7 +32,7 @@ function follow(engine: Engine, call: RouteCall): Reply {
   const until = timeParameter(query, 'until');
   if (since !== undefined && until !== undefined && since > until) {
     const [from, to] = [query.get('since') ?? '', query.get('until') ?? ''];
-    throw new RequestFailure(400, `\`since\` time (${from}) cannot be after \`until\` time (${to})`);
+    throw invalid(`\`since\` time (${from}) cannot be after \`until\` time (${to})`);
   }
   const filters = parseFilters(query);
   const events = eventLogOf(engine);
@@ -74,7 +74,7 @@ function timeParameter(query: Query, name: string): number | undefined {
   if (text === '') return undefined;
   const instant = parseUnixTime(text);
   if (instant !== undefined) return instant;
-  throw new RequestFailure(400, `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
+  throw invalid(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
 /** Microseconds since 1970. */

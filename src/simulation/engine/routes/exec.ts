@@ -12,7 +12,7 @@ import { findContainer, listLocalContainers, stateOf } from '../containers/local
 import { hijackedReply, ProcessStream } from '../containers/process-stream.ts';
 import { areDetachKeys, charactersOfKeys, readSize } from '../containers/terminal-options.ts';
 import { readBody } from '../encoding/body.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, requireWritable, sendCommand, waitFor } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
@@ -41,12 +41,12 @@ const execs = new WeakMap<Container, Map<string, Exec>>();
 function create(engine: Engine, { request, params: [key = ''] }: RouteCall): Reply {
   requireWritable(engine);
   const options = readBody(request, execOptions);
-  if (!options.Cmd?.length) throw new RequestFailure(400, 'No exec command specified');
+  if (!options.Cmd?.length) throw invalid('No exec command specified');
   const { container } = findContainer(engine, key);
   requireActive(container, key);
   const { contents } = container.image;
   if (resolveUser(contents === 'unknown' ? undefined : contents, options.User) === undefined) {
-    throw new RequestFailure(400, unknownUserError({ user: options.User }));
+    throw invalid(unknownUserError({ user: options.User }));
   }
   if (!areDetachKeys(options.DetachKeys)) {
     throw new RequestFailure(500, `Invalid escape keys (${options.DetachKeys}) provided`);

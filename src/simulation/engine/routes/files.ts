@@ -15,7 +15,7 @@ import {
   parseFilters,
 } from '../encoding/filters.ts';
 import { parseVersion } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { caseInsensitive, find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager } from '../node.ts';
@@ -88,7 +88,7 @@ function routesOf<T>(fileKind: FileKind<T>): readonly Route[] {
     const body = readBody(request, fileKind.spec);
     if (body.Templating !== undefined && isOlder(version, '1.37')) {
       const reason = `templating is not supported on the specified API version: ${version}`;
-      throw new RequestFailure(400, `${kind} ${reason}`);
+      throw invalid(`${kind} ${reason}`);
     }
     const response: api.IdResponse = { ID: yield* mutate(engine, fileKind.create(fromFileSpec(body))) };
     return json(response, 201);

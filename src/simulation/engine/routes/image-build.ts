@@ -12,7 +12,7 @@ import { type BuildMessage, buildRequest } from '../api/image.ts';
 import { Build, type Image } from '../build/builder.ts';
 import type { Instruction } from '../build/dockerfile.ts';
 import { readBody } from '../encoding/body.ts';
-import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { invalid, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { requireImage, tagImage } from '../images.ts';
 import { configOf, type Engine, requestFromNode, sendCommand, volatileStateOf, waitFor } from '../node.ts';
@@ -80,7 +80,7 @@ function targetPlatforms(given: readonly string[], machine: Platform): readonly 
 
 function readTag(text: string): string {
   const reference = parseImage(text);
-  if (reference.digest !== undefined) throw new RequestFailure(400, 'build tag cannot contain a digest');
+  if (reference.digest !== undefined) throw invalid('build tag cannot contain a digest');
   return storedReference(reference);
 }
 

@@ -10,7 +10,7 @@ import { containerConfig } from '../api/container.ts';
 import { findContainer, labelsOf } from '../containers/local-containers.ts';
 import { readBody } from '../encoding/body.ts';
 import { encodeAs } from '../encoding/json.ts';
-import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { invalid, NotSimulatedRequest } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { tagImage } from '../images.ts';
 import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';
@@ -50,7 +50,7 @@ export function* commit(engine: Engine, { request, query }: RouteCall): Fiber<Re
 function referenceOf(repository: string, tag: string): string | undefined {
   if (repository === '') return undefined;
   const reference = parseImage(tag === '' ? repository : `${repository}:${tag}`);
-  if (reference.digest !== undefined) throw new RequestFailure(400, 'cannot import digest reference');
+  if (reference.digest !== undefined) throw invalid('cannot import digest reference');
   return storedReference(reference);
 }
 

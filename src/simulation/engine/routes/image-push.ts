@@ -10,7 +10,7 @@ import { canonicalImage, parseImage } from '../../model/images/image.ts';
 import { behaviourOf, registryOf, repositoryOf } from '../../model/images/image-behaviour.ts';
 import type { HttpRequest } from '../../model/networking/traffic.ts';
 import { encodeJson } from '../encoding/json.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import {
   configOf,
@@ -43,7 +43,7 @@ export function* push(engine: Engine, { request, query, params: [name = ''] }: R
   checkPlatform(engine, query.get('platform'));
   const given = query.get('tag') ?? '';
   const { domain, path, tag, digest } = parseImage(given === '' ? name : `${repositoryOf(name)}:${given}`);
-  if (digest !== undefined) throw new RequestFailure(400, 'cannot push a digest reference');
+  if (digest !== undefined) throw invalid('cannot push a digest reference');
   const repository = repositoryOf(name);
   const messages: object[] = [
     { status: `The push refers to repository [${canonicalImage({ domain, path })}]` },

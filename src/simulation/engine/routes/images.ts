@@ -23,7 +23,7 @@ import {
 import { matchesGlob } from '../encoding/pattern.ts';
 import { boolParameter } from '../encoding/query.ts';
 import { formatInstant } from '../encoding/time.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { ImageRemoval } from '../image-removal.ts';
 import {
@@ -166,11 +166,11 @@ function* tag(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<R
   const repository = query.get('repo') ?? '';
   if (repository === '') return empty();
   const { domain, path, tag: own, digest } = parseImage(repository);
-  if (digest !== undefined) throw new RequestFailure(400, 'cannot import digest reference');
+  if (digest !== undefined) throw invalid('cannot import digest reference');
   const name = storedReference({ domain, path, tag: query.get('tag') || own || 'latest' });
   parseImage(name);
   if (repositoryOf(name) === 'sha256') {
-    throw new RequestFailure(400, 'refusing to create an ambiguous tag using digest algorithm as name');
+    throw invalid('refusing to create an ambiguous tag using digest algorithm as name');
   }
   yield* tagImage(engine, imageIdOf(requireImage(engine, key).digest), name);
   return empty(201);

@@ -10,7 +10,7 @@ import { containersOnLocal } from '../containers/networks.ts';
 import { readBody } from '../encoding/body.ts';
 import { checkFilterKeys, matchesExactly, matchesPrefix, parseFilters } from '../encoding/filters.ts';
 import { boolParameter, parseBool } from '../encoding/query.ts';
-import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { invalid, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import { createNetwork, nameTaken } from '../networks/create-network.ts';
 import { inspectSwarmNetworks, withVerboseDetails } from '../networks/endpoints.ts';
@@ -98,7 +98,7 @@ function theOnly(found: readonly api.Network[], key: string, basis = ''): api.Ne
   const [network, ...others] = found;
   if (network === undefined) throw new RequestFailure(404, `network ${key} not found`);
   if (others.length > 0) {
-    throw new RequestFailure(400, `network ${key} is ambiguous (${found.length} matches found${basis})`);
+    throw invalid(`network ${key} is ambiguous (${found.length} matches found${basis})`);
   }
   return network;
 }
@@ -107,7 +107,7 @@ function* inspect(engine: Engine, { query, version, params: [key = ''] }: RouteC
   const scope = query.get('scope') ?? '';
   const verbose = query.get('verbose') ?? '';
   if (verbose !== '' && parseBool(verbose) === undefined) {
-    throw new RequestFailure(400, `invalid value for verbose: ${verbose}`);
+    throw invalid(`invalid value for verbose: ${verbose}`);
   }
   const tables = yield* swarmTables(engine);
   const swarm = swarmNetworks(engine, tables, scope);

@@ -21,7 +21,7 @@ import {
 } from '../encoding/filters.ts';
 import { parseBool } from '../encoding/query.ts';
 import { parseInstant } from '../encoding/time.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import { ImageRemoval } from '../image-removal.ts';
 import { builtAt, listLocalImages, referencesOf } from '../images.ts';
@@ -167,12 +167,12 @@ function allFilterOf(filters: Filters): boolean {
   if (value === undefined) return false;
   if (others.length > 0) {
     const values = [value, ...others].join(' ');
-    throw new RequestFailure(400, `invalid filter 'all=[${values}]': only one value is expected`);
+    throw invalid(`invalid filter 'all=[${values}]': only one value is expected`);
   }
   const all = parseBool(value);
   if (all !== undefined) return all;
   const reason = `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
-  throw new RequestFailure(400, `invalid filter 'all': ${reason}`);
+  throw invalid(`invalid filter 'all': ${reason}`);
 }
 
 /** Builds are not simulated, so the build cache is empty. */

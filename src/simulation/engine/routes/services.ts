@@ -22,7 +22,7 @@ import {
 import { encodeAs } from '../encoding/json.ts';
 import { cachedJson } from '../encoding/json-cache.ts';
 import { parseVersion, strictBool } from '../encoding/query.ts';
-import { managerFailure, RequestFailure } from '../failure.ts';
+import { invalid, managerFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { findService } from '../lookup.ts';
 import { randomName } from '../names.ts';
@@ -209,7 +209,7 @@ function targetOf(engine: Engine, key: string, networks: readonly Network[]): st
   const prefixed = networks.filter(({ id }) => key !== '' && id.startsWith(key));
   const [only, ...others] = prefixed;
   if (others.length > 0) {
-    throw new RequestFailure(400, `network ${key} is ambiguous (${prefixed.length} matches found)`);
+    throw invalid(`network ${key} is ambiguous (${prefixed.length} matches found)`);
   }
   // The daemon assigns this error no status, so it becomes 500.
   if (only === undefined) throw new RequestFailure(500, `network ${key} not found`);

@@ -31,7 +31,7 @@ import { swarm, swarmInitRequest, swarmJoinRequest, swarmSpec, unlockRequest } f
 import type * as api from '../api.ts';
 import { readBody } from '../encoding/body.ts';
 import { boolParameter, parseBool, parseVersion, type Query } from '../encoding/query.ts';
-import { engineFailure, managerFailure, RequestFailure } from '../failure.ts';
+import { engineFailure, invalid, managerFailure, RequestFailure } from '../failure.ts';
 import { type Fiber, sleepUntil } from '../fiber.ts';
 import {
   configOf,
@@ -152,7 +152,7 @@ function* waitForCluster(engine: Engine): Fiber<Cluster> {
 
 function checkSpecName({ Name = '' }: api.SwarmSpec): void {
   if (Name !== '' && Name !== defaultClusterSpec.name) {
-    throw new RequestFailure(400, `swarm spec must be named "${defaultClusterSpec.name}"`);
+    throw invalid(`swarm spec must be named "${defaultClusterSpec.name}"`);
   }
 }
 
@@ -162,7 +162,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const own = configOf(engine).addr;
   const listen = sanitizeAddress('ListenAddr', body.ListenAddr);
   const [remote, ...others] = body.RemoteAddrs ?? [];
-  if (remote === undefined) throw new RequestFailure(400, 'at least 1 RemoteAddr is required to join');
+  if (remote === undefined) throw invalid('at least 1 RemoteAddr is required to join');
   const [manager = ''] = [remote, ...others].map((address) => sanitizeAddress('remoteAddr', address));
   rejectIpv6(hostOf(manager) ?? manager);
   checkListenAddress(listen, own);
@@ -255,7 +255,7 @@ const rotations = [
 function isRotated(query: Query, name: string): boolean {
   const text = query.get(name) ?? '';
   const value = text === '' ? false : parseBool(text);
-  if (value === undefined) throw new RequestFailure(400, `invalid value for ${name}: ${text}`);
+  if (value === undefined) throw invalid(`invalid value for ${name}: ${text}`);
   return value;
 }
 

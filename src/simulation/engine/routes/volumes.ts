@@ -16,7 +16,7 @@ import {
   parseFilters,
 } from '../encoding/filters.ts';
 import { boolParameter, parseVersion } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import { containersUsingVolume, localVolumes } from '../local-volumes.ts';
 import {
@@ -121,7 +121,7 @@ function* create(engine: Engine, call: RouteCall): Fiber<Reply> {
   const name = Name === '' ? hexOf(`${seed}/${engine.host}/${handled}`, 64) : Name;
   const exists = localVolumes(engine).some((volume) => volume.Name === name);
   const error = exists ? undefined : createVolumeError(name, fromMap(DriverOpts));
-  if (error !== undefined) throw new RequestFailure(400, error);
+  if (error !== undefined) throw invalid(error);
   const labels = { ...Labels, ...(Name === '' && { [anonymousLabel]: '' }) };
   const created = { name, options: fromMap(DriverOpts), labels: fromMap(labels) };
   sendCommand(engine, { kind: 'node.make-volume', ...created });

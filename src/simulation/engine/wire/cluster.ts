@@ -5,7 +5,7 @@ import type { Cluster } from '../../model/objects.ts';
 import type { ClusterSpec } from '../../model/spec.ts';
 import { swarmSpec } from '../api/swarm.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import type { View } from '../view.ts';
 import { fromMap, toMap, toMeta } from './common.ts';
 import { exactOf, fromNanoseconds, numberOf, toInt32, toNanoseconds, withExact } from './exact.ts';
@@ -112,7 +112,7 @@ function fromExternalCa({
   CACert,
 }: api.ExternalCa): NonNullable<ClusterSpec['externalCas']>[number] {
   if (Protocol.toLowerCase() !== 'cfssl') {
-    throw new RequestFailure(400, `invalid protocol: ${JSON.stringify(Protocol)}`);
+    throw invalid(`invalid protocol: ${JSON.stringify(Protocol)}`);
   }
   return { url: URL, options: fromMap(Options), certificate: CACert };
 }
