@@ -11,7 +11,7 @@ import type { NodeMemory } from '../../cluster/types.ts';
 import { millisecond, second } from '../../model/duration.ts';
 import { Clocks } from '../harness/clocks.ts';
 import { affectedItems, taskOf } from '../harness/event-scope.ts';
-import type { Invariant } from '../harness/invariant.ts';
+import { type Invariant, memoryOf } from '../harness/invariant.ts';
 
 const killedExitCode = 137;
 const drainTime = 2 * second;
@@ -167,8 +167,8 @@ export const containerRuns: Invariant = {
         clocks.recordFault(fault);
         if (fault.kind !== 'restart') return;
         // An agent resumes its tasks when it boots, which is not an event of the node.
-        const memory = world.stateOf(fault.host);
-        if (memory?.role !== 'node') return;
+        const memory = memoryOf(world, fault.host);
+        if (memory === undefined) return;
         for (const container of memory.agent?.containers.values() ?? [])
           checkRun(memory, fault.host, container);
       },

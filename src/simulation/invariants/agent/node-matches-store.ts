@@ -21,7 +21,7 @@ import type { Node, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { NONE } from '../../raft/index.ts';
 import type { Reader } from '../../store/reader.ts';
-import type { Invariant } from '../harness/invariant.ts';
+import { type Invariant, memoryOf } from '../harness/invariant.ts';
 import { formatList, haveSameKeys, type Keyed } from '../harness/key-sets.ts';
 import { Backlog, immediately, type Work, within } from '../progress/backlog.ts';
 import { tasksOccupying } from '../scheduling/assigned-tasks.ts';
@@ -50,8 +50,7 @@ export const nodeMatchesStore: Invariant = {
           const host = session?.route[0];
           if (session?.stream === undefined || session.stream.timer !== undefined || host === undefined)
             return undefined;
-          const memory = world.stateOf(host);
-          const agent = memory?.role === 'node' ? memory.agent : undefined;
+          const agent = memoryOf(world, host)?.agent;
           if (agent?.session.phase !== 'open' || agent.shuttingDown || world.isPaused(host)) return undefined;
           const { call, sequence, assignments, report } = agent.session;
           const isInSync =
@@ -64,9 +63,7 @@ export const nodeMatchesStore: Invariant = {
         /** Whether a report on the local socket waits in a connection that is stalled right now (R-R243). */
         function isSilent({ description }: Node, { stuckReport }: AgentState): boolean {
           if (stuckReport?.socket !== 'local') return false;
-          const memory = world.stateOf(description?.hostname ?? '');
-          const peer =
-            memory?.role === 'node' ? memory.manager?.peers.get(stuckReport.leader.raftId) : undefined;
+          const peer = memoryOf(world, description?.hostname)?.manager?.peers.get(stuckReport.leader.raftId);
           return peer !== undefined && isStalled(peer.connection);
         }
 

@@ -10,7 +10,7 @@ import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import { Disturbances } from '../harness/disturbances.ts';
-import type { Invariant } from '../harness/invariant.ts';
+import { type Invariant, memoryOf } from '../harness/invariant.ts';
 import { formatList, haveSameKeys } from '../harness/key-sets.ts';
 import { Backlog, type Work, within } from '../progress/backlog.ts';
 import { ingressPorts } from '../scheduling/complete-allocation.ts';
@@ -35,10 +35,8 @@ export const serviceDiscovery: Invariant = {
     /** When a removed node was last seen running. It may keep its containers and its part in the gossip. */
     let removedNodeSeenAt = Number.NEGATIVE_INFINITY;
     const removedNodes = new Set<string>();
-    const isRemovedNode = (host: string): boolean => {
-      const memory = world.stateOf(host);
-      return memory?.role === 'node' && removedNodes.has(memory.identity?.nodeId ?? '');
-    };
+    const isRemovedNode = (host: string): boolean =>
+      removedNodes.has(memoryOf(world, host)?.identity?.nodeId ?? '');
     return {
       fault: (fault) => disturbances.record(fault),
       committed({ events }) {
@@ -62,8 +60,8 @@ export const serviceDiscovery: Invariant = {
         /** A node that shuts down or leaves withdraws its endpoints, and does not report that its tasks end. */
         function servingHost(nodeId: string): string | undefined {
           const host = hostOf(nodeId);
-          const memory = host === undefined ? undefined : world.stateOf(host);
-          if (memory?.role !== 'node' || memory.identity?.nodeId !== nodeId) return undefined;
+          const memory = memoryOf(world, host);
+          if (memory?.identity?.nodeId !== nodeId) return undefined;
           return memory.shutdown === undefined && memory.leaving === undefined ? host : undefined;
         }
 
@@ -87,14 +85,12 @@ export const serviceDiscovery: Invariant = {
 
         function findWork(task: Task): Work | undefined {
           const host = hostOf(task.nodeId);
-          const memory = host === undefined ? undefined : world.stateOf(host);
+          const agent = memoryOf(world, host)?.agent;
           const running = runningTasks(state, task.serviceId);
-          if (memory?.role !== 'node' || memory.agent === undefined || !running.includes(task))
-            return undefined;
+          if (agent === undefined || !running.includes(task)) return undefined;
           const isBalanced = (virtualIp: string): boolean => owners.get(virtualIp) !== 'shared';
           const difference =
-            findWrongName(state, memory.agent, task, running) ??
-            findWrongBalancer(memory.agent, task, running, isBalanced);
+            findWrongName(state, agent, task, running) ?? findWrongBalancer(agent, task, running, isBalanced);
           if (difference === undefined || isDisturbedByRemoval() || !isConnected()) return undefined;
           return within(spreadTime, `${host} ${difference}`);
         }

@@ -4,12 +4,11 @@
 
 import type { AgentState } from '../../agent/state.ts';
 import type { NodeFailure } from '../../cluster/membership/restart.ts';
-import type { NodeMemory } from '../../cluster/types.ts';
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { NodeDescription } from '../../model/objects.ts';
 import { Disturbances } from '../harness/disturbances.ts';
-import type { Invariant } from '../harness/invariant.ts';
+import { type Invariant, memoryOf } from '../harness/invariant.ts';
 
 /** A message that a fault has lost is missed within a heartbeat period and a call's timeout. */
 const aftermath = 15 * second;
@@ -33,12 +32,8 @@ export const stableSessions: Invariant = {
   name: 'an agent keeps its session while nothing disturbs it, and gives it up when a message is lost',
   watch(assert, { world }) {
     const disturbances = new Disturbances(world);
-    const memoryOf = (host = ''): NodeMemory | undefined => {
-      const memory = host === '' ? undefined : world.stateOf(host);
-      return memory?.role === 'node' ? memory : undefined;
-    };
     const runsManager = (host: string): boolean => {
-      const manager = memoryOf(host)?.manager;
+      const manager = memoryOf(world, host)?.manager;
       return manager !== undefined && !manager.expelled;
     };
     return {
@@ -50,7 +45,7 @@ export const stableSessions: Invariant = {
 
         function checkHeartbeat(nodeId: string, id: number): void {
           const session = dispatcher.nodes.get(nodeId)?.session;
-          const { agent, failure } = memoryOf(session?.route[0]) ?? {};
+          const { agent, failure } = memoryOf(world, session?.route[0]) ?? {};
           const last = heartbeats.get(nodeId);
           if (session === undefined || agent === undefined || (last?.agent === agent && id <= last.id))
             return;
@@ -102,8 +97,8 @@ export const stableSessions: Invariant = {
             const hasReason =
               upsetAt > at - aftermath ||
               !disturbances.isCalmSince(at - aftermath, [...route, host]) ||
-              memoryOf(route[0])?.agent !== agent ||
-              memoryOf(route[0])?.failure !== failure ||
+              memoryOf(world, route[0])?.agent !== agent ||
+              memoryOf(world, route[0])?.failure !== failure ||
               !equalData(description, call.description) ||
               !route.slice(1).every(runsManager);
             assert(

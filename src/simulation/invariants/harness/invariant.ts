@@ -151,6 +151,12 @@ export interface InvariantContext {
   running(raftId: number): ManagerState | undefined;
 }
 
+/** The memory of the node on a host; undefined if none runs there, or without a host. */
+export function memoryOf(world: InvariantContext['world'], host = ''): NodeMemory | undefined {
+  const state = host === '' ? undefined : world.stateOf(host);
+  return state?.role === 'node' ? state : undefined;
+}
+
 export interface Invariant {
   /** The path of its file under `invariants/`, such as `raft/leader-lease`. */
   readonly id: string;

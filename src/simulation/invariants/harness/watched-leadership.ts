@@ -62,12 +62,8 @@ export type LeadershipView = Readonly<
   >
 >;
 
-interface LeadershipOptions {
-  readonly host: string;
-  readonly manager: ManagerState;
-  readonly leadership: Leadership;
-  readonly components: States;
-  readonly fullyObserved: boolean;
+interface LeadershipOptions
+  extends Pick<WatchedLeadership, 'host' | 'manager' | 'leadership' | 'components' | 'fullyObserved'> {
   readonly world: Pick<SwarmWorld, 'now' | 'hostOf' | 'races'>;
 }
 

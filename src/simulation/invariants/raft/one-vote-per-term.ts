@@ -7,22 +7,16 @@ export const oneVotePerTerm: Invariant = {
   id: 'raft/one-vote-per-term',
   name: 'a member votes for at most one candidate per term, even across restarts',
   watch(assert) {
-    /** By voter, then by term, the candidate. */
-    const votes = new Map<number, Map<number, number>>();
+    /** By voter and term, the candidate. */
+    const votes = new Map<string, number>();
     const recordVote = (voter: number, term: number, candidate: number): void => {
-      let terms = votes.get(voter);
-      if (terms === undefined) {
-        terms = new Map();
-        votes.set(voter, terms);
-      }
-      const other = terms.get(term);
-      if (other === undefined) terms.set(term, candidate);
-      else {
-        assert(
-          other === candidate,
-          () => `member ${voter} voted for ${other} and ${candidate} in term ${term}`,
-        );
-      }
+      const key = `${voter}/${term}`;
+      const first = votes.get(key) ?? candidate;
+      votes.set(key, first);
+      assert(
+        first === candidate,
+        () => `member ${voter} voted for ${first} and ${candidate} in term ${term}`,
+      );
     };
     return {
       only: { message: ['vote', 'vote-response'] },
