@@ -25,6 +25,16 @@ export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | '
   readonly youCan?: readonly Fix[];
 }
 
+/** A rule that was taken from Docker's source code. */
+export function sourceRule(reference: string, text: Message): CitedRule {
+  return { text, tag: 'src', reference };
+}
+
+/** A rule that is in Docker's documentation. */
+export function docsRule(reference: string, text: Message): CitedRule {
+  return { text, tag: 'docs', reference };
+}
+
 /** Renders a draft in the language of `catalogue`. */
 export function localize(draft: Draft, catalogue: Catalogue): Explanation {
   const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = draft;

@@ -2,7 +2,7 @@
 
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { originLinks } from '../origins/origins.ts';
@@ -42,7 +42,7 @@ export function explainAborted(
       linkAt(signalled, 'daemon', msg('daemonSignals', host, name)),
       linkAt(exit, name, msg('sentence', reason)),
     ],
-    rule: { text: msg('ruleGracePeriod'), tag: 'src', reference: 'R-O7' },
+    rule: sourceRule('R-O7', msg('ruleGracePeriod')),
     ...(youCan && { youCan }),
   };
 }

@@ -2,7 +2,7 @@
 
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule } from '../draft.ts';
+import { type ChainLink, type CitedRule, sourceRule } from '../draft.ts';
 import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
@@ -34,7 +34,7 @@ export function brokenHopOf(record: RunRecord, { ended }: Request): BrokenHop | 
     hop,
     reason,
     link: linkAt(hop.noted, from || service, msg('sentence', reason)),
-    ...(isAboutProxy && { rule: { text: msg('ruleProxyPolls'), tag: 'src', reference: 'R-N23' } }),
+    ...(isAboutProxy && { rule: sourceRule('R-N23', msg('ruleProxyPolls')) }),
   };
 }
 

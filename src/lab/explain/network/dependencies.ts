@@ -6,7 +6,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft, Fix } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -77,8 +77,4 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
   };
 }
 
-export const nameRule: CitedRule = {
-  text: msg('ruleNameResolution'),
-  tag: 'src',
-  reference: 'R-N12',
-};
+export const nameRule: CitedRule = sourceRule('R-N12', msg('ruleNameResolution'));

@@ -5,7 +5,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type EngineBug, findBug } from '../../observe/engine-bugs.ts';
 import { msg } from '../catalogue/message.ts';
-import type { CitedRule, Draft } from '../draft.ts';
+import { type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -46,14 +46,6 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
 }
 
 const rules: { readonly [What in EngineBug['what']]: CitedRule } = {
-  ports: {
-    text: msg('ruleStalePorts'),
-    tag: 'src',
-    reference: 'R-N8',
-  },
-  aliases: {
-    text: msg('ruleStaleAliases'),
-    tag: 'src',
-    reference: 'R-N9',
-  },
+  ports: sourceRule('R-N8', msg('ruleStalePorts')),
+  aliases: sourceRule('R-N9', msg('ruleStaleAliases')),
 };

@@ -4,7 +4,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import type { RunRecord } from '../record.ts';
@@ -37,7 +37,7 @@ export function explainErrorResponse(
         ...specLinks(record, task),
         { ...linkAt(ended, name, msg('imageFailsRequests', name, image, percent)), root: 'image' },
       ],
-      rule: { text: msg('ruleErrorsAreNotSeen'), tag: 'src', reference: 'R-N5' },
+      rule: sourceRule('R-N5', msg('ruleErrorsAreNotSeen')),
     };
   }
   return undefined;

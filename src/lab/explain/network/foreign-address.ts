@@ -1,7 +1,7 @@
 // Explains a request that was lost because its address is that of a task on a network that the client is not on.
 
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { specLinks } from '../origins/origins.ts';
 import { fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -27,6 +27,6 @@ export function explainForeignAddress(
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: task === undefined ? [] : specLinks(record, task).slice(0, 1),
-    rule: { text: msg('ruleOverlayAddress'), tag: 'src', reference: 'R-N17' },
+    rule: sourceRule('R-N17', msg('ruleOverlayAddress')),
   };
 }

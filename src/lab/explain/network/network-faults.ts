@@ -14,7 +14,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { CitedRule, Draft, Fix } from '../draft.ts';
+import { type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { rootLink } from '../origins/links.ts';
@@ -132,17 +132,7 @@ function closedPort(port: string, closings: ReadonlyMap<string, Event>): Network
     ),
     repairs: [msg('openPort', port, list(hosts))],
     blocksGossip: isGossip,
-    rule: isGossip
-      ? {
-          text: msg('ruleGossipPort'),
-          tag: 'src',
-          reference: 'R-N1',
-        }
-      : {
-          text: msg('ruleVxlanPort'),
-          tag: 'src',
-          reference: 'R-N17',
-        },
+    rule: isGossip ? sourceRule('R-N1', msg('ruleGossipPort')) : sourceRule('R-N17', msg('ruleVxlanPort')),
   };
 }
 
@@ -156,11 +146,7 @@ function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFau
     undo:
       mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
     repairs: [msg('raiseMtu', defaultMtu, list(hosts, 3))],
-    rule: {
-      text: msg('ruleMtu'),
-      tag: 'src',
-      reference: 'R-N18',
-    },
+    rule: sourceRule('R-N18', msg('ruleMtu')),
   };
 }
 

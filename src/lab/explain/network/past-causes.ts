@@ -5,7 +5,7 @@ import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { isUserCause } from '../explanation.ts';
 import { inputName, rootLink } from '../origins/links.ts';
 import { type Causes, inputsBehind } from '../origins/without-inputs.ts';
@@ -63,7 +63,7 @@ export function pastCausesOf(
     line: (outcome, isOver) => lineOf(record, causes, outcome, isOver),
     ...(findings.length > 0 && { ifOnly: msg('sentences', findings) }),
     ...(causes.some(({ body }) => body.kind === 'leave-device') && {
-      rule: { text: msg('ruleLeftoverVxlan'), tag: 'src', reference: 'R-N25' },
+      rule: sourceRule('R-N25', msg('ruleLeftoverVxlan')),
     }),
   };
 }

@@ -4,7 +4,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
@@ -46,7 +46,7 @@ export function explainRefusal(
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: [...(past?.chain ?? []), ...reasonLinks(record, refused, note, name)],
-    rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
+    rule: sourceRule('R-O8', msg('ruleRunningIsNotListening')),
     ...(past?.ifOnly && { ifOnly: past.ifOnly }),
   };
 }
@@ -72,7 +72,7 @@ export function explainHostMode(
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', outcome)),
     chain: specLinks(record, task).slice(0, 1),
-    rule: { text: msg('ruleHostMode'), tag: 'src', reference: 'R-N22' },
+    rule: sourceRule('R-N22', msg('ruleHostMode')),
   };
 }
 

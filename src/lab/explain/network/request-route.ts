@@ -7,7 +7,7 @@ import type {
   PortRequest,
 } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { inputBefore } from '../origins/origins.ts';
@@ -72,11 +72,7 @@ function explainHops(record: RunRecord, request: string): Draft | undefined {
     subject: 'request',
     line,
     chain: chainOf(links),
-    rule: {
-      text: msg('ruleRoutingMesh'),
-      tag: 'src',
-      reference: 'R-N5',
-    },
+    rule: sourceRule('R-N5', msg('ruleRoutingMesh')),
   };
 }
 
@@ -91,7 +87,7 @@ function explainInnerRoute(
     subject: 'request',
     line: msg('sentence', outcome),
     chain: chainOf(links),
-    rule: { text: msg('ruleDiscovery'), tag: 'src', reference: 'R-N12' },
+    rule: sourceRule('R-N12', msg('ruleDiscovery')),
   };
   const sent = record.notes.find(
     ({ host, note }) => note.kind === 'container.connection' && `${host}/${note.id}` === request,

@@ -11,7 +11,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf, isUserCause, maxLinks } from '../explanation.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -87,11 +87,7 @@ function explainIdle(record: RunRecord, request: Request): Draft | undefined {
     subject: 'request',
     line: msg('idleConnection', addressOf(target), idle),
     chain: chainOf(requestLinks(request)),
-    rule: {
-      text: msg('ruleIdleConnection'),
-      tag: 'src',
-      reference: 'R-N7',
-    },
+    rule: sourceRule('R-N7', msg('ruleIdleConnection')),
     ...(keepaliveHelps && {
       youCan: [{ text: msg('sendKeepalives', every / minute) }],
     }),

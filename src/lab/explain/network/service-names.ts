@@ -7,7 +7,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -122,7 +122,7 @@ export function explainSharedName(record: RunRecord, shared: ServiceName): Draft
       ...creations.flatMap((change) => causesOf(record, change)),
       lookupLink(record.last, shared),
     ]),
-    rule: { text: msg('ruleSharedName'), tag: 'src', reference: 'R-N12' },
+    rule: sourceRule('R-N12', msg('ruleSharedName')),
   };
 }
 

@@ -1,7 +1,7 @@
 // Explains a node that cannot connect because its certificate has expired or is not yet valid.
 
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { disruptionSince } from '../origins/disruptions.ts';
 import { originsOf } from '../origins/fact-origins.ts';
@@ -25,6 +25,6 @@ export function explainExpiredCertificate(record: RunRecord, host: string): Draf
       originsOf(record, [{ kind: 'cluster setting', key: 'certificateExpiry' }]),
     ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
-    rule: { text: msg('ruleCertificateExpiry'), tag: 'src', reference: 'R-R237' },
+    rule: sourceRule('R-R237', msg('ruleCertificateExpiry')),
   };
 }

@@ -1,7 +1,7 @@
 // Explains a manager that has restarted with autolock on, and waits for the unlock key.
 
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { currentOutage } from '../origins/availability.ts';
@@ -24,7 +24,7 @@ export function explainLocked(record: RunRecord, host: string): Draft | undefine
       originsOf(record, [{ kind: 'cluster setting', key: 'autoLock' }]),
     ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
-    rule: { text: msg('ruleAutolock'), tag: 'src', reference: 'R-R153' },
+    rule: sourceRule('R-R153', msg('ruleAutolock')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -1,7 +1,7 @@
 // Explains a worker that stays down because none of the managers that it knows is one any more.
 
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { rejoin } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -37,7 +37,7 @@ export function explainLostManagers(record: RunRecord, host: string): Draft | un
       ...(recovery === undefined ? [] : [rootLink(record, recovery)]),
       linkAt(now, 'agent', msg('callsFormerManagers', host, list(known, 3), list(members, 3))),
     ]),
-    rule: { text: msg('ruleKnownManagers'), tag: 'src', reference: 'R-R187' },
+    rule: sourceRule('R-R187', msg('ruleKnownManagers')),
     ...(youCan && { youCan }),
   };
 }

@@ -9,7 +9,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
@@ -167,12 +167,8 @@ function currentGrace(record: RunRecord, node: Node): GracePeriod | undefined {
 
 function ruleOf(periods: number): CitedRule {
   return periods === graceUnknown
-    ? {
-        text: msg('ruleGraceAfterElection'),
-        tag: 'src',
-        reference: 'R-R156',
-      }
-    : { text: msg('ruleGrace'), tag: 'src', reference: 'R-R169' };
+    ? sourceRule('R-R156', msg('ruleGraceAfterElection'))
+    : sourceRule('R-R169', msg('ruleGrace'));
 }
 
 /** The start of a grace period, and the heartbeat period that applies at time `at`. */
@@ -301,7 +297,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
       ...returnLinks(record, stateChange),
       ...(grace ? graceLinks(grace, grace.begun.at) : []),
     ]),
-    rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
+    rule: sourceRule('R-R168', msg('ruleGrace')),
     isWell: true,
   };
 }
@@ -372,13 +368,7 @@ function explainInactive(
         ? [linkAt(record.last, host, msg('drainSparesContainers', host, list(standalone)))]
         : []),
     ]),
-    rule: drained
-      ? {
-          text: msg('ruleDrain'),
-          tag: 'docs',
-          reference: 'R-O45',
-        }
-      : { text: msg('rulePause'), tag: 'docs', reference: 'R-R191' },
+    rule: drained ? docsRule('R-O45', msg('ruleDrain')) : docsRule('R-R191', msg('rulePause')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -430,7 +420,7 @@ function explainEmpty(
       linkAt(change, 'scheduler', msg('nothingToSchedule'), { waiting }),
     ]),
     ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
-    rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },
+    rule: docsRule('R-O47', msg('ruleNoRebalance')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -7,7 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Silence } from '../../observe/cause/cause.ts';
 import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -65,7 +65,7 @@ export function explainSilence(
       ...(sent ? [linkAt(sent, machine, msg('sendsStuckReport', machine, oldLeader))] : []),
       linkAt(record.last, machine, msg('holdsReports', machine)),
     ]),
-    rule: { text: msg('ruleSilentManager'), tag: 'src', reference: 'R-R243' },
+    rule: sourceRule('R-R243', msg('ruleSilentManager')),
     youCan: [
       ...(verifiedAdvice(record, fixes, { serviceId, isMet }) ?? []),
       { text: msg('avoidSilentManager') },

@@ -3,7 +3,7 @@
 import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
 import { knownMembers } from '../../observe/cause/votes.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { isReady } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -31,7 +31,7 @@ export function explainWrongAddress(record: RunRecord, host: string, nodeId: str
     subject: host,
     line: msg('notAtAddress', member.host, member.addr, record.world.addresses.current(member.host)),
     chain: originsOf(record, [{ kind: 'misaddressed', host: member.host, nodeId: member.nodeId }]),
-    rule: { text: msg('ruleRecordedAddress'), tag: 'src', reference: 'R-R242' },
+    rule: sourceRule('R-R242', msg('ruleRecordedAddress')),
     ...(youCan && { youCan }),
   };
 }

@@ -2,18 +2,14 @@
 
 import { percentOf, races } from '../../../simulation/model/races.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule } from '../draft.ts';
+import { type ChainLink, type CitedRule, sourceRule } from '../draft.ts';
 import type { RunRecord } from '../record.ts';
 import { disruptionSince } from './disruptions.ts';
 import { linkAt } from './links.ts';
 
 const race = races['leaked-dispatcher'];
 
-export const leakRule: CitedRule = {
-  text: msg('ruleRace', race.name, percentOf(race)),
-  tag: 'src',
-  reference: race.rule,
-};
+export const leakRule: CitedRule = sourceRule(race.rule, msg('ruleRace', race.name, percentOf(race)));
 
 /** The fault from which a manager has returned, and the start of the leadership in which it has continued its leaked dispatcher. */
 export function leakLinks(record: RunRecord, leader: string): readonly ChainLink[] {

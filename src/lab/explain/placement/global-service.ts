@@ -9,7 +9,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { eligibilityFacts } from '../../observe/cause/facts.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
 import { msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { type Candidate, type Goal, verifiedAdvice } from '../future/trial.ts';
@@ -317,14 +317,6 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
 
 function ruleOf({ spec }: Service): CitedRule {
   return isJob(spec.mode)
-    ? {
-        text: msg('ruleGlobalJob'),
-        tag: 'src',
-        reference: 'R-O65',
-      }
-    : {
-        text: msg('ruleGlobalService'),
-        tag: 'src',
-        reference: 'R-O49',
-      };
+    ? sourceRule('R-O65', msg('ruleGlobalJob'))
+    : sourceRule('R-O49', msg('ruleGlobalService'));
 }

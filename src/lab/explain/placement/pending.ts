@@ -11,7 +11,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { placementFacts } from '../../observe/cause/facts.ts';
 import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft, NodeFindings } from '../draft.ts';
+import { type ChainLink, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { futureOf, type Milestone } from '../future/look-ahead.ts';
@@ -76,7 +76,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
       ...(typo ? [linkAt(moment, 'scheduler', typo.sentence)] : []),
     ]),
     nodes: rows,
-    rule: { text: msg('rulePending'), tag: 'src', reference: 'R-S26' },
+    rule: sourceRule('R-S26', msg('rulePending')),
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -93,12 +93,12 @@ function explainUnqueued(record: RunRecord, task: Task): Omit<Draft, 'subject' |
   if (task.desiredState > TaskState.Complete) {
     return {
       line: msg('pendingNotLoaded', name),
-      rule: { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' },
+      rule: sourceRule('R-S3', msg('ruleNotLoaded')),
     };
   }
   return {
     line: msg('pendingOutdated', name),
-    rule: { text: msg('ruleOutdated'), tag: 'src', reference: 'R-S38' },
+    rule: sourceRule('R-S38', msg('ruleOutdated')),
     ...forceAdvice(record, task.serviceId),
   };
 }

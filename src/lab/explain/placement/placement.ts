@@ -7,7 +7,7 @@ import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts'
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf, type Decider } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -89,29 +89,13 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Draft 
 function ruleOf(by: Decider): CitedRule {
   switch (by) {
     case 'preset':
-      return {
-        text: msg('rulePreassigned'),
-        tag: 'src',
-        reference: 'R-S10',
-      };
+      return sourceRule('R-S10', msg('rulePreassigned'));
     case 'chance':
-      return {
-        text: msg('ruleTie'),
-        tag: 'src',
-        reference: 'R-S45',
-      };
+      return sourceRule('R-S45', msg('ruleTie'));
     case 'spread':
-      return {
-        text: msg('ruleSpread'),
-        tag: 'src',
-        reference: 'R-S21',
-      };
+      return sourceRule('R-S21', msg('ruleSpread'));
     default:
-      return {
-        text: msg('ruleRanking'),
-        tag: 'src',
-        reference: 'R-S14',
-      };
+      return sourceRule('R-S14', msg('ruleRanking'));
   }
 }
 

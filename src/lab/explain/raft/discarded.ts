@@ -2,7 +2,7 @@
 
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { faultAround, inputBefore, writtenCommand } from '../origins/origins.ts';
@@ -61,6 +61,6 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
       index,
     ),
     chain: chainOf(links),
-    rule: { text: msg('ruleOverwrite'), tag: 'src', reference: 'R-R70' },
+    rule: sourceRule('R-R70', msg('ruleOverwrite')),
   };
 }

@@ -4,7 +4,7 @@
 import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { departedManagers } from '../future/advice.ts';
 import { removalAdvice } from '../nodes/removal.ts';
@@ -67,11 +67,7 @@ export function explainLeader(record: RunRecord, serviceId?: string): Draft {
         ...elected.chain.slice(-1),
         ...(disruption ? [disruption.link] : firstRootLink(elected)),
       ]),
-      rule: {
-        text: msg('ruleCheckQuorum'),
-        tag: 'src',
-        reference: 'R-R4',
-      },
+      rule: sourceRule('R-R4', msg('ruleCheckQuorum')),
     };
     return withOrigins(record, draft, quorumFacts(managerReach(record)));
   }
@@ -222,7 +218,7 @@ function explainSingleManager(record: RunRecord, election: Election): Draft {
     subject,
     line: msg('singleManagerElected', won.host, won.term),
     chain: chainOf([...originLinks(record, start), victoryLink(election)]),
-    rule: { text: msg('ruleSingleManager'), tag: 'src', reference: 'R-R108' },
+    rule: sourceRule('R-R108', msg('ruleSingleManager')),
   };
 }
 
@@ -247,11 +243,7 @@ function explainTransfer(record: RunRecord, election: Election, timeoutNow: Even
       linkAt(timeoutNow, timeoutNow.from, msg('timeoutNow', timeoutNow.from, host), { term }),
       victoryLink(election),
     ]),
-    rule: {
-      text: msg('ruleTransfer'),
-      tag: 'src',
-      reference: 'R-R133',
-    },
+    rule: sourceRule('R-R133', msg('ruleTransfer')),
   };
 }
 
@@ -281,11 +273,7 @@ function explainHigherTerm(
     ),
     chain: chainOf([...links, ...timeoutLinks(record, election), victoryLink(election)]),
     ...(healed && { since: { at: healed.event.at, what: healed.what } }),
-    rule: {
-      text: msg('ruleHigherTerm'),
-      tag: 'src',
-      reference: 'R-R90',
-    },
+    rule: sourceRule('R-R90', msg('ruleHigherTerm')),
     ...(outage && { next: outage.text }),
   };
 }
@@ -319,10 +307,6 @@ function explainSilence(record: RunRecord, election: Election): Draft {
       victoryLink(election),
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
-    rule: {
-      text: msg('ruleElectionTimeout', ...timeoutRange(record, [host])),
-      tag: 'src',
-      reference: 'R-R3',
-    },
+    rule: sourceRule('R-R3', msg('ruleElectionTimeout', ...timeoutRange(record, [host]))),
   };
 }

@@ -2,7 +2,7 @@
 
 import type { FlightKind } from '../../observe/view-model/view-model.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
@@ -91,44 +91,40 @@ interface Meaning {
   readonly rule?: CitedRule;
 }
 
-function rule(reference: string, text: Message): CitedRule {
-  return { text, tag: 'src', reference };
-}
-
 const meanings: Readonly<Record<FlightKind, (from: string, to: string, record: RunRecord) => Meaning>> = {
   heartbeat: (from, to, record) => ({
     line: msg('sendsHeartbeat', from, to),
-    rule: rule(
+    rule: sourceRule(
       'R-R2',
       msg('ruleLeaderHeartbeat', ticksOn(record, from).heartbeatTick, ...timeoutRange(record, [to])),
     ),
   }),
   'heartbeat-answer': (from, to) => ({
     line: msg('acknowledgesHeartbeat', from, to),
-    rule: rule('R-R4', msg('ruleCheckQuorum')),
+    rule: sourceRule('R-R4', msg('ruleCheckQuorum')),
   }),
   entries: (from, to) => ({
     line: msg('sendsEntries', from, to),
-    rule: rule('R-R84', msg('ruleCommit')),
+    rule: sourceRule('R-R84', msg('ruleCommit')),
   }),
   'entries-taken': (from, to) => ({
     line: msg('acknowledgesEntries', from, to),
-    rule: rule('R-R84', msg('ruleCommit')),
+    rule: sourceRule('R-R84', msg('ruleCommit')),
   }),
   'entries-refused': (from, to) => ({
     line: msg('rejectsEntries', from, to),
   }),
   'vote?': (from, to) => ({
     line: msg('requestsVote', from, to),
-    rule: rule('R-R55', msg('ruleRequestVote')),
+    rule: sourceRule('R-R55', msg('ruleRequestVote')),
   }),
   yes: (from, to) => ({
     line: msg('grantsVote', from, to),
-    rule: rule('R-R61', msg('ruleOneVote')),
+    rule: sourceRule('R-R61', msg('ruleOneVote')),
   }),
   no: (from, to) => ({
     line: msg('deniesVote', from, to),
-    rule: rule('R-R61', msg('ruleOneVote')),
+    rule: sourceRule('R-R61', msg('ruleOneVote')),
   }),
   snapshot: (from, to) => ({
     line: msg('sendsSnapshot', from, to),

@@ -4,7 +4,7 @@ import { committedThrough } from '../../observe/raft/commitment.ts';
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { readableManagers } from '../../observe/raft/readable-managers.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { rootLink } from '../origins/links.ts';
 import { inputBefore, writtenCommand } from '../origins/origins.ts';
 import { quote } from '../phrases.ts';
@@ -40,6 +40,6 @@ export function explainOpenEntry(record: RunRecord, name?: string): Draft | unde
     subject: name ?? 'entry',
     line: msg(isCommitted ? 'committedUnknown' : 'canBeLost', what, host),
     chain: origin === undefined ? [] : [rootLink(record, inputBefore(record, origin.requested))],
-    rule: { text: msg('ruleCommit'), tag: 'src', reference: 'R-R84' },
+    rule: sourceRule('R-R84', msg('ruleCommit')),
   };
 }

@@ -6,7 +6,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { absenceTexts } from '../cause-text.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
@@ -74,11 +74,7 @@ function withoutQuorum(
   const advice = steps.length > 0 ? steps : (repair ?? recovery);
   return {
     line: msg('quorumLost', group.length, members.length, needed),
-    rule: {
-      text: msg('sentences', [msg('ruleQuorum'), msg('withoutQuorum')]),
-      tag: 'docs',
-      reference: 'R-R29',
-    },
+    rule: docsRule('R-R29', msg('sentences', [msg('ruleQuorum'), msg('withoutQuorum')])),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -88,17 +84,13 @@ function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclus
   if (stalled !== undefined)
     return {
       line: msg('notReconnected', stalled.host, stalled.peer),
-      rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
+      rule: sourceRule('R-R232', msg('ruleReconnect')),
     };
   const youCan = verifiedAdvice(record, faultRepairs(record), goal);
   return {
     ...(youCan && { youCan }),
     line: electionLine(record, reach),
-    rule: {
-      text: msg('ruleElectionTimeout', ...timeoutRange(record, reach.group)),
-      tag: 'src',
-      reference: 'R-R3',
-    },
+    rule: sourceRule('R-R3', msg('ruleElectionTimeout', ...timeoutRange(record, reach.group))),
   };
 }
 

@@ -1,7 +1,7 @@
 // Explains why more than one manager leads: each has a quorum of its own, or one has not learnt of its successor.
 
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -44,11 +44,7 @@ export function explainSeveralLeaders(record: RunRecord): Draft | undefined {
         ),
       ),
     ]),
-    rule: {
-      text: msg('sentences', [msg('ruleQuorum'), msg('swarmsNeverMerge')]),
-      tag: 'docs',
-      reference: 'R-R29',
-    },
+    rule: docsRule('R-R29', msg('sentences', [msg('ruleQuorum'), msg('swarmsNeverMerge')])),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { VoteRefusal } from '../../../simulation/manager/context.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -117,14 +117,14 @@ function campaignCause(record: RunRecord, seq: number): readonly ChainLink[] {
   return loss ? [loss.link] : timerOrigin(record, start);
 }
 
-const oneVote: CitedRule = { text: msg('ruleOneVote'), tag: 'src', reference: 'R-R61' };
+const oneVote: CitedRule = sourceRule('R-R61', msg('ruleOneVote'));
 
 const rules: Readonly<Record<VoteRefusal['reason'], CitedRule>> = {
   voted: oneVote,
   'has leader': oneVote,
-  'old log': { text: msg('ruleUpToDate'), tag: 'src', reference: 'R-R62' },
-  lease: { text: msg('ruleLease'), tag: 'src', reference: 'R-R58' },
-  'later term': { text: msg('ruleOldTerm'), tag: 'src', reference: 'R-R59' },
+  'old log': sourceRule('R-R62', msg('ruleUpToDate')),
+  lease: sourceRule('R-R58', msg('ruleLease')),
+  'later term': sourceRule('R-R59', msg('ruleOldTerm')),
 };
 
 function splitLink(split: Split): ChainLink {

@@ -9,7 +9,7 @@ import { causeOf } from '../../observe/cause/cause-of.ts';
 import { jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -62,13 +62,7 @@ export function explainJob(record: RunRecord, service: Service): Draft {
           : line,
     chain: chainOf([rerun, last].flatMap((change) => (change === undefined ? [] : causesOf(record, change)))),
     ...(finished && !rerun && { isWell: true }),
-    rule: finished
-      ? { text: msg('ruleJobComplete'), tag: 'src', reference: 'R-O68' }
-      : {
-          text: msg('ruleJob'),
-          tag: 'src',
-          reference: 'R-O60',
-        },
+    rule: finished ? sourceRule('R-O68', msg('ruleJobComplete')) : sourceRule('R-O60', msg('ruleJob')),
   };
 }
 
@@ -102,7 +96,7 @@ function explainDuplicates(record: RunRecord, service: Service): Draft | undefin
     subject: name,
     line: msg('jobDuplicated', name),
     chain: chainOf(first === undefined ? [] : [...causesOf(record, first), ...leakLinks(record, first)]),
-    rule: { text: msg('ruleLeakedOrchestrators'), tag: 'src', reference: 'R-O133' },
+    rule: sourceRule('R-O133', msg('ruleLeakedOrchestrators')),
   };
 }
 

@@ -12,7 +12,7 @@ import type { SpecEdit } from '../../fixes/catalogue.ts';
 import { createFlags } from '../../fixes/forms.ts';
 import { editsAgainst } from '../../fixes/races.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { withLeak } from '../nodes/leaked-dispatcher.ts';
 import { linkAt } from '../origins/links.ts';
@@ -37,7 +37,7 @@ export function withRace(record: RunRecord, service: Service, draft: Draft): Dra
     found = {
       ...found,
       chain: chainOf(found.chain, [{ ...link, root: 'draw', facts: { race } }]),
-      rule: { text: msg('ruleRace', race, percentOf(harm)), tag: 'src', reference: races[race].rule },
+      rule: sourceRule(races[race].rule, msg('ruleRace', race, percentOf(harm))),
       ...(advice && { youCan: [...(found.youCan ?? []), advice] }),
     };
   }
@@ -59,7 +59,7 @@ function withDeployOrder(record: RunRecord, { id, spec }: Service, draft: Draft)
   return {
     ...draft,
     chain: chainOf(draft.chain, [{ ...link, facts: { race } }]),
-    rule: { text: msg('ruleRace', race, percentOf(harm)), tag: 'src', reference: rule },
+    rule: sourceRule(rule, msg('ruleRace', race, percentOf(harm))),
   };
 }
 

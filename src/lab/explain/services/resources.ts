@@ -8,7 +8,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -139,7 +139,7 @@ function explainNetwork(record: RunRecord, { id, spec: { name, ingress } }: Netw
             ),
           ]),
     ]),
-    rule: { text: msg('ruleNetworkOnDemand'), tag: 'src', reference: 'R-N21' },
+    rule: sourceRule('R-N21', msg('ruleNetworkOnDemand')),
     isWell: true,
   };
 }

@@ -15,7 +15,7 @@ import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/caus
 import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { releaseAdvice } from '../future/release-advice.ts';
@@ -247,7 +247,7 @@ function explainLeftover(
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),
     chain: chainOf(change === undefined ? [] : causesOf(record, change)),
     ...(outage && {
-      rule: { text: msg('ruleDuplicateContainers'), tag: 'docs', reference: 'R-O20' },
+      rule: docsRule('R-O20', msg('ruleDuplicateContainers')),
     }),
     ...(youCan && { youCan }),
   };
@@ -399,11 +399,7 @@ function explainDuplicateSlot(
       ...(pause === undefined ? [] : creations.slice(1).flatMap((each) => specLinksOf(record, each))),
       ...(cause === undefined ? [] : causesOf(record, cause)),
     ]),
-    rule: {
-      text: msg('ruleDuplicateSlot'),
-      tag: 'src',
-      reference: 'R-O79',
-    },
+    rule: sourceRule('R-O79', msg('ruleDuplicateSlot')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

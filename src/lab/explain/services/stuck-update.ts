@@ -4,7 +4,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { rollBack } from '../future/release-advice.ts';
@@ -61,11 +61,7 @@ function explainPending(
       ...why.chain.filter(({ root }) => root === undefined).slice(-3),
       linkAt(record.last, 'updater', msg('updaterWaits', task)),
     ]),
-    rule: {
-      text: msg('rulePendingUpdate'),
-      tag: 'src',
-      reference: 'R-O80',
-    },
+    rule: sourceRule('R-O80', msg('rulePendingUpdate')),
   };
 }
 
@@ -121,11 +117,7 @@ function explainDeadlock(
       ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
       linkAt(moment, 'updater', msg('oldTaskNeverStops', name)),
     ]),
-    rule: {
-      text: msg('rulePendingUpdate'),
-      tag: 'src',
-      reference: 'R-O80',
-    },
+    rule: sourceRule('R-O80', msg('rulePendingUpdate')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

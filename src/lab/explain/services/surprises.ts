@@ -8,7 +8,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Fix } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Fix, sourceRule } from '../draft.ts';
 import { isUserCause, maxRoots } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -69,7 +69,7 @@ function slowStop(record: RunRecord, { id }: Service): Surprise | undefined {
       clause: msg('stoppedTooSlowly'),
       links: [],
       origins: [link],
-      rule: { text: msg('ruleOldTaskTimeout'), tag: 'src', reference: 'R-O82' },
+      rule: sourceRule('R-O82', msg('ruleOldTaskTimeout')),
     }
   );
 }

@@ -13,7 +13,7 @@ import { changedSettings } from '../../observe/cause/settings.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { limitText } from '../cause-text.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { releaseAdvice } from '../future/release-advice.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -285,12 +285,8 @@ function explainCompleted(
       ...(failure ? [updaterLink(at, event, msg('updaterCompletes', comparison(failure)), facts)] : []),
     ]),
     rule: isUnwatched
-      ? { text: msg('ruleResumedUpdate'), tag: 'src', reference: 'R-O121' }
-      : {
-          text: msg('ruleMonitor'),
-          tag: 'src',
-          reference: 'R-O85',
-        },
+      ? sourceRule('R-O121', msg('ruleResumedUpdate'))
+      : sourceRule('R-O85', msg('ruleMonitor')),
     ...(crashes.length === 0 && { isWell: true }),
     ...(counterfactual && { ifOnly: counterfactual }),
     ...(youCan && { youCan }),
@@ -369,11 +365,7 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
         updaterLink(at, event, msg('failureCounted', duration(update.monitoringPeriod)), facts),
         updaterLink(at, event, msg('updaterContinues', comparison(failure)), facts),
       ]),
-      rule: {
-        text: msg('ruleRatioExceeded'),
-        tag: 'src',
-        reference: 'R-O88',
-      },
+      rule: sourceRule('R-O88', msg('ruleRatioExceeded')),
     };
   }
   return {
@@ -390,11 +382,7 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
         facts,
       ),
     ]),
-    rule: {
-      text: msg('ruleParallelism', update.rollingBack),
-      tag: 'docs',
-      reference: 'R-O78',
-    },
+    rule: docsRule('R-O78', msg('ruleParallelism', update.rollingBack)),
   };
 }
 
@@ -432,11 +420,7 @@ function explainStopped(
       // A chain has room for only one of the two, and the head start says more.
       ...(written === undefined || headStart.length > 0 ? [] : causesOf(record, written).slice(-1)),
     ]),
-    rule: {
-      text: msg('ruleFailureAction', update.rollingBack),
-      tag: 'src',
-      reference: 'R-O88',
-    },
+    rule: sourceRule('R-O88', msg('ruleFailureAction', update.rollingBack)),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -4,7 +4,7 @@ import { attachTimeout, attachTimeoutError } from '../../../simulation/agent/att
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Draft } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
@@ -16,7 +16,7 @@ import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';
 import { isIdOf } from './task.ts';
 
-const restartRule: CitedRule = { text: msg('ruleContainerRestart'), tag: 'src', reference: 'R-D10' };
+const restartRule: CitedRule = sourceRule('R-D10', msg('ruleContainerRestart'));
 
 /** The container with this name or ID. Of several with one name, the newest that still exists. */
 export function findStandalone(record: RunRecord, subject: string): StandaloneContainer | undefined {

@@ -4,7 +4,7 @@
 import type { Task } from '../../../simulation/model/objects.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Draft } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -35,7 +35,7 @@ export function explainHistory(record: RunRecord, slot: string): Draft | undefin
         ? [linkAt(deleted, 'task reaper', msg('historyTrimmed', slot, left))]
         : []),
     ]),
-    rule: { text: msg('ruleHistory'), tag: 'src', reference: 'R-O22' },
+    rule: sourceRule('R-O22', msg('ruleHistory')),
   };
 }
 
@@ -68,6 +68,6 @@ export function explainLostTask(record: RunRecord, task: Task, seq: number): Dra
       ...resets.slice(-2).map((event) => rootLink(record, event)),
       ...(cause?.kind === 'message' ? [linkAt(cause, 'agent', msg('stopsUnlistedTask', host, name))] : []),
     ]),
-    rule: { text: msg('ruleCompleteList'), tag: 'src', reference: 'R-R178' },
+    rule: sourceRule('R-R178', msg('ruleCompleteList')),
   };
 }

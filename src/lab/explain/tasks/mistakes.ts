@@ -6,7 +6,7 @@ import { quoted } from '../../base/shell-words.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Draft, Fix } from '../draft.ts';
+import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
@@ -31,7 +31,7 @@ export function withMistake(
   return {
     ...draft,
     line: msg('because', who, msg('testMistake', mistake)),
-    rule: { text: msg('ruleHealthTest'), tag: 'src', reference: 'R-O8' },
+    rule: sourceRule('R-O8', msg('ruleHealthTest')),
     youCan: testAdvice(record, service) ?? [{ text: msg('testForms') }],
   };
 }

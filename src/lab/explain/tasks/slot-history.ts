@@ -5,7 +5,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { failedUpdateAdvice } from '../future/release-advice.ts';
@@ -70,11 +70,7 @@ export function explainCrashLoop(record: RunRecord, task: Task): Draft | undefin
       msg('crashLoop', name, uptime, msg('endedRepeatedly', repeats(ends.length))),
     ),
     chain: chainOf([...causesOf(record, last), ...windowLinks(task, ends)]),
-    rule: {
-      text: msg('ruleRestartPolicy'),
-      tag: 'src',
-      reference: 'R-O115',
-    },
+    rule: sourceRule('R-O115', msg('ruleRestartPolicy')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -148,7 +144,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
       : msg('onUnnoticedNode', name, runs, host, textWithDuration),
     chain: chainOf(cause ? [cause.link] : placed ? causesOf(record, placed) : []),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
-    rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
+    rule: sourceRule('R-R168', msg('ruleGrace')),
     ...(youCan && { youCan }),
   };
 }
@@ -190,11 +186,7 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undef
     subject: name,
     line: msg('slotRemoved', name, gone, text, formatTime(decided.at)),
     chain: chainOf([...causesOf(record, decided), ...causesOf(record, stopped)]),
-    rule: {
-      text: msg('ruleReconcile'),
-      tag: 'docs',
-      reference: 'R-O37',
-    },
+    rule: docsRule('R-O37', msg('ruleReconcile')),
   };
 }
 

@@ -16,7 +16,7 @@ import { gapOf } from '../../observe/cause/obstacles.ts';
 import { slotsOf } from '../../observe/cause/slots.ts';
 import { hasStarted } from '../../observe/programs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft, Fix } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
@@ -207,8 +207,8 @@ function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): D
     chain: chainOf(causesOf(record, last)),
     rule:
       race.cause === 'collision'
-        ? { text: msg('ruleSyncCollision'), tag: 'src', reference: 'R-N27' }
-        : { text: msg('ruleUnheardName'), tag: 'src', reference: 'R-N26' },
+        ? sourceRule('R-N27', msg('ruleSyncCollision'))
+        : sourceRule('R-N26', msg('ruleUnheardName')),
   };
 }
 
@@ -273,11 +273,10 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
         ? [linkAt(ended, 'restart supervisor', msg('restartCondition', refusal.policy.condition))]
         : []),
     ]),
-    rule: {
-      text: msg('ruleRestartPolicy'),
-      tag: 'src',
-      reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
-    },
+    rule: sourceRule(
+      isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
+      msg('ruleRestartPolicy'),
+    ),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -333,11 +332,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
         facts: { delay: delay?.setting ?? 0, waited },
       },
     ]),
-    rule: {
-      text: msg('ruleRestartDelay'),
-      tag: 'src',
-      reference: 'R-O112',
-    },
+    rule: sourceRule('R-O112', msg('ruleRestartDelay')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -398,11 +393,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
       },
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
-    rule: {
-      text: msg('ruleDuplicateContainers'),
-      tag: 'docs',
-      reference: 'R-O20',
-    },
+    rule: docsRule('R-O20', msg('ruleDuplicateContainers')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

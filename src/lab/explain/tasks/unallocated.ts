@@ -12,7 +12,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec, TaskSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, Draft } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
@@ -31,11 +31,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       subject: name,
       line: msg('notAllocatedYet', name),
       chain: chainOf(links),
-      rule: {
-        text: msg('ruleAllocator'),
-        tag: 'src',
-        reference: 'R-A1',
-      },
+      rule: sourceRule('R-A1', msg('ruleAllocator')),
     };
   }
   const advice = verifiedAdvice(record, [shortage.remedy], { serviceId: task.serviceId });
@@ -50,11 +46,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
     subject: name,
     line: msg('allocationBlocked', name, shortage.what),
     chain: chainOf([...links, missing]),
-    rule: {
-      text: msg('ruleAllocatorRetry'),
-      tag: 'src',
-      reference: 'R-A3',
-    },
+    rule: sourceRule('R-A3', msg('ruleAllocatorRetry')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -7,7 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { awaitedNetworks } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Draft, Fix } from '../draft.ts';
+import { type ChainLink, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -43,11 +43,7 @@ export function explainUnattached(record: RunRecord, task: Task, last: Change<'t
     subject: name,
     line: msg('noAddressLeft', waits),
     chain: chainOf([...links, full]),
-    rule: {
-      text: msg('ruleNodeAttachment'),
-      tag: 'src',
-      reference: 'R-A53',
-    },
+    rule: sourceRule('R-A53', msg('ruleNodeAttachment')),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
