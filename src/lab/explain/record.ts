@@ -111,6 +111,11 @@ export class RunRecord extends Recording {
     return this.changes.filter((change): change is Change<K> => change.event.kind === kind);
   }
 
+  /** The changes of one record, in order. */
+  historyOf<K extends Kind>(kind: K, id: string): readonly Change<K>[] {
+    return this.changesOf(kind).filter(({ event }) => event.id === id);
+  }
+
   /** The last event up to and including `seq` that satisfies `test`. */
   lastEvent(seq: number, test: (event: Event) => boolean): Event | undefined {
     for (let i = this.positions.get(seq) ?? -1; i >= 0; i--) {
@@ -252,9 +257,7 @@ export class RunRecord extends Recording {
   }
 
   #before<K extends 'service' | 'node'>(kind: K, id: string, seq: number) {
-    const last = this.changesOf(kind).findLast(
-      (change) => change.event.id === id && this.isBefore(change.seq, seq),
-    );
+    const last = this.historyOf(kind, id).findLast((change) => this.isBefore(change.seq, seq));
     return last === undefined || last.event.action === 'remove' ? undefined : last.event.after;
   }
 }

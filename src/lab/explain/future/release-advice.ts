@@ -55,10 +55,8 @@ export function rollBack(record: RunRecord, service: Service): Advice | undefine
 /** The newest image comes first. Its digest stays, because the tag may have moved. */
 function formerImages(record: RunRecord, service: Service): readonly Advice[] {
   const images = record
-    .changesOf('service')
-    .flatMap(({ event }) =>
-      event.id === service.id && event.action === 'update' ? event.before.spec.task.container.image : [],
-    )
+    .historyOf('service', service.id)
+    .flatMap(({ event }) => (event.action === 'update' ? event.before.spec.task.container.image : []))
     .filter((image) => image !== service.spec.task.container.image);
   return [...new Set(images.reverse())]
     .slice(0, maxFormerImages)

@@ -51,11 +51,8 @@ export function explainAborted(
 function stopLinks(record: RunRecord, taskId: string, signalled: Event): readonly ChainLink[] {
   if (signalled.kind === 'command') return [rootLink(record, signalled)];
   const request = record
-    .changesOf('task')
-    .find(
-      ({ event }) =>
-        event.id === taskId && (event.action === 'remove' || event.after.desiredState > TaskState.Running),
-    );
+    .historyOf('task', taskId)
+    .find(({ event }) => event.action === 'remove' || event.after.desiredState > TaskState.Running);
   if (request !== undefined && record.isBefore(request.seq, signalled.seq)) return causesOf(record, request);
   // The agent stops an unhealthy container by itself.
   const probe = record.lastEvent(

@@ -21,11 +21,8 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
   const { name } = service.spec;
   const { what, hosts } = bug;
   const changed = record
-    .changesOf('service')
-    .findLast(
-      ({ event }) =>
-        event.id === service.id && event.action === 'update' && event.before.spec !== event.after.spec,
-    );
+    .historyOf('service', service.id)
+    .findLast(({ event }) => event.action === 'update' && event.before.spec !== event.after.spec);
   const force = forceUpdateAdvice(record, service, msg('workAroundBug'));
   const advice = verifiedAdvice(record, [force], {
     serviceId: service.id,
@@ -35,7 +32,7 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
     subject: name,
     line: msg('engineBug', what, name, list([...hosts].sort(compareStrings), 3)),
     chain: chainOf([
-      ...(changed === undefined ? [] : causesOf(record, changed)),
+      ...causesOf(record, changed),
       linkAt(record.last, 'load balancer', msg('loadBalancerStale', hosts[0] ?? '', what, name), {
         nodes: hosts.length,
       }),

@@ -21,6 +21,7 @@ import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
+import { taskOf } from '../tasks/task.ts';
 import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap } from './dependencies.ts';
@@ -324,12 +325,8 @@ function isAnyName(record: RunRecord, dnsName: string): boolean {
 function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly ChainLink[] {
   const last = record
     .changesOf('task')
-    .findLast(
-      ({ event, seq }) =>
-        record.isBefore(seq, ended.seq) &&
-        (event.action === 'remove' ? event.before : event.after).serviceId === id,
-    );
-  return last === undefined ? [] : causesOf(record, last);
+    .findLast((change) => record.isBefore(change.seq, ended.seq) && taskOf(change).serviceId === id);
+  return causesOf(record, last);
 }
 
 function serviceOf(record: RunRecord, target: Target): Service | undefined {

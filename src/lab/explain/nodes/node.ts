@@ -41,7 +41,7 @@ import { explainWrongAddress } from './wrong-address.ts';
 export function explainNode(record: RunRecord, host: string): Draft | undefined {
   const id = record.nodeId(host);
   if (id === undefined) return explainOutsider(record, host);
-  const changes = record.changesOf('node').filter(({ event }) => event.id === id);
+  const changes = record.historyOf('node', id);
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   if (last.event.action === 'remove') {
@@ -265,10 +265,9 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const services = (state?.list('service') ?? []).filter((service) => couldRun(record, service, node));
   // The node may have become usable again by reconnecting, or by no longer being drained.
   const activated = record
-    .changesOf('node')
+    .historyOf('node', node.id)
     .findLast(
       ({ event }) =>
-        event.id === node.id &&
         event.action === 'update' &&
         event.before.spec.availability === 'drain' &&
         event.after.spec.availability !== 'drain',
@@ -348,7 +347,7 @@ function explainInactive(
 ): Draft {
   const { availability } = node.spec;
   const drained = availability === 'drain';
-  const changes = record.changesOf('node').filter(({ event }) => event.id === node.id);
+  const changes = record.historyOf('node', node.id);
   const change = changeThatMade(changes, ({ spec }) => spec.availability === availability) ?? stateChange;
   const active = activate(record, node);
   const advice = verifiedAdvice(record, [active], { isMet: (world) => isUsable(world, node.id) });

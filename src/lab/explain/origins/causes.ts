@@ -13,8 +13,9 @@ import { changeLink } from './links.ts';
 import { originLinks } from './origins.ts';
 import { isTrigger } from './root.ts';
 
-/** The links from the root cause to the change itself, oldest first. */
-export function causesOf(record: RunRecord, change: Change): readonly ChainLink[] {
+/** The links from the root cause to the change itself, oldest first. Empty without a change. */
+export function causesOf(record: RunRecord, change: Change | undefined): readonly ChainLink[] {
+  if (change === undefined) return [];
   // A loop instead of recursion, because a task that has restarted many times has a long chain.
   const links: ChainLink[] = [];
   for (let at = change; ; ) {

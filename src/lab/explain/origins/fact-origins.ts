@@ -77,7 +77,7 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
   const ofChange = (change: Change | undefined) => changeOrigins(record, change);
   const ofEvent = (event: Event | undefined): readonly Origin[] =>
     event ? [{ link: rootLink(record, event) }] : [];
-  const ofNode = (id: string) => record.changesOf('node').filter(({ event }) => event.id === id);
+  const ofNode = (id: string) => record.historyOf('node', id);
   switch (fact.kind) {
     case 'setting': {
       const change = settingChange(record, fact);
@@ -152,7 +152,7 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
 }
 
 function changeOrigins(record: RunRecord, change: Change | undefined): readonly Origin[] {
-  const links = change === undefined ? [] : causesOf(record, change);
+  const links = causesOf(record, change);
   return links.filter(({ root }) => root === 'command' || root === 'fault').map((link) => ({ link }));
 }
 
@@ -161,7 +161,7 @@ function endOrigins(record: RunRecord, task: Task): readonly Origin[] {
   const changes = record.changesOf('task');
   const endOf = (taskId: string) =>
     changeThatMade(
-      changes.filter(({ event }) => event.id === taskId),
+      record.historyOf('task', taskId),
       (each) => !shouldRun(each) || isTerminal(each.status.state),
     );
   const started = changes.flatMap(({ event }) =>

@@ -131,9 +131,9 @@ export function inputBefore(record: RunRecord, seq: number): Event {
 
 /** The command that gave a task its spec, and the creation of the task. */
 export function specLinks(record: RunRecord, task: Task): readonly ChainLink[] {
-  const created = record.changesOf('task').find(({ event }) => event.id === task.id);
+  const [created] = record.historyOf('task', task.id);
   if (created === undefined) return [];
-  const last = record.changesOf('task').findLast(({ event }) => event.id === task.id)?.event;
+  const last = record.historyOf('task', task.id).at(-1)?.event;
   const command = specChange(
     record,
     task.serviceId,

@@ -141,7 +141,7 @@ function namedChanges(record: RunRecord, remark: TimedRemark): readonly ChainLin
       return false;
     return words.has((event.action === 'create' ? event.after : event.before).spec.name);
   });
-  return change === undefined ? [] : causesOf(record, change);
+  return causesOf(record, change);
 }
 
 function firstLine(text: string): string {

@@ -19,9 +19,7 @@ export function changeThatMade<K extends Kind>(
 
 /** The changes that commands have made to a service. An automatic rollback only restores an earlier one. */
 export function commandedChanges(record: RunRecord, serviceId: string): readonly Change<'service'>[] {
-  return record
-    .changesOf('service')
-    .filter(({ event, origin }) => event.id === serviceId && origin?.job.reactor === 'control');
+  return record.historyOf('service', serviceId).filter(({ origin }) => origin?.job.reactor === 'control');
 }
 
 /**

@@ -47,7 +47,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Draft
   const skipped = list(
     without.map(({ node, nodeStatus }) => msg('withDetail', record.nodeName(node.id), nodeStatus.reason)),
   );
-  const created = record.changesOf('service').find(({ event }) => event.id === service.id);
+  const [created] = record.historyOf('service', service.id);
   const typo = missedConstraint(record, service);
   const youCan =
     skippedNodes(record, service)?.youCan ??
@@ -59,7 +59,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Draft
         ? msg('sentence', summary)
         : fitLine(msg('notOn', summary, skipped), msg('skipsNodes', summary, without.length)),
     chain: chainOf([
-      ...(created === undefined ? [] : causesOf(record, created)),
+      ...causesOf(record, created),
       ...without
         .slice(0, 4)
         .flatMap(({ node, nodeStatus }) => absenceLinks(record, service, node, nodeStatus)),
@@ -108,13 +108,11 @@ function moreTasks(record: RunRecord, { id: serviceId }: Service, count: number)
 function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Draft {
   const host = record.nodeName(nodeId);
   const { name } = service.spec;
-  const removed = record
-    .changesOf('node')
-    .findLast(({ event }) => event.id === nodeId && event.action === 'remove');
+  const removed = record.historyOf('node', nodeId).findLast(({ event }) => event.action === 'remove');
   return {
     subject: `${host} for ${name}`,
     line: msg('nodeNotInSwarm', host, name),
-    chain: chainOf(removed === undefined ? [] : causesOf(record, removed)),
+    chain: chainOf(causesOf(record, removed)),
     rule: ruleOf(service),
   };
 }

@@ -23,7 +23,7 @@ export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined 
     .filter(({ failing }) => failing.every((filter) => filter === 'ready' || filter === 'constraints'));
   if (withRoom.some(({ failing }) => failing.length === 0)) return undefined;
   const isEligible = (node: Node) => exclusionOf(record, node, task) === undefined;
-  const created = record.changesOf('service').find(({ event }) => event.id === task.serviceId);
+  const [created] = record.historyOf('service', task.serviceId);
   const change = record
     .changesOf('node')
     .filter(

@@ -34,10 +34,10 @@ import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
 export function explainPendingTask(record: RunRecord, task: Task): Draft {
   const name = record.taskName(task);
-  const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
+  const changes = record.historyOf('task', task.id);
   const last = changes.at(-1);
   const leader = record.leader();
-  const links = last === undefined ? [] : causesOf(record, last);
+  const links = causesOf(record, last);
   const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader[0]);
   if (view === undefined) {
     return {

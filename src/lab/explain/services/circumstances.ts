@@ -50,11 +50,9 @@ export function lastReaching(
 
 /** The command that paused a node, up to event `seq`. */
 function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly ChainLink[] {
-  const changes = record
-    .changesOf('node')
-    .filter((each) => each.event.id === nodeId && !record.isBefore(seq, each.seq));
+  const changes = record.historyOf('node', nodeId).filter((each) => !record.isBefore(seq, each.seq));
   const change = changeThatMade(changes, ({ spec }) => spec.availability === 'pause');
-  return change === undefined ? [] : causesOf(record, change).slice(0, 1);
+  return causesOf(record, change).slice(0, 1);
 }
 
 /** The nodes that would have qualified for a task, had they not been paused. */

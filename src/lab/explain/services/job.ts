@@ -47,7 +47,7 @@ export function explainJob(record: RunRecord, service: Service): Draft {
   const ids = new Set(tasks.map(({ id }) => id));
   const last =
     record.changesOf('task').findLast(({ event }) => ids.has(event.id)) ??
-    record.changesOf('service').findLast(({ event }) => event.id === service.id);
+    record.historyOf('service', service.id).at(-1);
   return {
     subject: name,
     line: rerun
@@ -60,7 +60,7 @@ export function explainJob(record: RunRecord, service: Service): Draft {
               names: cause.tasks.map((task) => record.taskName(task)).sort(compareStrings),
             }).line
           : line,
-    chain: chainOf([rerun, last].flatMap((change) => (change === undefined ? [] : causesOf(record, change)))),
+    chain: chainOf([rerun, last].flatMap((change) => causesOf(record, change))),
     ...(finished && !rerun && { isWell: true }),
     rule: finished ? sourceRule('R-O68', msg('ruleJobComplete')) : sourceRule('R-O60', msg('ruleJob')),
   };

@@ -35,7 +35,7 @@ export function latestOutage(record: RunRecord, service: Service): OutagePhases 
     return undefined;
   const since = record.outages.downSince(service.id);
   const last = lastEndedOutage(record, service);
-  const created = record.changesOf('service').find(({ event }) => event.id === service.id)?.at;
+  const created = record.historyOf('service', service.id)[0]?.at;
   const from = since === 'starting' ? created : (since ?? last?.start.at);
   const question = { service: service.spec.name, about: 'serving' } as const;
   return from === undefined

@@ -34,12 +34,8 @@ export function explainPinnedDigest(
   const behaviour = behaviourOf(registry.images, '', tagged);
   const current = digestOf(registry.state, tagged, behaviour);
   const named = record
-    .changesOf('service')
-    .findLast(
-      ({ event }) =>
-        event.id === service.id &&
-        (event.action === 'create' || event.before.spec.task.container.image !== image),
-    );
+    .historyOf('service', service.id)
+    .findLast(({ event }) => event.action === 'create' || event.before.spec.task.container.image !== image);
   const created = record
     .changesOf('task')
     .findLast(({ event }) => event.action === 'create' && running.some(({ id }) => id === event.id));

@@ -51,9 +51,7 @@ function withDeployOrder(record: RunRecord, { id, spec }: Service, draft: Draft)
   const harm = record.run.races?.lastHarm(race, stack);
   const event = harm && record.events.findLast(({ at }) => at <= harm.at);
   if (harm === undefined || event === undefined) return draft;
-  const changes = record
-    .changesOf('service')
-    .filter((change) => change.event.id === id && change.at > harm.at);
+  const changes = record.historyOf('service', id).filter(({ at }) => at > harm.at);
   if (changes.some(({ origin }) => origin?.job.reactor === 'control')) return draft;
   const link = linkAt(event, 'deploy', msg('takesOtherOrder', stack));
   return {

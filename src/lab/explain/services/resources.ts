@@ -89,7 +89,7 @@ function explainVolume(record: RunRecord, name: string): Draft | undefined {
           copies.every(({ isShared }) => isShared),
         ),
     chain: chainOf([
-      ...(started === undefined ? [] : causesOf(record, started)),
+      ...causesOf(record, started),
       ...(old?.links ?? []),
       ...copies
         .slice(0, 3)

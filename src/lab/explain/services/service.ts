@@ -245,7 +245,7 @@ function explainLeftover(
   return {
     subject: name,
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),
-    chain: chainOf(change === undefined ? [] : causesOf(record, change)),
+    chain: chainOf(causesOf(record, change)),
     ...(outage && {
       rule: docsRule('R-O20', msg('ruleDuplicateContainers')),
     }),
@@ -290,7 +290,7 @@ function explainCrashLoops(record: RunRecord, name: string, summary: Message, ru
 
 /** Explains a new or changed service whose tasks the orchestrator has not yet created or removed. */
 function explainNotReconciled(record: RunRecord, service: Service, summary: Message, missing: number): Draft {
-  const changed = record.changesOf('service').findLast(({ event }) => event.id === service.id);
+  const changed = record.historyOf('service', service.id).at(-1);
   return {
     subject: service.spec.name,
     line: msg(
@@ -298,7 +298,7 @@ function explainNotReconciled(record: RunRecord, service: Service, summary: Mess
       summary,
       quantity(Math.abs(missing), 'task'),
     ),
-    chain: chainOf(changed === undefined ? [] : causesOf(record, changed)),
+    chain: chainOf(causesOf(record, changed)),
   };
 }
 
@@ -320,15 +320,11 @@ function explainConverged(
     return serviceId === service.id && !isTerminal(status.state) && !isRepeated;
   };
   const change: Change | undefined =
-    record.changesOf('task').findLast(isRelevant) ??
-    record.changesOf('service').findLast(({ event }) => event.id === service.id);
+    record.changesOf('task').findLast(isRelevant) ?? record.historyOf('service', service.id).at(-1);
   return {
     subject: service.spec.name,
     line: msg('converged', summary),
-    chain: chainOf([
-      ...(change === undefined ? [] : causesOf(record, change)),
-      ...circumstancesOf(record, running),
-    ]),
+    chain: chainOf([...causesOf(record, change), ...circumstancesOf(record, running)]),
     isWell: true,
   };
 }
@@ -373,10 +369,9 @@ function explainDuplicateSlot(
     .flatMap(({ id }) => findTask(record, id).slice(0, 1))
     .sort((a, b) => a.index - b.index);
   const pause = record
-    .changesOf('service')
+    .historyOf('service', service.id)
     .findLast(
       ({ event, index }) =>
-        event.id === service.id &&
         index > (creations[0]?.index ?? 0) &&
         event.action === 'update' &&
         isPaused(event.after) &&
@@ -397,7 +392,7 @@ function explainDuplicateSlot(
     ),
     chain: chainOf([
       ...(pause === undefined ? [] : creations.slice(1).flatMap((each) => specLinksOf(record, each))),
-      ...(cause === undefined ? [] : causesOf(record, cause)),
+      ...causesOf(record, cause),
     ]),
     rule: sourceRule('R-O79', msg('ruleDuplicateSlot')),
     ...(advice !== undefined && { youCan: advice }),

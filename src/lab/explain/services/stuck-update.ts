@@ -94,7 +94,7 @@ function explainDeadlock(
   const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
     portHolders(record, view, nodeId, text),
   );
-  const pending = record.changesOf('task').findLast(({ event }) => event.id === waiting.id);
+  const pending = record.historyOf('task', waiting.id).at(-1);
   const moment = pending ?? record.last;
   const order = changeService(
     record,
@@ -114,7 +114,7 @@ function explainDeadlock(
         ...linkAt(moment, 'scheduler', msg('hostPortBusy', text, list(holders))),
         facts: { port: text, holders: holders.length },
       },
-      ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
+      ...causesOf(record, pending).slice(-1),
       linkAt(moment, 'updater', msg('oldTaskNeverStops', name)),
     ]),
     rule: sourceRule('R-O80', msg('rulePendingUpdate')),

@@ -120,7 +120,7 @@ export function oldVolume(record: RunRecord, running: readonly Task[]): Surprise
 
 /** Detects that a rollback has decided the service's image or its last change, and says what it undid. */
 function lastRollback(record: RunRecord, { id, spec }: Service): Surprise | undefined {
-  const changes = record.changesOf('service').filter(({ event }) => event.id === id);
+  const changes = record.historyOf('service', id);
   const rollback = changeThatMade(changes, ({ updateStatus }) => updateStatus?.state === 'rollback_started');
   if (rollback?.event.action !== 'update') return undefined;
   const [undone, restored] = [rollback.event.before.spec, rollback.event.after.spec];
@@ -128,9 +128,7 @@ function lastRollback(record: RunRecord, { id, spec }: Service): Surprise | unde
   if (image !== spec.task.container.image) return undefined;
   const settings = changedSettings(undone, restored);
   const made = commandedChanges(record, id).findLast(({ index }) => index < rollback.index);
-  const origins = [made, rollback].flatMap((change) =>
-    change ? causesOf(record, change).filter(isUserCause) : [],
-  );
+  const origins = [made, rollback].flatMap((change) => causesOf(record, change).filter(isUserCause));
   const clause = msg(
     'rollbackUndid',
     settings.length > 0 ? list(settings, 2) : '',

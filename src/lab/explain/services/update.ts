@@ -113,7 +113,7 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
       return {
         ...why,
         line,
-        chain: chainOf(why.chain, request ? causesOf(record, request).filter(isUserCause) : []),
+        chain: chainOf(why.chain, causesOf(record, request).filter(isUserCause)),
       };
     }
     default:
@@ -123,7 +123,7 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
 
 /** The change that began the last rollback, if a command has asked for it. */
 function rollbackRequest(record: RunRecord, { id }: Service): Change<'service'> | undefined {
-  const changes = record.changesOf('service').filter(({ event }) => event.id === id);
+  const changes = record.historyOf('service', id);
   const began = changeThatMade(changes, ({ updateStatus }) => updateStatus?.state === 'rollback_started');
   return began?.origin?.job.reactor === 'control' ? began : undefined;
 }
@@ -170,31 +170,18 @@ function factsOf({ counted, slots, crashes, updater: { update } }: UpdateProgres
 /** The causes of the spec change that started the update. */
 function startLinks(record: RunRecord, { updater }: UpdateProgress): readonly ChainLink[] {
   const began = record
-    .changesOf('service')
-    .findLast(
-      ({ event, seq, origin }) =>
-        event.id === updater.update.service.id &&
-        origin?.job.reactor === 'control' &&
-        !record.isBefore(updater.seq, seq),
-    );
-  return began === undefined ? [] : causesOf(record, began);
-}
-
-/** The causes of the first task failure. */
-function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly ChainLink[] {
-  const [first] = crashes;
-  return first === undefined ? [] : causesOf(record, first);
+    .historyOf('service', updater.update.service.id)
+    .findLast(({ seq, origin }) => origin?.job.reactor === 'control' && !record.isBefore(updater.seq, seq));
+  return causesOf(record, began);
 }
 
 /** The last change of the service's update status. */
 function statusChange(record: RunRecord, service: Service): Change<'service'> | undefined {
   return record
-    .changesOf('service')
+    .historyOf('service', service.id)
     .findLast(
       ({ event }) =>
-        event.id === service.id &&
-        event.action === 'update' &&
-        event.before.updateStatus?.state !== event.after.updateStatus?.state,
+        event.action === 'update' && event.before.updateStatus?.state !== event.after.updateStatus?.state,
     );
 }
 
@@ -279,7 +266,7 @@ function explainCompleted(
     line: msg('because', summary, outcome),
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
-      ...crashLinks(record, crashes),
+      ...causesOf(record, crashes[0]),
       ...gapLinks(record, updater),
       updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
       ...(failure ? [updaterLink(at, event, msg('updaterCompletes', comparison(failure)), facts)] : []),
@@ -352,16 +339,14 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
     );
   const facts = { ...factsOf(progress), dealt: finishedSlots };
   if (failure?.kind === 'tolerated') {
+    const firstCounted = crashes.find(({ event }) => update.failedTasks.has(event.id));
     const { at, event } = lastCountedFailure(record, progress);
     return {
       subject: name,
       line: msg('failuresTolerated', counted, slots, limitText(failure)),
       chain: chainOf([
         ...startLinks(record, progress).slice(0, 1),
-        ...crashLinks(
-          record,
-          crashes.filter(({ event: { id } }) => update.failedTasks.has(id)),
-        ),
+        ...causesOf(record, firstCounted),
         updaterLink(at, event, msg('failureCounted', duration(update.monitoringPeriod)), facts),
         updaterLink(at, event, msg('updaterContinues', comparison(failure)), facts),
       ]),
@@ -409,7 +394,7 @@ function explainStopped(
     line: msg('updateStopped', action, comparison(failure)),
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
-      ...(deciding === undefined ? [] : causesOf(record, deciding)),
+      ...causesOf(record, deciding),
       ...headStart,
       updaterLink(
         at,

@@ -13,7 +13,7 @@ import type { RunRecord } from '../record.ts';
 /** A server also exits with 0 after `docker stop` or a reboot, which does not count. */
 function hasExitedCleanly(record: RunRecord, { id, status }: Task): boolean {
   if (status.state !== TaskState.Complete) return false;
-  const changes = record.changesOf('task').filter(({ event }) => event.id === id);
+  const changes = record.historyOf('task', id);
   const end = changeThatMade(changes, (task) => task.status.state === TaskState.Complete);
   const createdAt = changes[0]?.at ?? 0;
   return (

@@ -17,11 +17,8 @@ import { containerOf, type RunRecord } from '../record.ts';
 /** Undefined unless the task has ended, and its container runs after `docker restart` or `docker start`. */
 export function explainRevived(record: RunRecord, task: Task): Draft | undefined {
   const ended = record
-    .changesOf('task')
-    .find(
-      ({ event }) =>
-        event.id === task.id && event.action !== 'remove' && isTerminal(event.after.status.state),
-    );
+    .historyOf('task', task.id)
+    .find(({ event }) => event.action !== 'remove' && isTerminal(event.after.status.state));
   if (ended === undefined || !isContainerRunning(record, task)) return undefined;
   const start = record.lastEvent(
     record.last.seq,

@@ -120,7 +120,7 @@ export function explainUnreported(record: RunRecord, task: Task): Draft | undefi
   return {
     subject: name,
     line: msg('exitUnreported', name, host),
-    chain: chainOf(ran === undefined ? [] : causesOf(record, ran)),
+    chain: chainOf(causesOf(record, ran)),
   };
 }
 
@@ -134,15 +134,13 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
   const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
   const runs = isContainerRunning(record, task) ? msg('stillRuns') : msg('doesNotRun');
   const youCan = restoreAdvice(record, host, task.serviceId);
-  const placed = record
-    .changesOf('task')
-    .findLast(({ event }) => event.id === task.id && event.action !== 'remove');
+  const placed = record.historyOf('task', task.id).findLast(({ event }) => event.action !== 'remove');
   return {
     subject: name,
     line: isMarkedDown
       ? msg('onUnavailableNode', name, runs, host, textWithDuration)
       : msg('onUnnoticedNode', name, runs, host, textWithDuration),
-    chain: chainOf(cause ? [cause.link] : placed ? causesOf(record, placed) : []),
+    chain: chainOf(cause ? [cause.link] : causesOf(record, placed)),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: sourceRule('R-R168', msg('ruleGrace')),
     ...(youCan && { youCan }),
@@ -151,7 +149,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
 
 /** Explains a task whose slot a command removed, by scaling down or removing the service. */
 export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undefined {
-  const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
+  const changes = record.historyOf('task', task.id);
   const stopped = changes.find(
     ({ event }) =>
       event.action === 'remove' ||
@@ -161,11 +159,8 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undef
   );
   if (stopped === undefined) return undefined;
   const decided = record
-    .changesOf('service')
-    .findLast(
-      ({ event, index }) =>
-        event.id === task.serviceId && index < stopped.index && isSpecChangeOrRemoval(event),
-    );
+    .historyOf('service', task.serviceId)
+    .findLast(({ event, index }) => index < stopped.index && isSpecChangeOrRemoval(event));
   const text = decided && removalReason(decided);
   if (decided === undefined || text === undefined) return undefined;
   const isReplaced = record

@@ -231,10 +231,9 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
   const { err, state } = task.status;
   const ended =
     record
-      .changesOf('task')
+      .historyOf('task', task.id)
       .findLast(
         ({ event }) =>
-          event.id === task.id &&
           event.action === 'update' &&
           !isTerminal(event.before.status.state) &&
           isTerminal(event.after.status.state),
@@ -302,9 +301,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const { delay, oldTaskId } = startWaitsOf(record.swarm, task.id);
   if (delay === undefined && oldTaskId === undefined) return undefined;
   const name = record.taskName(task);
-  const created = record
-    .changesOf('task')
-    .find(({ event }) => event.id === task.id && event.action === 'create');
+  const created = record.historyOf('task', task.id).find(({ event }) => event.action === 'create');
   const waited = record.world.now - (created?.at ?? last.at);
   const { now } = record.world;
   const oldMachine = record.nodeName(record.state()?.get('task', oldTaskId ?? '')?.nodeId ?? '');
@@ -356,31 +353,22 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
   const { machine: host } = old;
   const disruption = lastDisruption(record, host, record.last.seq);
   const runs = record
-    .changesOf('task')
-    .findLast(
-      ({ event }) =>
-        event.id === replacement.task.id &&
-        event.action === 'update' &&
-        event.after.status.state === TaskState.Running,
-    );
+    .historyOf('task', replacement.task.id)
+    .findLast(({ event }) => event.action === 'update' && event.after.status.state === TaskState.Running);
   const created = record
-    .changesOf('task')
-    .find(({ event }) => event.id === replacement.task.id && event.action === 'create');
+    .historyOf('task', replacement.task.id)
+    .find(({ event }) => event.action === 'create');
   const down = record
-    .changesOf('node')
-    .findLast(
-      ({ event }) =>
-        event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
-    );
+    .historyOf('node', old.task.nodeId)
+    .findLast(({ event }) => event.action === 'update' && event.after.status.state === 'down');
   const advice = reconnectAdvice(record, old.task);
-  const lastLinkOf = (change: Change | undefined) =>
-    change === undefined ? [] : causesOf(record, change).slice(-1);
+  const lastLinkOf = (change: Change | undefined) => causesOf(record, change).slice(-1);
   return {
     subject: name,
     // The machine may already be reachable again.
     line: msg('runsTwice', name, host, currentOutage(record, host) !== undefined),
     chain: chainOf([
-      ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
+      ...(disruption ? [disruption.link] : causesOf(record, down)),
       ...lastLinkOf(down),
       ...lastLinkOf(created),
       ...lastLinkOf(runs),
