@@ -172,6 +172,11 @@ export class RunRecord extends Recording {
     return replayModified(this.run, change, test);
   }
 
+  /** The end of the run, as the moment of a link. It can be later than the last event. */
+  get present(): Pick<Event, 'at' | 'seq'> {
+    return { at: this.world.now, seq: this.last.seq };
+  }
+
   /** The swarm at the end of the run. */
   get swarm(): SwarmState {
     this.#swarm ??= SwarmView.of(this.world);

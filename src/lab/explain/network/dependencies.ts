@@ -34,13 +34,11 @@ export function networkGap(record: RunRecord, client: Task, target: Service): Ne
   const edit = missing === undefined ? undefined : edits.network(record.nameOf('network', missing));
   const attach = service && edit && changeService(record, msg('attachNetwork'), service, edit);
   return {
-    link: {
-      at: record.world.now,
-      actor: task,
-      sentence: msg('noSharedNetwork', task, names(own), target.spec.name, names(theirs)),
-      facts: {},
-      event: record.last.seq,
-    },
+    link: linkAt(
+      record.present,
+      task,
+      msg('noSharedNetwork', task, names(own), target.spec.name, names(theirs)),
+    ),
     youCan: verifiedAdvice(record, [attach], {
       serviceId: client.serviceId,
       isMet: (world) =>
@@ -61,8 +59,7 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
   const [dnsName = address] = address.split(':');
   const target = serviceAnswering(record.state(), dnsName);
   const gap = target && networkGap(record, task, target);
-  const link = (sentence: Message): ChainLink =>
-    linkAt({ at: record.world.now, seq: record.last.seq }, name, sentence, { address });
+  const link = (sentence: Message): ChainLink => linkAt(record.present, name, sentence, { address });
   const reason = gap?.link ?? (target?.id === task.serviceId ? link(msg('waitsForPeers', name)) : undefined);
   return {
     subject: name,

@@ -34,6 +34,5 @@ export function lockLinks(record: RunRecord, hosts: readonly string[]): readonly
   const locked = hosts.filter((host) => currentOutage(record, host)?.state === 'locked');
   const [first] = locked;
   if (first === undefined) return [];
-  const now = { at: record.world.now, seq: record.last.seq };
-  return [linkAt(now, first, msg('waitForUnlockKey', list(locked), locked.length))];
+  return [linkAt(record.present, first, msg('waitForUnlockKey', list(locked), locked.length))];
 }

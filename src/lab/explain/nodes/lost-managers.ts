@@ -28,14 +28,13 @@ export function explainLostManagers(record: RunRecord, host: string): Draft | un
         ({ description, status }) => description?.hostname === host && status.state === 'ready',
       ),
   });
-  const now = { at: record.world.now, seq: record.last.seq };
   return {
     subject: host,
     line: msg('knowsNoManager', host, list(known, 2)),
     chain: chainOf([
-      ...known.flatMap((each) => lastDisruption(record, each, now.seq)?.link ?? []),
+      ...known.flatMap((each) => lastDisruption(record, each, record.last.seq)?.link ?? []),
       ...(recovery === undefined ? [] : [rootLink(record, recovery)]),
-      linkAt(now, 'agent', msg('callsFormerManagers', host, list(known, 3), list(members, 3))),
+      linkAt(record.present, 'agent', msg('callsFormerManagers', host, list(known, 3), list(members, 3))),
     ]),
     rule: sourceRule('R-R187', msg('ruleKnownManagers')),
     ...(youCan && { youCan }),

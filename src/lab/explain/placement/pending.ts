@@ -65,7 +65,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
     });
   const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
   const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
-  const moment = last ?? { at: record.world.now, seq: record.last.seq };
+  const moment = last ?? record.present;
   const line = msg('pending', name, task.status.err || msg('notScheduledYet'));
   const draft: Draft = {
     subject: name,
@@ -108,7 +108,7 @@ function blockerLinks(
   { sentence, held, facts }: Blocker,
 ): readonly ChainLink[] {
   const sentences = held === undefined ? [sentence] : [sentence, held];
-  return sentences.map((text) => ({ ...linkAt(moment, 'scheduler', text), facts }));
+  return sentences.map((text) => linkAt(moment, 'scheduler', text, facts));
 }
 
 /** The fewest changes with which one of these nodes would take the task; undefined if it gets a node anyway. */

@@ -36,10 +36,8 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Draft 
   const qualifying = verdicts.filter(({ failing }) => failing.length === 0);
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(origin.begun);
-  const link = (sentence: Message, facts: ChainLink['facts']): ChainLink => ({
-    ...linkAt(begun, 'scheduler', sentence),
-    facts,
-  });
+  const link = (sentence: Message, facts: ChainLink['facts']): ChainLink =>
+    linkAt(begun, 'scheduler', sentence, facts);
   const rejected = rows.filter((row) => row.rejected.length > 0);
   const rivals = qualifying.map(({ nodeId, rank }) =>
     msg('candidate', record.nodeName(nodeId), service, rank.serviceTasks, rank.totalTasks),

@@ -25,7 +25,7 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
       ? (all.findLast(({ command, seq }) => command !== undefined && seq === all.at(-1)?.seq) ?? all.at(-1))
       : all.findLast(({ command }) => command?.endsWith(` ${name}`));
   if (found === undefined) return undefined;
-  const { entry, note, host, at, seq } = found;
+  const { entry, note, host, seq } = found;
   const { index, term } = entry;
   const origin = record.proposals.get(`${term}/${index}`);
   const command = found.command && (writtenCommand(record, origin) ?? found.command);
@@ -45,13 +45,8 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
     links.push(linkAt(won, won.host, sentence, { term: won.term }));
   }
   if (!links.some(({ root }) => root)) links.push(rootLink(record, inputBefore(record, seq)));
-  links.push({
-    at,
-    actor: host,
-    sentence: msg('discardsEntry', host, index, term, note.leader),
-    facts: { index, term, ...(command !== undefined && { command }) },
-    event: seq,
-  });
+  const facts = { index, term, ...(command !== undefined && { command }) };
+  links.push(linkAt(found, host, msg('discardsEntry', host, index, term, note.leader), facts));
   return {
     subject: name ?? 'discarded',
     line: msg(

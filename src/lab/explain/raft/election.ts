@@ -197,19 +197,12 @@ function timeoutLinks(record: RunRecord, { won: { host }, start }: Election): Ch
   const others = electionTimeoutsOfOthers(record, host, start.seq);
   const range = timeoutRange(record, [host]).join('–');
   const otherTimeouts = list(others.map(([name, timeout]) => msg('otherTimeout', name, timeout)));
-  return [
-    {
-      at: start.at,
-      actor: host,
-      sentence:
-        others.length === 0
-          ? msg('electionTimeout', host, timeoutTicks(draw), range)
-          : msg('electionTimeouts', host, timeoutTicks(draw), range, otherTimeouts),
-      facts: { drawn: timeoutTicks(draw), ...Object.fromEntries(others) },
-      event: draw.seq,
-      root: 'draw',
-    },
-  ];
+  const sentence =
+    others.length === 0
+      ? msg('electionTimeout', host, timeoutTicks(draw), range)
+      : msg('electionTimeouts', host, timeoutTicks(draw), range, otherTimeouts);
+  const facts = { drawn: timeoutTicks(draw), ...Object.fromEntries(others) };
+  return [{ ...linkAt({ at: start.at, seq: draw.seq }, host, sentence, facts), root: 'draw' }];
 }
 
 function explainSingleManager(record: RunRecord, election: Election): Draft {

@@ -256,13 +256,11 @@ function commandErrors(record: RunRecord, disruption: Disruption | undefined): C
           ? note.reply.error
           : undefined;
     if (error === undefined || links.has(error.message)) continue;
-    links.set(error.message, {
-      at,
-      actor: host,
-      sentence: msg('commandRejected', host, quote(error.message)),
-      facts: { code: error.code, message: error.message },
-      event: seq,
-    });
+    const { code, message } = error;
+    links.set(
+      message,
+      linkAt({ at, seq }, host, msg('commandRejected', host, quote(message)), { code, message }),
+    );
   }
   return [...links.values()].slice(-2);
 }

@@ -21,7 +21,7 @@ import { linkAt } from '../origins/links.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
 import { secondsText } from '../phase-text.ts';
 import { duration, list, quantity } from '../phrases.ts';
-import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
+import { type Change, type Event, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { taskOf } from '../tasks/task.ts';
 import { isUpdateGap } from './outages.ts';
@@ -197,16 +197,8 @@ function hasLaterTask(record: RunRecord, service: Service): boolean {
 }
 
 /** The event in which the updater last counted a failure. */
-function lastCountedFailure(
-  record: RunRecord,
-  { updater }: UpdateProgress,
-): { readonly at: number; readonly event: number } {
-  const event = [...updater.countedFailures.values()].at(-1) ?? updater.seq;
-  return { at: record.eventOf(event).at, event };
-}
-
-function updaterLink(at: number, event: number, sentence: Message, facts: ChainLink['facts']): ChainLink {
-  return { at, actor: 'updater', sentence, facts, event };
+function lastCountedFailure(record: RunRecord, { updater }: UpdateProgress): Event {
+  return record.eventOf([...updater.countedFailures.values()].at(-1) ?? updater.seq);
 }
 
 /** The time for which the update has left its service without a task. */
@@ -239,9 +231,7 @@ function explainCompleted(
   const { name } = service.spec;
   const { crashes, counted, slots, updater, failure } = progress;
   const { monitoringPeriod, config } = updater.update;
-  const written = statusChange(record, service);
-  const at = written?.at ?? updater.at;
-  const event = written?.seq ?? updater.seq;
+  const moment = statusChange(record, service) ?? updater;
   const monitor = duration(monitoringPeriod);
   const facts = factsOf(progress);
   const uncountedCrashes = crashes.length - counted;
@@ -268,8 +258,8 @@ function explainCompleted(
       ...startLinks(record, progress).slice(0, 1),
       ...causesOf(record, crashes[0]),
       ...gapLinks(record, updater),
-      updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
-      ...(failure ? [updaterLink(at, event, msg('updaterCompletes', comparison(failure)), facts)] : []),
+      linkAt(moment, 'updater', msg('failuresInMonitor', monitor, counted, slots), facts),
+      ...(failure ? [linkAt(moment, 'updater', msg('updaterCompletes', comparison(failure)), facts)] : []),
     ]),
     rule: isUnwatched
       ? sourceRule('R-O121', msg('ruleResumedUpdate'))
@@ -340,15 +330,15 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   const facts = { ...factsOf(progress), dealt: finishedSlots };
   if (failure?.kind === 'tolerated') {
     const firstCounted = crashes.find(({ event }) => update.failedTasks.has(event.id));
-    const { at, event } = lastCountedFailure(record, progress);
+    const moment = lastCountedFailure(record, progress);
     return {
       subject: name,
       line: msg('failuresTolerated', counted, slots, limitText(failure)),
       chain: chainOf([
         ...startLinks(record, progress).slice(0, 1),
         ...causesOf(record, firstCounted),
-        updaterLink(at, event, msg('failureCounted', duration(update.monitoringPeriod)), facts),
-        updaterLink(at, event, msg('updaterContinues', comparison(failure)), facts),
+        linkAt(moment, 'updater', msg('failureCounted', duration(update.monitoringPeriod)), facts),
+        linkAt(moment, 'updater', msg('updaterContinues', comparison(failure)), facts),
       ]),
       rule: sourceRule('R-O88', msg('ruleRatioExceeded')),
     };
@@ -360,9 +350,9 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
       : msg('updateProgress', name, finishedSlots, slots, update.lanes.size),
     chain: chainOf([
       ...startLinks(record, progress),
-      updaterLink(
-        record.last.at,
-        record.last.seq,
+      linkAt(
+        record.last,
+        'updater',
         msg('updaterProgress', update.lanes.size, slots - update.nextSlot),
         facts,
       ),
@@ -383,7 +373,7 @@ function explainStopped(
   const written = statusChange(record, service);
   const facts = factsOf(progress);
   const deciding = crashes.filter(({ event }) => update.failedTasks.has(event.id)).at(-1);
-  const { at, event } = lastCountedFailure(record, progress);
+  const moment = lastCountedFailure(record, progress);
   const { name } = service.spec;
   const paused =
     service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
@@ -396,9 +386,9 @@ function explainStopped(
       ...startLinks(record, progress).slice(0, 1),
       ...causesOf(record, deciding),
       ...headStart,
-      updaterLink(
-        at,
-        event,
+      linkAt(
+        moment,
+        'updater',
         msg('failureActionFires', comparison(failure), update.config.failureAction),
         facts,
       ),
@@ -424,5 +414,5 @@ function headStartLinks(
   const last = created.at(-1);
   return last === undefined || created.length <= (update.config.parallelism || slots)
     ? []
-    : [updaterLink(last.at, last.seq, msg('replacedBeforeFailure', created.length, slots), { slots })];
+    : [linkAt(last, 'updater', msg('replacedBeforeFailure', created.length, slots), { slots })];
 }

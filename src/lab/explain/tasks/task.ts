@@ -262,10 +262,10 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
       ...stopLinks(record, task, ended),
       ...(isExhausted
         ? [
-            {
-              ...linkAt(last, 'restart supervisor', msg('attemptsCounted', maxAttempts, maxAttempts)),
-              facts: { attempts: maxAttempts, most: maxAttempts },
-            },
+            linkAt(last, 'restart supervisor', msg('attemptsCounted', maxAttempts, maxAttempts), {
+              attempts: maxAttempts,
+              most: maxAttempts,
+            }),
           ]
         : []),
       ...(refusal?.by === 'condition'
@@ -324,10 +324,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
     chain: chainOf([
       ...causesOf(record, created ?? last),
       ...windowLinks(task, ends),
-      {
-        ...linkAt(created ?? last, 'restart supervisor', reason),
-        facts: { delay: delay?.setting ?? 0, waited },
-      },
+      linkAt(created ?? last, 'restart supervisor', reason, { delay: delay?.setting ?? 0, waited }),
     ]),
     rule: sourceRule('R-O112', msg('ruleRestartDelay')),
     ...(advice !== undefined && { youCan: advice }),
@@ -372,13 +369,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
       ...lastLinkOf(down),
       ...lastLinkOf(created),
       ...lastLinkOf(runs),
-      {
-        at: record.world.now,
-        actor: 'agent',
-        sentence: msg('staleAssignment', host, name),
-        facts: { containers: running.length },
-        event: record.last.seq,
-      },
+      linkAt(record.present, 'agent', msg('staleAssignment', host, name), { containers: running.length }),
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: docsRule('R-O20', msg('ruleDuplicateContainers')),

@@ -12,11 +12,12 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec, TaskSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
+import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { list, quantity } from '../phrases.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
@@ -35,13 +36,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
     };
   }
   const advice = verifiedAdvice(record, [shortage.remedy], { serviceId: task.serviceId });
-  const missing: ChainLink = {
-    at: record.world.now,
-    actor: 'allocator',
-    sentence: shortage.sentence,
-    facts: {},
-    event: record.last.seq,
-  };
+  const missing = linkAt(record.present, 'allocator', shortage.sentence);
   return {
     subject: name,
     line: msg('allocationBlocked', name, shortage.what),

@@ -7,11 +7,12 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { awaitedNetworks } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type ChainLink, type Draft, type Fix, sourceRule } from '../draft.ts';
+import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
@@ -31,13 +32,11 @@ export function explainUnattached(record: RunRecord, task: Task, last: Change<'t
       chain: chainOf(links),
     };
   }
-  const full: ChainLink = {
-    at: record.world.now,
-    actor: 'allocator',
-    sentence: msg('networkFull', network.spec.name, subnets, holdersOf(allocator, network.id)),
-    facts: {},
-    event: record.last.seq,
-  };
+  const full = linkAt(
+    record.present,
+    'allocator',
+    msg('networkFull', network.spec.name, subnets, holdersOf(allocator, network.id)),
+  );
   const advice = scaleDown(record, allocator, task, network.id);
   return {
     subject: name,
