@@ -3,6 +3,7 @@
 // and a message in draft.ts. A "trial" tries out a change on a copy of the simulated state.
 
 import { equalData } from '../../simulation/model/equal.ts';
+import { distinctBy } from '../base/groups.ts';
 import { quoted } from '../base/shell-words.ts';
 import type { OutagePhases } from '../observe/outages/phases.ts';
 
@@ -162,12 +163,7 @@ export function chainOf<Text>(
   links: readonly ExplanationLink<Text>[],
   origins: readonly ExplanationLink<Text>[] = [],
 ): readonly ExplanationLink<Text>[] {
-  const seen = new Set<string>();
-  const sorted = [...origins, ...links]
-    .filter(({ event, sentence }) => {
-      const key = JSON.stringify([event, sentence]);
-      return !seen.has(key) && seen.add(key);
-    })
+  const sorted = distinctBy([...origins, ...links], ({ event, sentence }) => [event, sentence])
     .sort((a, b) => a.at - b.at)
     // One command may send several requests.
     .filter(

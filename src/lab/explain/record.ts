@@ -10,9 +10,8 @@ import type { ClusterSpec } from '../../simulation/model/spec.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input, Sender } from '../../simulation/sim/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
-import type { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 import { type Change, type Event, managerOn, Recording, stateOf } from './recording.ts';
-import { type ReplayableRun, replay, replayBefore, replayModified, replayRequests } from './replay.ts';
+import { type ReplayableRun, replay, replayBefore, replayModified } from './replay.ts';
 
 export type { Change, ChangeOrigin, Draw, Event, Note, RecordedUpdate } from './recording.ts';
 export { containerOf, managerOn, stateOf } from './recording.ts';
@@ -48,11 +47,6 @@ export class RunRecord extends Recording {
   /** Replays `run` up to its current time and records it. */
   static of(run: ReplayableRun): RunRecord {
     return RunRecord.#record(run);
-  }
-
-  /** The paths of the run's requests. It takes another replay. */
-  requestTraces(): RequestTraces {
-    return replayRequests(this.run);
   }
 
   /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */

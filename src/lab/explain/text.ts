@@ -1,5 +1,6 @@
 // Renders an explanation as text for a terminal.
 
+import { groupsOf } from '../base/groups.ts';
 import { formatTime } from '../base/time.ts';
 import type { OutagePhases } from '../observe/outages/phases.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
@@ -116,19 +117,14 @@ function padding(text: string, width: number): string {
 
 /** The remedies. Nodes with the same remedy share a line. */
 function remediesText(nodes: readonly NodeRow[], catalogue: Catalogue): string[] {
-  const groups = new Map<
-    string,
-    { readonly isFirst: boolean; readonly changes: string; readonly names: string[] }
-  >();
-  for (const { node, ifOnly } of nodes) {
-    if (ifOnly === undefined) continue;
-    const changes = catalogue.changes(ifOnly.changes);
-    const key = `${ifOnly.outcome}/${changes}`;
-    const group = groups.get(key) ?? { isFirst: ifOnly.outcome === 'comes first', changes, names: [] };
-    groups.set(key, group);
-    group.names.push(node);
-  }
-  return [...groups.values()].map(
-    ({ isFirst, changes, names }) => `  ${catalogue.remedyRow(catalogue.list(names, 4), isFirst, changes)}`,
+  const remedies = nodes.flatMap(({ node, ifOnly }) =>
+    ifOnly
+      ? { node, isFirst: ifOnly.outcome === 'comes first', changes: catalogue.changes(ifOnly.changes) }
+      : [],
   );
+  return groupsOf(remedies, ({ isFirst, changes }) => [isFirst, changes]).map((group) => {
+    const [{ isFirst, changes }] = group;
+    const names = group.map(({ node }) => node);
+    return `  ${catalogue.remedyRow(catalogue.list(names, 4), isFirst, changes)}`;
+  });
 }

@@ -38,7 +38,7 @@ export function explainUnknown(
   const isLedElsewhere = leaders.length > 0 && leaders.every((host) => unaware.includes(host));
   if (record.state()?.get(kind, id) !== undefined && !isLedElsewhere) return undefined;
 
-  const containers = runningContainers(record).flatMap(({ task, machine }) => {
+  const containers = runningContainers(record.world).flatMap(({ task, machine }) => {
     if (kind === 'node') return machine === subject ? record.taskName(task) : [];
     return task.serviceId === id ? msg('withDetail', record.taskName(task), machine) : [];
   });

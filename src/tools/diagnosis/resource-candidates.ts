@@ -1,9 +1,9 @@
 // Suggests reservations: higher ones for a machine that was overfilled, and lower ones for a task that fits nowhere.
 
+import { runningContainers } from '../../lab/explain/origins/availability.ts';
 import { neededReservations } from '../../lab/fixes/reservations.ts';
 import type { MemoryUser } from '../../lab/observe/cause/lacks.ts';
 import { eligibleNodesOf, shouldRun } from '../../lab/observe/converged.ts';
-import { runningContainersOn } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { statedBytes } from '../../simulation/agent/memory.ts';
 import type { Service } from '../../simulation/model/objects.ts';
@@ -37,14 +37,11 @@ export function lowerReservation(service: Service, session: Session): Candidate 
     };
     return { memoryBytes: highest('memoryBytes'), nanoCpus: highest('nanoCpus') };
   });
-  const used = swarm.world
-    .hostNames()
-    .flatMap((host) => runningContainersOn(swarm.world, host))
-    .reduce(
-      (most, { task, container }) =>
-        task.serviceId === service.id ? Math.max(most, statedBytes(container)) : most,
-      0,
-    );
+  const used = runningContainers(swarm.world).reduce(
+    (most, { task, container }) =>
+      task.serviceId === service.id ? Math.max(most, statedBytes(container)) : most,
+    0,
+  );
   const [best] = fits
     .filter((fit) =>
       (['memoryBytes', 'nanoCpus'] as const).every((key) => fit[key] > 0 || reservations[key] === 0),

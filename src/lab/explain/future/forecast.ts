@@ -4,10 +4,10 @@ import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { desiredTaskCount } from '../../observe/converged.ts';
-import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import type { Focus } from '../focus.ts';
+import { runningContainers } from '../origins/availability.ts';
 import { duration } from '../phrases.ts';
 import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import { type RunRecord, stateOf } from '../record.ts';
@@ -64,10 +64,9 @@ function outcomeSentences({ world }: Future, focus: Focus, span: Message): reado
   const state = stateOf(world);
   const service = focus.kind === 'service' ? state?.findByName('service', focus.name) : undefined;
   if (state === undefined || service === undefined || isJob(service.spec.mode)) return [];
-  const running = world
-    .hostNames()
-    .flatMap((host) => runningContainersOn(world, host))
-    .filter(({ task, isHealthy }) => isHealthy && task.serviceId === service.id);
+  const running = runningContainers(world).filter(
+    ({ task, isHealthy }) => isHealthy && task.serviceId === service.id,
+  );
   return [
     msg(
       'afterTime',

@@ -29,7 +29,8 @@ import {
   shouldRun,
 } from '../../observe/converged.ts';
 import { hasStarted } from '../../observe/programs.ts';
-import { isHealthy, runningContainersOn } from '../../observe/running.ts';
+import { isHealthy } from '../../observe/running.ts';
+import { runningContainers } from '../origins/availability.ts';
 import { homeNodes } from '../placement/home-nodes.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -119,10 +120,7 @@ export function standingOf(
           .map(({ id }) => record.nodeName(id))
           .filter((host) => !covered.includes(host))
       : [];
-  const { length: containers } = world
-    .hostNames()
-    .flatMap((host) => runningContainersOn(world, host))
-    .filter(({ task }) => task.serviceId === serviceId);
+  const { length: containers } = runningContainers(world).filter(({ task }) => task.serviceId === serviceId);
   return { ...scope, wanted, serving, containers, unplaced, leftover, lostHosts, outlook: outlook() };
 }
 

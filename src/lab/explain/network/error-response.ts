@@ -2,9 +2,9 @@
 
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
-import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
+import { runningContainers } from '../origins/availability.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import type { RunRecord } from '../record.ts';
@@ -21,10 +21,7 @@ export function explainErrorResponse(
 ): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'response') return undefined;
   const past = record.worldAfter(ended.seq);
-  const responders = past
-    .hostNames()
-    .flatMap((host) => runningContainersOn(past, host))
-    .filter(({ task }) => taskName(task) === ending.by.name);
+  const responders = runningContainers(past).filter(({ task }) => taskName(task) === ending.by.name);
   for (const { task, container } of responders) {
     const { serves, needs } = container.behaviour;
     const percent = serves?.fails === undefined ? 0 : (100 * serves.fails.num) / serves.fails.den;

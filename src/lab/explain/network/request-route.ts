@@ -1,38 +1,33 @@
 // Explains the route of a request: the machine that received it, and the task that the machine picked.
 
-import type {
-  OverlayAnswer,
-  OverlayRequest,
-  PortAnswer,
-  PortRequest,
-} from '../../../simulation/model/networking/traffic.ts';
+import type { PathMessage } from '../../observe/view-model/network/exchange.ts';
+import { isPathMessage, keyOf } from '../../observe/view-model/network/request-traces.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { inputBefore } from '../origins/origins.ts';
 import type { Event, RunRecord } from '../record.ts';
+import { replayRequests } from '../replay.ts';
 import { requestsOf } from './recorded-requests.ts';
 import { explainSharedName, isShared, lookupLink, resolvedName, sharingClause } from './service-names.ts';
 
-/** The messages of a request that are described. Connection setup is left out. */
-type TrafficMessage = PortRequest | OverlayRequest | OverlayAnswer | PortAnswer;
-
+/** A message of a request that is described. Connection setup is left out. */
 interface Hop {
   readonly event: Event;
-  readonly body: TrafficMessage;
+  readonly body: PathMessage;
 }
 
 /** @param request the client's machine and the request's number there, such as `client/12` */
 export function explainRequestRoute(record: RunRecord, request: string): Draft | undefined {
   const route = explainHops(record, request);
-  const trace = route && record.requestTraces().find(request);
+  const trace = route && replayRequests(record.run).find(request);
   return trace === undefined ? route : route && { ...route, picture: msg('pathPicture', trace) };
 }
 
 function explainHops(record: RunRecord, request: string): Draft | undefined {
   const hops = record.events.flatMap((event): readonly Hop[] =>
-    event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
+    event.kind === 'message' && isPathMessage(event.body) && keyOf(event.body, event.to) === request
       ? [{ event, body: event.body }]
       : [],
   );
@@ -116,24 +111,10 @@ export function explainLastRoute(record: RunRecord): Draft | undefined {
     return isAnswered ? explainRequestRoute(record, `${host}/${note.id}`) : undefined;
   }
   const { body, to } = record.eventOf(seq);
-  return isTraffic(body) ? explainRequestRoute(record, keyOf(body, to)) : undefined;
+  return isPathMessage(body) ? explainRequestRoute(record, keyOf(body, to)) : undefined;
 }
 
-function isTraffic(body: Event['body']): body is TrafficMessage {
-  return (
-    'kind' in body &&
-    (body.kind === 'request' ||
-      body.kind === 'request.answered' ||
-      body.kind === 'overlay.request' ||
-      body.kind === 'overlay.answered')
-  );
-}
-
-function keyOf({ id, route }: TrafficMessage, to: string): string {
-  return `${route[0] ?? to}/${id}`;
-}
-
-function linkOf(record: RunRecord, event: Event, body: TrafficMessage): readonly ChainLink[] {
+function linkOf(record: RunRecord, event: Event, body: PathMessage): readonly ChainLink[] {
   const { from, to } = event;
   const link = (actor: string, sentence: Message): readonly ChainLink[] => [linkAt(event, actor, sentence)];
   switch (body.kind) {

@@ -7,6 +7,7 @@ import { demandOf, rejections } from '../../../simulation/manager/scheduler/filt
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
+import { shouldRun } from '../../observe/converged.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, docsRule, sourceRule } from '../draft.ts';
@@ -329,8 +330,7 @@ function isMeantToRun({ status, desiredState }: Task): boolean {
 
 /** Whether the scheduler's filters would accept one more task of the service on this node. */
 export function couldRun(record: RunRecord, service: Service, node: Node): boolean {
-  const leader = record.leader();
-  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const view = schedulerViewOf(record.world);
   const info = view?.scheduler.nodes.get(node.id);
   const [task] = view?.store.tasksOfService(service.id) ?? [];
   if (view === undefined || info === undefined || task === undefined) return false;
@@ -382,9 +382,7 @@ function explainEmpty(
 ): Draft | undefined {
   const state = record.state();
   const counts = services.map((service) => {
-    const wanted = (state?.tasksOfService(service.id) ?? []).filter(
-      ({ desiredState }) => desiredState <= TaskState.Running,
-    );
+    const wanted = (state?.tasksOfService(service.id) ?? []).filter(shouldRun);
     const running = wanted.filter(({ status }) => status.state === TaskState.Running).length;
     return {
       name: service.spec.name,

@@ -1,6 +1,7 @@
 // Determines whether a machine is actually available to the swarm right now. The managers notice an outage
 // only later.
 
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { machineOutage } from '../../observe/cause/outages.ts';
 import { isServing, type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
@@ -77,11 +78,12 @@ export function isContainerRunning(record: RunRecord, { id, nodeId }: Task): boo
 
 /** How many containers of a service the load balancers use at this moment. */
 export function servingCount(record: RunRecord, serviceId: string): number {
-  return runningContainers(record).filter((each) => each.task.serviceId === serviceId && isServing(each))
-    .length;
+  return runningContainers(record.world).filter(
+    (each) => each.task.serviceId === serviceId && isServing(each),
+  ).length;
 }
 
 /** The containers of tasks that run at this moment, whatever the managers believe. */
-export function runningContainers({ world }: RunRecord): readonly RunningContainer[] {
+export function runningContainers(world: SwarmWorld): readonly RunningContainer[] {
   return world.hostNames().flatMap((host) => runningContainersOn(world, host));
 }

@@ -122,8 +122,7 @@ function nodeStatuses(
   record: RunRecord,
   service: Service,
 ): readonly { readonly node: Node; readonly nodeStatus: NodeStatus; readonly row: NodeFindings }[] {
-  const leader = record.leader();
-  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const view = schedulerViewOf(record.world);
   if (view === undefined) return [];
   const task = nextTask(service);
   const verdicts = evaluateNodes(view.scheduler, task, view.store, view.now);

@@ -15,8 +15,7 @@ export interface LostNode {
 
 /** The node that was lost last; undefined if the task would be pending with all nodes that its service ever had. */
 export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined {
-  const leader = record.leader();
-  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const view = schedulerViewOf(record.world);
   if (view === undefined) return undefined;
   const withRoom = evaluateNodes(view.scheduler, task, view.store, view.now)
     .filter(({ nodeId }) => task.nodeId === '' || nodeId === task.nodeId)

@@ -36,9 +36,8 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
   const name = record.taskName(task);
   const changes = record.historyOf('task', task.id);
   const last = changes.at(-1);
-  const leader = record.leader();
   const links = causesOf(record, last);
-  const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader[0]);
+  const view = schedulerViewOf(record.world);
   if (view === undefined) {
     return {
       subject: name,

@@ -3,7 +3,6 @@
 
 import { demandOf, rejections } from '../../../simulation/manager/scheduler/filter.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
 import { english } from '../catalogue/english.ts';
 import { type Message, msg, render, type Text } from '../catalogue/message.ts';
 import type { Draft, NodeFindings, NodeRemedy } from '../draft.ts';
@@ -11,7 +10,7 @@ import type { Decider } from '../explanation.ts';
 import { fitLine, list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { explainService } from '../services/service.ts';
-import { explainPlacement, findTask, taskOf } from '../tasks/task.ts';
+import { explainPlacement, findTask, isWantedTask, taskOf } from '../tasks/task.ts';
 import { explainAbsent, explainGlobalService, isGlobal } from './global-service.ts';
 import { withDataWarning } from './local-data.ts';
 import { remedyText } from './node-rows.ts';
@@ -64,8 +63,7 @@ function suggestionFor(record: RunRecord, taskName: string, host: string, remedy
 
 /** The filters that would reject the task on the node now. Undefined if no scheduler can tell. */
 function rejectionsNow(record: RunRecord, nodeId: string, { subject }: Draft): readonly string[] | undefined {
-  const [leader] = record.leader() ?? [];
-  const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader);
+  const view = schedulerViewOf(record.world);
   const info = view?.scheduler.nodes.get(nodeId);
   const change = findTask(record, subject).at(-1);
   if (view === undefined || info === undefined || change === undefined || change.event.action === 'remove') {
@@ -120,9 +118,7 @@ function comparison(row: NodeFindings, chosen: NodeFindings, by: Decider | undef
 
 /** The ID of the service's newest task that is meant to run. Unassigned tasks take precedence. */
 function latestTask(record: RunRecord, { id }: Service): string {
-  const tasks = [...(record.state()?.tasksOfService(id) ?? [])].filter(
-    ({ desiredState }) => desiredState <= TaskState.Complete,
-  );
+  const tasks = (record.state()?.tasksOfService(id) ?? []).filter(isWantedTask);
   const waiting = tasks.filter(({ nodeId }) => nodeId === '');
   const [latest] = (waiting.length > 0 ? waiting : tasks).sort(
     (a, b) => b.meta.createdAt - a.meta.createdAt || b.slot - a.slot,

@@ -5,7 +5,7 @@ import type { SchedulerState } from '../../../simulation/manager/scheduler/state
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { managerOn, type RunRecord } from '../record.ts';
+import { leaderOf, managerOn, type RunRecord } from '../record.ts';
 import { cpuUnit, decimal, memoryUnit } from './filter-findings.ts';
 
 /** The scheduler's state and the store at one moment. */
@@ -15,9 +15,12 @@ export interface SchedulerView {
   readonly now: number;
 }
 
-/** The scheduler view of the leader on `host`; undefined if no scheduler runs there. */
-export function schedulerViewOf(world: SwarmWorld, host: string): SchedulerView | undefined {
-  const manager = managerOn(world, host);
+/**
+ * Undefined if no scheduler runs on `host`.
+ * @param host default: the leader
+ */
+export function schedulerViewOf(world: SwarmWorld, host = leaderOf(world)?.[0]): SchedulerView | undefined {
+  const manager = host === undefined ? undefined : managerOn(world, host);
   const scheduler = manager?.leadership?.reactors?.scheduler;
   if (manager === undefined || scheduler === undefined) return undefined;
   return { scheduler, store: reader(manager.store), now: world.now };

@@ -3,10 +3,10 @@
 
 import { duplicateTasks } from '../../../simulation/invariants/orchestration/duplicate-job-tasks.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
-import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { causeOf } from '../../observe/cause/cause-of.ts';
-import { jobProgress } from '../../observe/converged.ts';
+import { isYetToComplete, jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
@@ -26,7 +26,7 @@ export function explainJob(record: RunRecord, service: Service): Draft {
   const tasks = [...(record.state()?.tasksOfService(service.id) ?? [])].filter(
     (task) => task.jobIteration === iteration,
   );
-  const inProgress = tasks.filter(isInProgress);
+  const inProgress = tasks.filter(isYetToComplete);
   const { complete, total, isDone: finished } = jobProgress(service, tasks);
   const done = msg('jobProgress', complete, total);
   const maxConcurrent = mode.kind === 'replicated-job' ? mode.maxConcurrent : 0;
@@ -107,8 +107,4 @@ function leakLinks(record: RunRecord, { origin }: Change<'task'>): ChainLink[] {
   const orchestrators = 1 + leader.endedLeaderships;
   const sentence = msg('leakedOrchestrators', origin.host, orchestrators);
   return [{ ...linkAt(record.eventOf(origin.begun), origin.host, sentence), facts: { orchestrators } }];
-}
-
-function isInProgress({ desiredState, status }: Task): boolean {
-  return desiredState <= TaskState.Complete && !isTerminal(status.state);
 }

@@ -6,12 +6,12 @@ import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
 import { behaviourOf, imageName } from '../../../simulation/model/images/image-behaviour.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
-import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { sendLogin } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { fitLine } from '../phrases.ts';
@@ -77,10 +77,9 @@ export function explainPinnedDigest(
   const youCan = verifiedAdvice(record, updates, {
     serviceId: service.id,
     isMet: (world) =>
-      world
-        .hostNames()
-        .flatMap((host) => runningContainersOn(world, host))
-        .some(({ task, container }) => task.serviceId === service.id && container.imageId === currentId),
+      runningContainers(world).some(
+        ({ task, container }) => task.serviceId === service.id && container.imageId === currentId,
+      ),
   });
   if (pinned === undefined) {
     const stored = [msg('noDigestStored', name), ...(lacksLogin ? [msg('digestNeedsLogin')] : [])];

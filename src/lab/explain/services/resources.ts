@@ -4,8 +4,9 @@
 import { swarmNetworksOnNode } from '../../../simulation/agent/network/network.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Network, Task } from '../../../simulation/model/objects.ts';
-import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
+import { isYetToComplete } from '../../observe/converged.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
@@ -175,9 +176,7 @@ function explainFile(record: RunRecord, id: string, name: string): Draft | undef
 }
 
 function liveTasks(record: RunRecord, test: (task: Task) => boolean): readonly Task[] {
-  return (record.state()?.list('task') ?? []).filter(
-    (task) => !isTerminal(task.status.state) && task.desiredState <= TaskState.Complete && test(task),
-  );
+  return (record.state()?.list('task') ?? []).filter((task) => isYetToComplete(task) && test(task));
 }
 
 function commandLink(record: RunRecord, { origin, seq }: Change): ChainLink {

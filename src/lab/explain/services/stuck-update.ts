@@ -74,8 +74,7 @@ function explainDeadlock(
 ): Draft | undefined {
   const { update } = recorded;
   const state = record.state();
-  const leader = record.leader();
-  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const view = schedulerViewOf(record.world);
   if (update.config.order !== 'start-first' || state === undefined || view === undefined) return undefined;
   const waiting = [...update.createdTasks.keys()]
     .map((id) => state.get('task', id))

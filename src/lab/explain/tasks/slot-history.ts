@@ -176,7 +176,7 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undef
   const name = record.taskName(task);
   const hasEnded = changes.at(-1)?.event.action === 'remove' || isTerminal(task.status.state);
   // The subject names the slot, in which an earlier task may still be stopping.
-  const gone = hasEnded && !runningContainers(record).some((each) => isSameSlot(each.task, task));
+  const gone = hasEnded && !runningContainers(record.world).some((each) => isSameSlot(each.task, task));
   return {
     subject: name,
     line: msg('slotRemoved', name, gone, text, formatTime(decided.at)),

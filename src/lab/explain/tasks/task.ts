@@ -214,7 +214,7 @@ function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): D
 
 /** Explains a running task whose program does not listen yet. */
 function explainStartingProgram(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
-  const running = runningContainers(record).find((each) => each.task.id === task.id);
+  const running = runningContainers(record.world).find((each) => each.task.id === task.id);
   if (running === undefined || hasStarted(running, record.world)) return undefined;
   const name = record.taskName(task);
   const { behaviour } = running.container;
@@ -337,7 +337,9 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
 function explainDuplicateContainers(record: RunRecord, task: Task): Draft | undefined {
   const name = record.taskName(task);
   const running =
-    task.slot === 0 ? [] : runningContainers(record).filter((each) => record.taskName(each.task) === name);
+    task.slot === 0
+      ? []
+      : runningContainers(record.world).filter((each) => record.taskName(each.task) === name);
   const state = record.state();
   const isMeantToRun = (id: string) =>
     (state?.get('task', id)?.desiredState ?? TaskState.Remove) <= TaskState.Running;

@@ -240,22 +240,15 @@ export interface Typo {
   readonly host?: string;
 }
 
+/** `failing`: its manager cannot start, so Docker restarts its swarm node again and again. */
+export type MachineState = 'off' | 'stopped' | 'frozen' | 'locked' | 'failing' | 'cut off';
+
 /**
  * Machines that are unavailable in the same way. `down`, `drained` and `paused` come from the managers' node
  * records. The other states describe the machine itself, whether or not the managers have noticed.
  */
 export interface Outage {
-  /** `failing`: its manager cannot start, so Docker restarts its swarm node again and again. */
-  readonly state:
-    | 'off'
-    | 'stopped'
-    | 'frozen'
-    | 'locked'
-    | 'failing'
-    | 'cut off'
-    | 'down'
-    | 'drained'
-    | 'paused';
+  readonly state: MachineState | 'down' | 'drained' | 'paused';
   readonly machines: readonly string[];
   /** Set if the machines are available again when the cause is printed. */
   readonly isOver?: true;

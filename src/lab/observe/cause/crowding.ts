@@ -2,7 +2,7 @@
 //
 // For example, two replicas on two workers survive the loss of either. If both are on worker1, its loss takes both.
 
-import { isZoneKey } from '../../../simulation/model/labels.ts';
+import { isZoneKey, lookupLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
@@ -11,6 +11,7 @@ import type { Crowding } from './cause.ts';
 import { gapOf } from './obstacles.ts';
 import { outagesOf } from './outages.ts';
 import type { ServiceScope, Slot } from './slots.ts';
+import { labelsOf } from './typos.ts';
 
 /** One way to divide the machines: by their names, or by the values of a label. */
 interface Division {
@@ -88,24 +89,17 @@ function leftOfEvenSpread(replicas: number, places: number, lostPlaces: number):
 }
 
 function zonesOf(nodes: readonly Node[], spread: readonly string[]): readonly Division[] {
-  const labelsOf = ({ spec, description }: Node) => [
-    ...spec.labels.map(([key, value]) => ({ descriptor: `node.labels.${key}`, key, value })),
-    ...(description?.engineLabels ?? []).map(([key, value]) => ({
-      descriptor: `engine.labels.${key}`,
-      key,
-      value,
-    })),
-  ];
-  const zones = nodes
-    .flatMap(labelsOf)
-    .filter(({ key, descriptor }) => isZoneKey(key) || spread.includes(descriptor));
-  return Array.from(new Set(zones.map(({ descriptor }) => descriptor)), (descriptor) => ({
-    descriptor,
-    placeOf: (node) => {
-      const label = labelsOf(node).find((each) => each.descriptor === descriptor);
-      return label && `${label.key}=${label.value}`;
-    },
-  }));
+  const keyOf = (descriptor: string): string => descriptor.replace(/^(node|engine)\.labels\./, '');
+  const descriptors = new Set(nodes.flatMap(labelsOf).map(([descriptor]) => descriptor));
+  return [...descriptors]
+    .filter((descriptor) => isZoneKey(keyOf(descriptor)) || spread.includes(descriptor))
+    .map((descriptor) => ({
+      descriptor,
+      placeOf: (node) => {
+        const value = lookupLabel(labelsOf(node), descriptor);
+        return value === undefined ? undefined : `${keyOf(descriptor)}=${value}`;
+      },
+    }));
 }
 
 function wasUpdatedStartFirst({ spec, updateStatus }: Service, tasks: readonly Task[]): boolean {

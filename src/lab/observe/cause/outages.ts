@@ -8,13 +8,10 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
-import type { Cause, Loss, Outage } from './cause.ts';
+import type { Cause, Loss, MachineState, Outage } from './cause.ts';
 
 /** Why a machine is unavailable. Undefined if it runs and can reach the leader. */
-export function machineOutage(
-  swarm: SwarmState,
-  host: string,
-): 'off' | 'stopped' | 'frozen' | 'locked' | 'failing' | 'cut off' | undefined {
+export function machineOutage(swarm: SwarmState, host: string): MachineState | undefined {
   const { world } = swarm;
   const memory = swarm.memoryOf(host);
   if (world.hasExited(host) || (memory !== undefined && isKilled(memory))) return 'stopped';

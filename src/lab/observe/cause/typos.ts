@@ -49,7 +49,8 @@ function intendedConstraint(
   return match?.join('==');
 }
 
-function labelsOf({ spec, description }: Node): readonly Attribute[] {
+/** The keys have their prefixes, as in `node.labels.zone`. */
+export function labelsOf({ spec, description }: Node): readonly Attribute[] {
   return [
     ...spec.labels.map(([key, value]): Attribute => [nodeLabelPrefix + key, value]),
     ...(description?.engineLabels ?? []).map(([key, value]): Attribute => [engineLabelPrefix + key, value]),

@@ -281,7 +281,7 @@ function outcomeOf(
   return ending.kind === 'unknown' ? 'unresolved' : ending.kind;
 }
 
-function isPathMessage(body: SimEvent<SwarmTypes>['body']): body is PathMessage {
+export function isPathMessage(body: SimEvent<SwarmTypes>['body']): body is PathMessage {
   const { kind } = body;
   return (
     kind === 'request' ||
@@ -292,6 +292,6 @@ function isPathMessage(body: SimEvent<SwarmTypes>['body']): body is PathMessage 
 }
 
 /** The last host that a response passes is the client's. */
-function keyOf({ id, route }: PathMessage, to: string): string {
+export function keyOf({ id, route }: PathMessage, to: string): string {
   return `${route[0] ?? to}/${id}`;
 }
