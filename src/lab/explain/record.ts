@@ -2,16 +2,16 @@
 // the same whenever they are requested. It holds the replayed world, never the original.
 
 import { type SwarmState, SwarmView } from '../../simulation/cluster/swarm-view.ts';
-import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { ManagerState } from '../../simulation/manager/state.ts';
 import { defaultClusterSpec } from '../../simulation/model/defaults.ts';
 import type { Kind, Node, Service, Task } from '../../simulation/model/objects.ts';
 import type { ClusterSpec } from '../../simulation/model/spec.ts';
 import { assert } from '../../simulation/sim/assert.ts';
-import type { Input, Sender } from '../../simulation/sim/event.ts';
+import type { Sender } from '../../simulation/sim/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { type Change, type Event, managerOn, Recording, stateOf } from './recording.ts';
-import { type ReplayableRun, replay, replayBefore, replayModified } from './replay.ts';
+import { type ReplayableRun, replay, replayBefore } from './replay.ts';
 
 export type { Change, ChangeOrigin, Draw, Event, Note, RecordedUpdate } from './recording.ts';
 export { containerOf, managerOn, stateOf } from './recording.ts';
@@ -156,14 +156,6 @@ export class RunRecord extends Recording {
   /** Replays the run until just before a time, without its inputs from then on. */
   worldBefore(time: number): SwarmWorld {
     return replayBefore(this.run, time);
-  }
-
-  /** Replays the run with modified inputs, until `test` is true or the end time of this run is reached. */
-  worldIf(
-    change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
-    test: (world: SwarmWorld) => boolean,
-  ): SwarmWorld {
-    return replayModified(this.run, change, test);
   }
 
   /** The end of the run, as the moment of a link. It can be later than the last event. */

@@ -3,7 +3,8 @@
 
 import { swarmProgram } from '../../simulation/cluster/program.ts';
 import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
-import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import type { SwarmTypes, SwarmWorld, WithoutId } from '../../simulation/cluster/types.ts';
+import type { ControlCall } from '../../simulation/model/calls.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
@@ -177,18 +178,24 @@ function findStartingPoint(seed: string, origin: SavedWorld<SwarmTypes>): WorldF
   return world.digest === loaded.digest ? atSeed(seed) : atOrigin;
 }
 
+export type ApiCall = WithoutId<ControlCall>;
+
 /**
- * Replays `run` with the same seed and timing, but with its inputs mapped through `change`. Stops when `test`
+ * Replays `run` with the same seed and timing, but with its API calls mapped through `change`. Stops when `test`
  * is true or at the end time of `run`.
  */
 export function replayModified(
   run: ReplayableRun,
-  change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
+  change: (call: ApiCall) => ApiCall,
   test: (world: SwarmWorld) => boolean,
 ): SwarmWorld {
+  const changed = (input: Input<SwarmTypes>): Input<SwarmTypes> =>
+    input.kind === 'command' && input.body.kind === 'node.call'
+      ? { ...input, body: { ...input.body, call: change(input.body.call) } }
+      : input;
   const world = startingPointOf(run)();
   const inputs = run.journal.slice(world.journal.length);
-  world.schedule(inputs.map(({ at, input }) => ({ at, input: change(input) })));
+  world.schedule(inputs.map(({ at, input }) => ({ at, input: changed(input) })));
   while (world.step(run.now) && !test(world)) {}
   return world;
 }

@@ -1,15 +1,14 @@
 // Advice for the next time, after a start-first update has stopped the old task before the new program listened.
 
-import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import type { Input } from '../../../simulation/sim/event.ts';
 import { addedHealthCheck, proposedTest, unknownTest } from '../../fixes/health-tests.ts';
 import { shortOutage } from '../../observe/outages/phases.ts';
 import { type ServiceOutage, ServiceOutages } from '../../observe/outages/service-outages.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import type { RunRecord } from '../record.ts';
+import { type ApiCall, replayModified } from '../replay.ts';
 import { changeService, withChangedSpec } from './advice.ts';
 import { verifiedAdvice } from './trial.ts';
 
@@ -32,14 +31,10 @@ export function startupAdvice(
   const test = proposedTest(spec.task.container.image, port);
   if (test === undefined) return undefined;
   const edit = addedHealthCheck(test, Math.ceil((2 * (end.at - start.at)) / minute) * minute);
-  const withCheck = (input: Input<SwarmTypes>): Input<SwarmTypes> => {
-    if (input.kind !== 'command' || input.body.kind !== 'node.call') return input;
-    const { call } = input.body;
-    if (call.method !== 'service.update' || call.serviceId !== id) return input;
-    return { ...input, body: { ...input.body, call: { ...call, spec: edit(call.spec) } } };
-  };
+  const withCheck = (call: ApiCall): ApiCall =>
+    call.method === 'service.update' && call.serviceId === id ? { ...call, spec: edit(call.spec) } : call;
   let outages: ServiceOutages | undefined;
-  const world = record.worldIf(withCheck, (each) => {
+  const world = replayModified(record.run, withCheck, (each) => {
     if (each.now >= start.at - second) outages ??= ServiceOutages.watching(each);
     return each.now > end.at + shortOutage * 5;
   });

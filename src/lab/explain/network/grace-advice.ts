@@ -1,15 +1,14 @@
 // The remedy for a request that SIGKILL has cut off: a stop grace period that is longer than the request.
 
-import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { defaultStopGracePeriod } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import type { Input } from '../../../simulation/sim/event.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { changeService, withChangedSpec } from '../future/advice.ts';
 import { runAhead } from '../future/look-ahead.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { type ApiCall, replayModified } from '../replay.ts';
 import type { Incident } from './incident.ts';
 
 /** A suggested grace period is a multiple of this. */
@@ -37,15 +36,11 @@ export function graceAdvice(
 
 /** Repeats the run as if the service had always had the grace period. */
 function wouldRespond({ past, request: { ended } }: Incident, service: string, grace: number): boolean {
-  const withGrace = (input: Input<SwarmTypes>): Input<SwarmTypes> => {
-    if (input.kind !== 'command' || input.body.kind !== 'node.call') return input;
-    const { call } = input.body;
-    if (call.method !== 'service.create' && call.method !== 'service.update') return input;
-    if (call.spec.name !== service) return input;
-    const spec = edits.stopGracePeriod(grace)(call.spec);
-    return { ...input, body: { ...input.body, call: { ...call, spec } } };
+  const withGrace = (call: ApiCall): ApiCall => {
+    if (call.method !== 'service.create' && call.method !== 'service.update') return call;
+    return call.spec.name === service ? { ...call, spec: edits.stopGracePeriod(grace)(call.spec) } : call;
   };
-  const world = past.worldIf(withGrace, () => false);
+  const world = replayModified(past.run, withGrace, () => false);
   const id = 'id' in ended.note ? ended.note.id : undefined;
   let outcome: string | undefined;
   world.watch({

@@ -22,6 +22,7 @@ import { changeThatMade } from '../origins/spec-origins.ts';
 import { secondsText } from '../phase-text.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { type Change, type Event, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
+import { type ApiCall, replayModified } from '../replay.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { taskOf } from '../tasks/task.ts';
 import { isUpdateGap } from './outages.ts';
@@ -286,19 +287,14 @@ function withLongerMonitor(
     return undefined;
   const monitor = Math.ceil((2 * (first.at - startedAt)) / (5 * second)) * 5 * second;
   let changed = false;
-  const other = record.worldIf(
-    (input) => {
-      if (input.kind !== 'command' || input.body.kind !== 'node.call') return input;
-      const { call } = input.body;
-      if (call.method !== 'service.update' || call.serviceId !== service.id) return input;
-      const { spec } = call;
-      if (spec.task.container.image !== update.service.spec.task.container.image) return input;
-      changed = true;
-      const watched = { ...call, spec: { ...spec, update: { ...update.config, monitor } } };
-      return { ...input, body: { ...input.body, call: watched } };
-    },
-    (world) => isStopped(world, service.id),
-  );
+  const withMonitor = (call: ApiCall): ApiCall => {
+    if (call.method !== 'service.update' || call.serviceId !== service.id) return call;
+    const { spec } = call;
+    if (spec.task.container.image !== update.service.spec.task.container.image) return call;
+    changed = true;
+    return { ...call, spec: { ...spec, update: { ...update.config, monitor } } };
+  };
+  const other = replayModified(record.run, withMonitor, (world) => isStopped(world, service.id));
   if (!changed || !isStopped(other, service.id)) return undefined;
   return msg(
     'ifOnlyLongerMonitor',
