@@ -14,12 +14,12 @@ import { readVolumeInfo, readVolumes } from './daemon/volumes.ts';
 import { advertisedAddress } from './membership/address.ts';
 import { checkExpiry } from './membership/certificate.ts';
 import {
+  daemonContext,
   managerOptions,
   type NodeContext,
   readIdentity,
   resumeAgent,
   resumeDaemon,
-  withDaemon,
 } from './membership/identity.ts';
 import { readLock } from './membership/lock.ts';
 import { becomeManager } from './membership/role.ts';
@@ -68,7 +68,7 @@ export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNo
   if (memory.locked === undefined) resume(context, config, memory, kept);
   // A replacement program takes over a daemon that has long started.
   if (kept === undefined) beginStartup(context, config, memory);
-  else withDaemon(context, config, memory, restartStandalone);
+  else restartStandalone(daemonContext(context, config, memory), memory.daemon);
   return memory;
 }
 

@@ -7,7 +7,13 @@ import type { ManagerReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { attachmentAnswered } from './daemon/containers.ts';
 import { logsAnswered, relayLines } from './logs.ts';
-import { answerError, type NodeContext, nextCallId, withAgent, withDaemon } from './membership/identity.ts';
+import {
+  answerError,
+  daemonContext,
+  type NodeContext,
+  nextCallId,
+  withAgent,
+} from './membership/identity.ts';
 import { notManagerError } from './membership/init.ts';
 import { joinAnswered } from './membership/join.ts';
 import { refuseLeave } from './membership/leave.ts';
@@ -62,8 +68,7 @@ export function handleReply(
   const waiting = memory.calls.get(reply.id);
   if (waiting === undefined) {
     const poller = findPoller(memory.daemon, reply.id);
-    if (poller !== undefined)
-      withDaemon(context, config, memory, (agent) => pollAnswered(agent, poller, reply));
+    if (poller !== undefined) pollAnswered(daemonContext(context, config, memory), poller, reply);
     else if (!renewalAnswered(context, config, memory, reply)) joinAnswered(context, config, memory, reply);
     return;
   }

@@ -29,7 +29,7 @@ import { beginShutdown, continueShutdown, refuseMessage } from './daemon/shutdow
 import { stopAwaitingSwarm } from './daemon/startup.ts';
 import { createVolume, removeVolume, writeVolume } from './daemon/volumes.ts';
 import { breakStaleStreams, closeLogs, logsTimedOut, openLogs } from './logs.ts';
-import { answerError, type NodeContext, withAgent, withDaemon } from './membership/identity.ts';
+import { answerError, daemonContext, type NodeContext, withAgent } from './membership/identity.ts';
 import { handleInit, notManagerError } from './membership/init.ts';
 import {
   beginJoin,
@@ -103,7 +103,7 @@ export function handleNode(
     case 'agent.network': {
       const isCurrent = memory.agent !== undefined && body.life === memory.agentLife;
       if (!isCurrent && !isStandaloneTimer(memory.daemon, body)) return;
-      withDaemon(context, config, memory, (agentContext, daemon) => handleAgent(agentContext, daemon, body));
+      handleAgent(daemonContext(context, config, memory), memory.daemon, body);
       return;
     }
     case 'node.pull-limit':
@@ -165,11 +165,8 @@ export function handleNode(
       return;
     case 'request':
       if (memory.agent !== undefined) handleNetwork(context, config, memory, body);
-      else {
-        withDaemon(context, config, memory, (agentContext, daemon) => {
-          if (!serveOnHostPort(agentContext, daemon, body)) refuse(context, body);
-        });
-      }
+      else if (!serveOnHostPort(daemonContext(context, config, memory), memory.daemon, body))
+        refuse(context, body);
       return;
     case 'overlay.request':
     case 'overlay.connected':
@@ -220,20 +217,19 @@ function handleNetwork(
   memory: NodeMemory,
   message: GossipMessage | NodeTraffic,
 ): void {
-  withDaemon(context, config, memory, (agentContext, daemon) =>
-    handleNetworkMessage(agentContext, daemon, context.from, message),
-  );
+  handleNetworkMessage(daemonContext(context, config, memory), memory.daemon, context.from, message);
 }
 
 /** The context for clients on this machine and in its containers. */
 function nodeRequests(context: NodeContext, config: NodeConfig, memory: NodeMemory): RequestsContext {
-  return requestsContext(context, config.addr, (numbers, target) => {
-    let address: string | undefined;
-    withDaemon(context, config, memory, (agentContext, daemon) => {
-      address = requestFrom(agentContext, daemon, { ...numbers, http: target.http }, target);
-    });
-    return address;
-  });
+  return requestsContext(context, config.addr, (numbers, target) =>
+    requestFrom(
+      daemonContext(context, config, memory),
+      memory.daemon,
+      { ...numbers, http: target.http },
+      target,
+    ),
+  );
 }
 
 function handleCommand(
@@ -325,9 +321,7 @@ function handleCommand(
     case 'node.exec':
     case 'node.input':
     case 'node.hang':
-      withDaemon(context, config, memory, (agentContext, daemon) =>
-        handleContainer(agentContext, daemon, command),
-      );
+      handleContainer(daemonContext(context, config, memory), memory.daemon, command);
       return;
     default:
       unreachable(command);

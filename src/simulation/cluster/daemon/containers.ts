@@ -33,7 +33,7 @@ import type { ControlReply } from '../../model/calls.ts';
 import { killSignal } from '../../model/signal.ts';
 import type { Mount } from '../../model/spec.ts';
 import { unreachable } from '../../sim/assert.ts';
-import { answerError, type NodeContext, withDaemon } from '../membership/identity.ts';
+import { answerError, daemonContext, type NodeContext } from '../membership/identity.ts';
 import type { ContainerCommand, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
 import { ensureDirectory } from './volumes.ts';
 
@@ -44,22 +44,21 @@ export function handleCreateContainer(
   { command, config }: Extract<NodeCommand, { readonly kind: 'node.create-container' }>,
 ): void {
   if (rejectTakenName(context, memory, command, config.name)) return;
-  withDaemon(context, nodeConfig, memory, (agentContext, daemon) => {
-    const message =
-      missingSourceError(
-        agentContext,
-        config.mounts.filter((mount) => !isCreatedOnUse(mount)),
-      ) ?? ensureVolumes(agentContext, config.mounts);
-    if (message !== undefined) {
-      answerError(context, command, { code: 'InvalidArgument', message });
-      return;
-    }
-    for (const { source } of config.mounts.filter(isCreatedOnUse)) ensureDirectory(context, memory, source);
-    const created = createStandalone(agentContext, daemon, config);
-    if (typeof created === 'string')
-      answerError(context, command, { code: 'InvalidArgument', message: created });
-    else context.note({ kind: 'answer', command, created: created.id });
-  });
+  const agentContext = daemonContext(context, nodeConfig, memory);
+  const message =
+    missingSourceError(
+      agentContext,
+      config.mounts.filter((mount) => !isCreatedOnUse(mount)),
+    ) ?? ensureVolumes(agentContext, config.mounts);
+  if (message !== undefined) {
+    answerError(context, command, { code: 'InvalidArgument', message });
+    return;
+  }
+  for (const { source } of config.mounts.filter(isCreatedOnUse)) ensureDirectory(context, memory, source);
+  const created = createStandalone(agentContext, memory.daemon, config);
+  if (typeof created === 'string')
+    answerError(context, command, { code: 'InvalidArgument', message: created });
+  else context.note({ kind: 'answer', command, created: created.id });
 }
 
 /** @returns whether a container has the name, in which case the command has been answered */
@@ -84,33 +83,33 @@ export function answerForContainer(
   body: Extract<NodeCommand, { readonly kind: 'node.change-container' | 'node.copy' }>,
 ): void {
   const { command, taskId } = body;
-  if (!memory.daemon.containers.has(taskId)) {
+  const { daemon } = memory;
+  if (!daemon.containers.has(taskId)) {
     answerError(context, command, { code: 'NotFound', message: `No such container: ${taskId}` });
     return;
   }
   if (body.kind === 'node.change-container' && rejectTakenName(context, memory, command, body.change.name))
     return;
-  withDaemon(context, config, memory, (agentContext, daemon) =>
-    withContainer(agentContext, daemon, taskId, (container) => {
-      updateCpuMeter(agentContext, daemon, container);
-      if (body.kind === 'node.copy') {
-        context.note({ kind: 'answer', command, ...copyFiles(agentContext, container, body.request) });
-        // A process may be waiting for the file.
-        if (
-          body.request.kind === 'extract' &&
-          container.phase === 'running' &&
-          container.commands !== undefined
-        ) {
-          wakeAll(container.commands.table);
-          wakeCommands(agentContext, container);
-        }
-        return;
+  const agentContext = daemonContext(context, config, memory);
+  withContainer(agentContext, daemon, taskId, (container) => {
+    updateCpuMeter(agentContext, daemon, container);
+    if (body.kind === 'node.copy') {
+      context.note({ kind: 'answer', command, ...copyFiles(agentContext, container, body.request) });
+      // A process may be waiting for the file.
+      if (
+        body.request.kind === 'extract' &&
+        container.phase === 'running' &&
+        container.commands !== undefined
+      ) {
+        wakeAll(container.commands.table);
+        wakeCommands(agentContext, container);
       }
-      container.config = { ...container.config, ...body.change };
-      claimMemory(agentContext, daemon, container);
-      context.note({ kind: 'answer', command, done: 'changed' });
-    }),
-  );
+      return;
+    }
+    container.config = { ...container.config, ...body.change };
+    claimMemory(agentContext, daemon, container);
+    context.note({ kind: 'answer', command, done: 'changed' });
+  });
 }
 
 /** `--volume /host:/path` creates its source; `--mount` does not. */
@@ -127,8 +126,9 @@ export function attachmentAnswered(
 ): boolean {
   const requester = findRequester(memory.daemon, reply.id);
   if (requester === undefined) return false;
-  withDaemon(context, config, memory, (agentContext, daemon) =>
-    withContainer(agentContext, daemon, requester.key, (container) => applyAttachReply(container, reply)),
+  const agentContext = daemonContext(context, config, memory);
+  withContainer(agentContext, memory.daemon, requester.key, (container) =>
+    applyAttachReply(container, reply),
   );
   return true;
 }

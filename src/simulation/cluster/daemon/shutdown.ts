@@ -23,7 +23,7 @@ import {
   leastContainerStopTime,
 } from '../../model/measured.ts';
 import { breakStaleStreams } from '../logs.ts';
-import { type NodeContext, stopManager, withAgent, withDaemon } from '../membership/identity.ts';
+import { daemonContext, type NodeContext, stopManager, withAgent } from '../membership/identity.ts';
 import { refuseConnection } from '../membership/join.ts';
 import { refuse } from '../traffic/requests.ts';
 import type { NodeConfig, NodeMemory, SwarmTypes } from '../types.ts';
@@ -83,10 +83,9 @@ export function beginShutdown(
   if (signal === 'KILL' || (signal !== undefined && isFirst)) shutdown.signal = signal;
   if (signal === 'KILL') delete shutdown.beganAt;
   else if (isFirst && memory.agent !== undefined) shutdown.beganAt = context.now();
-  withDaemon(context, config, memory, (agentContext, daemon) => {
-    daemon.shuttingDown = true;
-    if (isFirst && signal !== 'KILL') dropTasksAtShutdown(agentContext, daemon);
-  });
+  memory.daemon.shuttingDown = true;
+  if (isFirst && signal !== 'KILL')
+    dropTasksAtShutdown(daemonContext(context, config, memory), memory.daemon);
   if (signal === 'KILL') {
     shutdown.phase = 'successor';
     shutdown.deadline = context.now() + restartDelay;
@@ -97,15 +96,14 @@ export function beginShutdown(
 
 /** Takes the next step of a shutdown, if what it waits for has happened. */
 export function continueShutdown(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
-  const { shutdown } = memory;
+  const { shutdown, daemon } = memory;
   if (shutdown === undefined) return;
-  const hasContainers = (): boolean => [...memory.daemon.containers.values()].some(isUp);
+  const agentContext = daemonContext(context, config, memory);
+  const hasContainers = (): boolean => [...daemon.containers.values()].some(isUp);
   const isWaiting = (): boolean =>
     context.now() < shutdown.deadline && (shutdown.phase !== 'containers' || hasContainers());
   if (isKilled(memory)) {
-    withDaemon(context, config, memory, (agentContext, daemon) => {
-      for (const container of daemon.containers.values()) stopProbes(agentContext, container);
-    });
+    for (const container of daemon.containers.values()) stopProbes(agentContext, container);
   }
   if (shutdown.phase === 'successor' && !isWaiting()) {
     shutdown.phase = 'containers';
@@ -118,11 +116,9 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
     withAgent(context, config, memory, stopAgent);
   }
   if (shutdown.phase === 'containers') {
-    withDaemon(context, config, memory, (agentContext, daemon) => {
-      for (const key of [...daemon.containers.keys()]) {
-        withContainer(agentContext, daemon, key, (container) => stopForShutdown(agentContext, container));
-      }
-    });
+    for (const key of [...daemon.containers.keys()]) {
+      withContainer(agentContext, daemon, key, (container) => stopForShutdown(agentContext, container));
+    }
   }
   const { beganAt } = shutdown;
   if (beganAt !== undefined) {
@@ -133,7 +129,7 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
       );
       shutdown.deadline = Math.max(context.now(), beganAt + leastContainerStopTime) + exitTime;
     }
-    if (context.now() > beganAt + containerRemovalTime) withDaemon(context, config, memory, removeDrained);
+    if (context.now() > beganAt + containerRemovalTime) removeDrained(agentContext, daemon);
   }
   if (isWaiting())
     context.later(Math.min(pollInterval, shutdown.deadline - context.now()), { kind: 'node.shutdown' });

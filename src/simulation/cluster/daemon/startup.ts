@@ -4,7 +4,7 @@
 import type { Container } from '../../agent/container.ts';
 import { restartStandalone } from '../../agent/standalone.ts';
 import { millisecond, second } from '../../model/duration.ts';
-import { type NodeContext, withDaemon } from '../membership/identity.ts';
+import { daemonContext, type NodeContext } from '../membership/identity.ts';
 import type { NodeConfig, NodeMemory } from '../types.ts';
 
 /** A start in progress. */
@@ -62,7 +62,6 @@ function restartContainers(
   memory: NodeMemory,
   isDue: (container: Container) => boolean,
 ): void {
-  withDaemon(context, config, memory, (agentContext, daemon) =>
-    memory.startup?.containers.push(...restartStandalone(agentContext, daemon, isDue)),
-  );
+  const agentContext = daemonContext(context, config, memory);
+  memory.startup?.containers.push(...restartStandalone(agentContext, memory.daemon, isDue));
 }

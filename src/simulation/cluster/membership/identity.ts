@@ -73,9 +73,7 @@ export function resumeDaemon(
   kept: readonly KeptContainer[],
 ): void {
   const saved = readRecords(context, standalonePrefix, 0);
-  withDaemon(context, config, memory, (agentContext, daemon) =>
-    restoreStandalone(agentContext, daemon, saved, kept),
-  );
+  restoreStandalone(daemonContext(context, config, memory), memory.daemon, saved, kept);
 }
 
 /** The records in the files under `prefix`, keyed by the file's name from index `keyStart` on. */
@@ -156,14 +154,13 @@ export function enterSwarm(
   runAgent(agentContext, memory, new Map([['managers', record]]), []);
 }
 
-/** Calls `action` with the node's daemon, whether or not the node is in a swarm. */
-export function withDaemon(
+/** The context for `memory.daemon`, whether or not the node is in a swarm. */
+export function daemonContext(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  action: (agentContext: HostAgentContext, daemon: AgentState) => void,
-): void {
-  action(new HostAgentContext(context, config, memory, memory.identity), memory.daemon);
+): HostAgentContext {
+  return new HostAgentContext(context, config, memory, memory.identity);
 }
 
 /**

@@ -11,12 +11,12 @@ import { breakStaleStreams } from '../logs.ts';
 import type { NodeConfig, NodeMemory } from '../types.ts';
 import {
   answerError,
+  daemonContext,
   deleteSwarmState,
   type NodeContext,
   nextCallId,
   stopManager,
   withAgent,
-  withDaemon,
 } from './identity.ts';
 
 /** How long the engine takes to stop its swarm components and remove its tasks' containers. */
@@ -102,7 +102,7 @@ export function finishLeaving(
 ): void {
   if (memory.leaving?.command !== command) return;
   deleteSwarmState(context, memory);
-  withDaemon(context, config, memory, disconnectFromSwarm);
+  disconnectFromSwarm(daemonContext(context, config, memory), memory.daemon);
   context.note({ kind: 'answer', command, done: 'left' });
 }
 
