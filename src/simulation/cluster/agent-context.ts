@@ -11,7 +11,7 @@ import type { ControlQuery, ManagerCall, ResourceCall } from '../model/calls.ts'
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
-import type { DispatcherCall, PullMessage } from '../model/messages.ts';
+import { callFrom, type DispatcherCall, type PullMessage } from '../model/messages.ts';
 import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
@@ -142,7 +142,7 @@ export class HostAgentContext implements AgentContext {
 
   /** A connection to another machine breaks when either end gives up its address. */
   #sendCall(manager: string, call: ManagerCall): void {
-    const message = { kind: 'call', route: [this.host], forwarded: false, call } as const;
+    const message = callFrom(this.host, call);
     const { connection } = this.#memory.daemon;
     if (connection?.peer.host !== manager) this.#context.send(manager, message);
     else if (connection.source === this.addr) sendToAddress(this.#context, connection.peer, message);

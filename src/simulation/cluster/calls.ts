@@ -5,6 +5,7 @@ import { findPoller, pollAnswered } from '../agent/proxy/poll.ts';
 import { callManager } from '../manager/manager.ts';
 import type { ManagerReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
+import { callFrom } from '../model/messages.ts';
 import { attachmentAnswered } from './daemon/containers.ts';
 import { logsAnswered, relayLines } from './logs.ts';
 import {
@@ -36,12 +37,7 @@ export function sendCall(
   const id = nextCallId(memory);
   const limit = context.later(requestTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'command', command, limit });
-  callManager(context, memory.manager, {
-    kind: 'call',
-    route: [context.host],
-    forwarded: false,
-    call: { ...call, id },
-  });
+  callManager(context, memory.manager, callFrom(context.host, { ...call, id }));
 }
 
 export function handleReply(

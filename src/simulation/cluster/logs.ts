@@ -5,7 +5,7 @@
 import { callManager } from '../manager/manager.ts';
 import type { ControlReply, LinesReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
-import type { CallError } from '../model/messages.ts';
+import { type CallError, callFrom } from '../model/messages.ts';
 import { answerError, type NodeContext, nextCallId } from './membership/identity.ts';
 import type { NodeCommand, NodeMemory, OpenLogs } from './types.ts';
 
@@ -107,5 +107,5 @@ function send(
   call: Extract<Parameters<typeof callManager>[2]['call'], { readonly method: 'logs' | 'logs.close' }>,
 ): void {
   if (memory.manager === undefined) return;
-  callManager(context, memory.manager, { kind: 'call', route: [context.host], forwarded: false, call });
+  callManager(context, memory.manager, callFrom(context.host, call));
 }

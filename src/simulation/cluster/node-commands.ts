@@ -12,7 +12,7 @@ import type { World } from '../sim/world.ts';
 import { SwarmView } from './swarm-view.ts';
 import type { LoadBalancerConfig } from './traffic/load-balancer.ts';
 import type { RequestsNote, Stream } from './traffic/requests.ts';
-import type { NodeAnswer, NodeCommand, SwarmTypes, WithoutId } from './types.ts';
+import type { NodeAnswer, NodeCommand, SwarmCommand, SwarmTypes, WithoutId } from './types.ts';
 
 /** What a client prints if no engine answers. */
 export const noDaemonMessage =
@@ -75,8 +75,8 @@ export class NodeCommands extends SwarmView {
     return true;
   }
 
-  /** Sends a node a command that has no answer. */
-  postCommand(host: string, body: Exclude<NodeCommand, CommandWithAnswer>): void {
+  /** Sends a machine a command that has no answer. */
+  postCommand(host: string, body: Exclude<SwarmCommand, CommandWithAnswer>): void {
     this.world.inject({ kind: 'command', host, body });
     this.world.runUntil(this.world.now);
   }
@@ -158,7 +158,6 @@ export class NodeCommands extends SwarmView {
   /** Sends a control call from a node and runs the world until the answer arrives, at most 20 s (R-R207). */
   call(host: string, call: WithoutId<ControlCall>): ControlResult {
     const answer = this.#await(host, this.sendCommand(host, { kind: 'node.call', call }));
-    if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
     assert('reply' in answer, 'a call is answered with a reply');
     const { reply } = answer;
     if (reply.method === 'control.failed') throw new CallFailure(reply.error.code, reply.error.message);
@@ -167,27 +166,24 @@ export class NodeCommands extends SwarmView {
 
   /** `docker swarm init` at a node. */
   init(host: string): void {
-    this.#awaitSuccess(host, this.sendCommand(host, { kind: 'node.init', forceNewCluster: false }));
+    this.#await(host, this.sendCommand(host, { kind: 'node.init', forceNewCluster: false }));
   }
 
   /** `docker swarm join` at a node, towards a manager. */
   join(host: string, manager: string, token: string, availability: Availability = 'active'): void {
-    this.#awaitSuccess(host, this.sendCommand(host, { kind: 'node.join', manager, token, availability }));
-  }
-
-  #awaitSuccess(host: string, command: number): void {
-    const answer = this.#await(host, command);
-    if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
+    this.#await(host, this.sendCommand(host, { kind: 'node.join', manager, token, availability }));
   }
 
   /**
    * Runs the world until a command is answered. A machine that is down, or goes down meanwhile, does not
    * answer. A paused machine does not answer in time.
+   * @throws CallFailure if there is no answer, or the answer is an error
    */
   #await(host: string, command: number): NodeAnswer {
     this.runUntil(() => this.#answers.has(command) || !this.world.isUp(host), answerTimeout);
     const answer = this.answerTo(command);
     if (answer === undefined) throw new CallFailure('Unavailable', noDaemonMessage);
+    if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
     return answer;
   }
 
@@ -205,19 +201,13 @@ export class NodeCommands extends SwarmView {
     this.lastCommand += 1;
     const number = this.lastCommand;
     this.#requestListeners.set(number, onRequest);
-    this.world.inject({
-      kind: 'command',
-      host,
-      body: { kind: 'requests.start', stream: number, ...stream, count },
-    });
-    this.world.runUntil(this.world.now);
+    this.postCommand(host, { kind: 'requests.start', stream: number, ...stream, count });
     return number;
   }
 
   /** Stops a stream of requests. Those in flight still complete. */
   stopRequests(host: string, number: number): void {
-    this.world.inject({ kind: 'command', host, body: { kind: 'requests.stop', stream: number } });
-    this.world.runUntil(this.world.now);
+    this.postCommand(host, { kind: 'requests.stop', stream: number });
   }
 
   /** Whether a stream has requests in flight. A machine that goes down loses its requests. */

@@ -21,6 +21,11 @@ export interface CallMessage<C> {
   readonly call: C;
 }
 
+/** A call as it leaves the caller's host. */
+export function callFrom<C>(host: string, call: C): CallMessage<C> {
+  return { kind: 'call', route: [host], forwarded: false, call };
+}
+
 /**
  * A reply in transit, or a message that the leader pushes on a session's streams. `route` lists the hosts
  * that it still has to pass, the next one first.

@@ -9,7 +9,7 @@ import type { ControlReply, ControlResult, ManagerCall } from '../../model/calls
 import { defaultListenPort } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
 import { digestInHex, parseJoinToken } from '../../model/ids.ts';
-import type { CallError, CallMessage } from '../../model/messages.ts';
+import { type CallError, type CallMessage, callFrom } from '../../model/messages.ts';
 import { races } from '../../model/races.ts';
 import { defaultTicks, raftRequestTimeout } from '../../model/raft-ticks.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
@@ -134,11 +134,7 @@ function transmit(context: NodeContext, config: NodeConfig, joining: Joining, ti
   joining.timeLeft = timeout - wait;
   joining.timer = context.later(wait, { kind: 'node.join-retry' });
   const call = request(context, config, joining, joining.call);
-  sendToAddress(
-    context,
-    { host: joining.manager, addr: joining.managerAddr },
-    { kind: 'call', route: [context.host], forwarded: false, call },
-  );
+  sendToAddress(context, { host: joining.manager, addr: joining.managerAddr }, callFrom(context.host, call));
 }
 
 function request(context: NodeContext, config: NodeConfig, joining: Joining, id: number): ManagerCall {
@@ -309,11 +305,7 @@ function registerBriefly(
   if (certificate === undefined || !isAgentFaster) return;
   const session = { id: nextCallId(memory), nodeId: certificate.nodeId, sessionId: '' };
   const call = { method: 'dispatcher.session', description, addr, ...session } as const;
-  sendToAddress(
-    context,
-    { host: manager, addr: managerAddr },
-    { kind: 'call', route: [context.host], forwarded: false, call },
-  );
+  sendToAddress(context, { host: manager, addr: managerAddr }, callFrom(context.host, call));
 }
 
 function failJoin(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {

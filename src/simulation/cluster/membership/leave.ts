@@ -6,6 +6,7 @@ import { callManager } from '../../manager/manager.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import type { ControlReply } from '../../model/calls.ts';
 import { millisecond, second } from '../../model/duration.ts';
+import { callFrom } from '../../model/messages.ts';
 import { handleContainer } from '../daemon/containers.ts';
 import { breakStaleStreams } from '../logs.ts';
 import type { NodeConfig, NodeMemory } from '../types.ts';
@@ -62,7 +63,7 @@ function countManagers(
   const limit = context.later(listTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'leave', command, limit });
   const call = { method: 'list', kind: 'node', id } as const;
-  callManager(context, manager, { kind: 'call', route: [context.host], forwarded: false, call });
+  callManager(context, manager, callFrom(context.host, call));
 }
 
 /** Rejects the leave, with the manager counts if the swarm has replied (R-R210). */

@@ -32,20 +32,18 @@ export function readLock(context: NodeContext): string | undefined {
 /** Locks the disk with the key in the cluster record. Call it after every manager event. */
 export function syncLock(context: NodeContext, memory: NodeMemory): void {
   const cluster = memory.manager?.store.tables.cluster.values().next().value;
-  if (cluster === undefined || cluster.unlockKey === memory.lockKey) return;
-  memory.lockKey = cluster.unlockKey;
-  writeLock(context, cluster.unlockKey);
+  if (cluster !== undefined) setLock(context, memory, cluster.unlockKey);
 }
 
 /** Removes the lock. Only managers are locked: a node with a worker certificate starts without a key. */
 export function removeLock(context: NodeContext, memory: NodeMemory): void {
-  if (memory.lockKey === '') return;
-  memory.lockKey = '';
-  writeLock(context, '');
+  setLock(context, memory, '');
 }
 
 /** Locks the disk with a key; an empty one removes the lock. */
-function writeLock(context: NodeContext, key: string): void {
+function setLock(context: NodeContext, memory: NodeMemory, key: string): void {
+  if (key === memory.lockKey) return;
+  memory.lockKey = key;
   context.replace(lockFile, key === '' ? [] : [{ kind: 'node.lock', key }]);
   context.sync({ kind: 'node.saved' });
 }

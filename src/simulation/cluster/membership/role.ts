@@ -7,6 +7,7 @@ import { sendToAddress } from '../../manager/peers.ts';
 import { managerFiles } from '../../manager/storage.ts';
 import type { ControlReply } from '../../model/calls.ts';
 import { hour, millisecond, second } from '../../model/duration.ts';
+import { callFrom } from '../../model/messages.ts';
 import type { Node } from '../../model/objects.ts';
 import { breakStaleStreams } from '../logs.ts';
 import type { Identity, NodeConfig, NodeMemory } from '../types.ts';
@@ -56,7 +57,7 @@ export function renew(context: NodeContext, memory: NodeMemory): void {
   renewal.attempt += 1;
   renewal.timer = context.later(replyTimeout, { kind: 'node.renew' });
   const call = { method: 'swarm.renew', id, nodeId: identity.nodeId } as const;
-  const message = { kind: 'call', route: [context.host], forwarded: false, call } as const;
+  const message = callFrom(context.host, call);
   // The node's own manager may have been removed without knowing it, and then finds no leader. So after a
   // failure, all known managers are tried in turn.
   const known = hasFailed ? [...(memory.agent?.remotes.keys() ?? [])] : [];
