@@ -6,6 +6,7 @@ import { CallFailure } from '../../model/failure.ts';
 import type { NodeRole } from '../../model/state.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
+import { requireRecord } from './query.ts';
 
 type JoinCall = Extract<ControlChange, { readonly method: 'swarm.join' }>;
 
@@ -29,8 +30,7 @@ export function issueCertificate(context: ControlContext, tx: Transaction, call:
 
 /** Renews a node's certificate, with its current role, whatever role it joined with (R-R118). */
 export function renewCertificate(context: ControlContext, tx: Transaction, nodeId: string): ControlResult {
-  const node = tx.get('node', nodeId);
-  if (node === undefined) throw new CallFailure('NotFound', `node ${nodeId} not found`);
+  const node = requireRecord(tx, 'node', nodeId);
   // SwarmKit stores every request in the node's record. That matters only during a demotion, because the role manager
   // takes its next step at any update of the node (R-R132).
   if (node.role !== node.spec.role) tx.assign('node', nodeId, { status: { ...node.status } });

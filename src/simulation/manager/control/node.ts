@@ -7,6 +7,7 @@ import { CallFailure } from '../../model/failure.ts';
 import { TaskState } from '../../model/state.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
+import { requireRecord } from './query.ts';
 import { expectVersion } from './version.ts';
 
 type UpdateCall = Extract<ControlChange, { readonly method: 'node.update' }>;
@@ -20,8 +21,7 @@ export function updateNode(
   tx: Transaction,
   { nodeId, version, spec }: UpdateCall,
 ): string {
-  const node = tx.get('node', nodeId);
-  if (node === undefined) throw new CallFailure('NotFound', `node ${nodeId} not found`);
+  const node = requireRecord(tx, 'node', nodeId);
   if (node.spec.role === 'manager' && spec.role === 'worker') checkDemotion(context, tx, nodeId);
   expectVersion(node, version);
   tx.update('node', nodeId, (draft) => {
@@ -53,8 +53,7 @@ export function removeNode(
   nodeId: string,
   force: boolean,
 ): string {
-  const node = tx.get('node', nodeId);
-  if (node === undefined) throw new CallFailure('NotFound', `node ${nodeId} not found`);
+  const node = requireRecord(tx, 'node', nodeId);
   if (node.spec.role === 'manager' && context.members().some((member) => member.nodeId === nodeId)) {
     throw new CallFailure(
       'FailedPrecondition',

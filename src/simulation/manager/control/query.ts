@@ -3,6 +3,7 @@
 // receives a forwarded read (R-R31).
 
 import type { ControlQuery, ControlResult, ManagerView, RecordTables } from '../../model/calls.ts';
+import { CallFailure } from '../../model/failure.ts';
 import type { Kind, Records } from '../../model/objects.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
@@ -30,21 +31,32 @@ export function handleQuery(
     sendReply(context, route, { method: 'control.done', id: call.id, result });
     return;
   }
-  if (call.method === 'get' && from.get(call.kind, call.recordId) === undefined) {
+  if (call.method === 'list') {
+    const result = readTables(manager, [call.kind, ...(call.also ?? [])]);
+    sendReply(context, route, { method: 'control.done', id: call.id, result });
+    return;
+  }
+  const record = from.get(call.kind, call.recordId);
+  if (record === undefined) {
     const error = { code: 'NotFound', message: `${call.kind} ${call.recordId} not found` } as const;
     sendReply(context, route, { method: 'control.failed', id: call.id, error });
     return;
   }
-  const tables =
-    call.method === 'get'
-      ? tableOf(from, call.kind, call.recordId)
-      : tablesOf(from, [call.kind, ...(call.also ?? [])]);
-  sendReply(context, route, { method: 'control.done', id: call.id, result: records(manager, tables) });
+  const result = records(manager, { [call.kind]: [record] });
+  sendReply(context, route, { method: 'control.done', id: call.id, result });
 }
 
 /** Reads whole tables from this manager's store. */
 export function readTables(manager: ManagerState, kinds: readonly Kind[]): ControlResult {
-  return records(manager, tablesOf(reader(manager.store), kinds));
+  const from = reader(manager.store);
+  return records(manager, Object.fromEntries(kinds.map((kind) => [kind, from.list(kind)])));
+}
+
+/** @throws CallFailure NotFound */
+export function requireRecord<K extends Kind>(from: Reader, kind: K, id: string): Records[K] {
+  const record = from.get(kind, id);
+  if (record === undefined) throw new CallFailure('NotFound', `${kind} ${id} not found`);
+  return record;
 }
 
 function records(manager: ManagerState, tables: RecordTables): ControlResult {
@@ -64,37 +76,4 @@ function managerViews(manager: ManagerState): (readonly [nodeId: string, view: M
         addr: member.addr,
       },
     ]);
-}
-
-function tablesOf(from: Reader, kinds: readonly Kind[]): RecordTables {
-  let tables: RecordTables = {};
-  for (const kind of kinds) tables = { ...tables, ...tableOf(from, kind, undefined) };
-  return tables;
-}
-
-function recordsOf<K extends Kind>(from: Reader, kind: K, id: string | undefined): readonly Records[K][] {
-  if (id === undefined) return from.list(kind);
-  const record = from.get(kind, id);
-  return record === undefined ? [] : [record];
-}
-
-function tableOf(from: Reader, kind: Kind, id: string | undefined): RecordTables {
-  switch (kind) {
-    case 'cluster':
-      return { cluster: recordsOf(from, kind, id) };
-    case 'config':
-      return { config: recordsOf(from, kind, id) };
-    case 'network':
-      return { network: recordsOf(from, kind, id) };
-    case 'node':
-      return { node: recordsOf(from, kind, id) };
-    case 'secret':
-      return { secret: recordsOf(from, kind, id) };
-    case 'service':
-      return { service: recordsOf(from, kind, id) };
-    case 'task':
-      return { task: recordsOf(from, kind, id) };
-    case 'volume':
-      return { volume: recordsOf(from, kind, id) };
-  }
 }

@@ -4,7 +4,7 @@ import { castDraft } from 'immer';
 import { equalData } from '../../model/equal.ts';
 import { CallFailure } from '../../model/failure.ts';
 import { lookupLabel } from '../../model/labels.ts';
-import type { Config, Secret, Task } from '../../model/objects.ts';
+import type { Task } from '../../model/objects.ts';
 import type { FileSpec, NetworkSpec, PortConfig } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
 import {
@@ -15,6 +15,7 @@ import {
 } from '../../model/validate.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
+import { requireRecord } from './query.ts';
 import { expectVersion } from './version.ts';
 
 export function createNetwork(context: ControlContext, tx: Transaction, spec: NetworkSpec): string {
@@ -30,8 +31,7 @@ export function createNetwork(context: ControlContext, tx: Transaction, spec: Ne
 }
 
 export function removeNetwork(tx: Transaction, networkId: string): string {
-  const network = tx.get('network', networkId);
-  if (network === undefined) throw new CallFailure('NotFound', `network ${networkId} not found`);
+  const network = requireRecord(tx, 'network', networkId);
   const dependent = tx
     .list('service')
     .find(({ spec }) =>
@@ -85,7 +85,7 @@ export function updateFile(
   id: string,
   { version, spec }: { readonly version: number; readonly spec: FileSpec },
 ): string {
-  const file = getFile(tx, kind, id);
+  const file = requireRecord(tx, kind, id);
   checkOnlyLabelsChange(file.spec, spec);
   expectVersion(file, version);
   tx.update(kind, id, (draft) => {
@@ -95,7 +95,7 @@ export function updateFile(
 }
 
 export function removeFile(tx: Transaction, kind: FileKind, id: string): string {
-  const { name } = getFile(tx, kind, id).spec;
+  const { name } = requireRecord(tx, kind, id).spec;
   const dependents = tx.list('service').filter(({ spec: { task } }) => {
     const references = kind === 'config' ? task.container.configs : task.container.secrets;
     return references.some((reference) => reference.id === id);
@@ -107,12 +107,6 @@ export function removeFile(tx: Transaction, kind: FileKind, id: string): string 
   );
   tx.remove(kind, id);
   return id;
-}
-
-function getFile(tx: Transaction, kind: FileKind, id: string): Config | Secret {
-  const file = tx.get(kind, id);
-  if (file === undefined) throw new CallFailure('NotFound', `${kind} ${id} not found`);
-  return file;
 }
 
 /** Rejects changes to anything but labels. The request may omit the data. */

@@ -15,6 +15,7 @@ import {
   applyServiceUpdate,
 } from '../orchestrator/spec-transitions.ts';
 import type { ControlContext } from './control.ts';
+import { requireRecord } from './query.ts';
 import { checkTaskLimit } from './task-limit.ts';
 import { expectVersion } from './version.ts';
 
@@ -53,8 +54,7 @@ export function updateService(tx: Transaction, call: UpdateCall): string {
   if (serviceId === '') throw new CallFailure('InvalidArgument', 'invalid argument');
   validateServiceSpec(spec);
   checkIngressAttachment(tx, spec);
-  const service = tx.get('service', serviceId);
-  if (service === undefined) throw new CallFailure('NotFound', `service ${serviceId} not found`);
+  const service = requireRecord(tx, 'service', serviceId);
   if (spec.endpoint !== undefined && !equalData(spec.endpoint, service.spec.endpoint)) {
     checkPorts(tx, spec, service);
   }
@@ -80,9 +80,7 @@ export function updateService(tx: Transaction, call: UpdateCall): string {
 }
 
 export function removeService(tx: Transaction, serviceId: string): string {
-  if (tx.get('service', serviceId) === undefined) {
-    throw new CallFailure('NotFound', `service ${serviceId} not found`);
-  }
+  requireRecord(tx, 'service', serviceId);
   tx.remove('service', serviceId);
   return serviceId;
 }

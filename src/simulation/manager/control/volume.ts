@@ -7,6 +7,7 @@ import { CallFailure } from '../../model/failure.ts';
 import type { VolumeSpec } from '../../model/spec.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
+import { requireRecord } from './query.ts';
 import { expectVersion } from './version.ts';
 
 /** Creates the record; the volume manager then has the plugin create the volume. */
@@ -33,8 +34,7 @@ export function updateVolume(
   tx: Transaction,
   { volumeId, version, spec }: Extract<ControlChange, { readonly method: 'volume.update' }>,
 ): string {
-  const volume = tx.get('volume', volumeId);
-  if (volume === undefined) throw new CallFailure('NotFound', `volume ${volumeId} not found`);
+  const volume = requireRecord(tx, 'volume', volumeId);
   const { spec: current } = volume;
   if (spec.name !== current.name) rejectUpdate('Name');
   if (spec.group !== current.group) rejectUpdate('Group');
@@ -59,8 +59,7 @@ function rejectUpdate(field: string): never {
  * removed at once, even if the volume is in use.
  */
 export function removeVolume(tx: Transaction, volumeId: string, force: boolean): string {
-  const volume = tx.get('volume', volumeId);
-  if (volume === undefined) throw new CallFailure('NotFound', `volume ${volumeId} not found`);
+  const volume = requireRecord(tx, 'volume', volumeId);
   if (force) {
     tx.remove('volume', volumeId);
     return volumeId;
