@@ -110,7 +110,7 @@ function parseConstraint(expression: string): Constraint {
   return { key, operator, value, ...fieldOf(key) };
 }
 
-function fieldOf(key: string): Pick<Constraint, 'field' | 'label'> {
+export function fieldOf(key: string): Pick<Constraint, 'field' | 'label'> {
   const nodeLabel = afterPrefix(key, nodeLabelPrefix);
   if (nodeLabel !== undefined) return { field: 'node label', label: nodeLabel };
   const engineLabel = afterPrefix(key, engineLabelPrefix);

@@ -1,6 +1,7 @@
 // Network attachments of nodes, which hold their load-balancer addresses: one on the ingress network, and one
 // on every overlay network that a running or waiting task of the node uses (R-A50 to R-A52).
 
+import { equalData } from '../../model/equal.ts';
 import type { Node, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -70,17 +71,8 @@ export function allocateNode(state: AllocatorState, node: Node, tx: Transaction)
   }
   state.nodes.set(node.id, held);
   const attachments = held.map(({ networkId, addr }) => ({ networkId, addresses: [addr], aliases: [] }));
-  const unchanged =
-    attachments.length === node.attachments.length &&
-    attachments.every(
-      ({ networkId, addresses }, index) =>
-        node.attachments[index]?.networkId === networkId &&
-        node.attachments[index]?.addresses[0] === addresses[0],
-    );
-  if (unchanged) return;
-  tx.update('node', node.id, (draft) => {
-    draft.attachments = attachments;
-  });
+  if (equalData(attachments, node.attachments)) return;
+  tx.assign('node', node.id, { attachments });
 }
 
 export function freeNode(state: AllocatorState, nodeId: string): void {

@@ -1,6 +1,5 @@
 // Allocation of a service's endpoint: published ports and virtual IPs (R-A20 to R-A25, R-A31 to R-A41).
 
-import { castDraft } from 'immer';
 import { defaultEndpointSpec } from '../../model/defaults.ts';
 import type { Endpoint, Service } from '../../model/objects.ts';
 import type { PortConfig } from '../../model/spec.ts';
@@ -82,9 +81,7 @@ export function allocateService(
   else if (hostPortsChanged(service)) endpoint = replaceHostPorts(service);
   else return undefined;
   if (typeof endpoint === 'string') return endpoint;
-  tx.update('service', service.id, (draft) => {
-    draft.endpoint = castDraft(endpoint);
-  });
+  tx.assign('service', service.id, { endpoint });
   return undefined;
 }
 

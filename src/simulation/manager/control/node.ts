@@ -1,6 +1,5 @@
 // Control API: nodes (R-R130, R-R140, R-R213).
 
-import { castDraft } from 'immer';
 import type { ControlChange } from '../../model/calls.ts';
 import { defaultClusterSpec } from '../../model/defaults.ts';
 import { CallFailure } from '../../model/failure.ts';
@@ -24,9 +23,7 @@ export function updateNode(
   const node = requireRecord(tx, 'node', nodeId);
   if (node.spec.role === 'manager' && spec.role === 'worker') checkDemotion(context, tx, nodeId);
   expectVersion(node, version);
-  tx.update('node', nodeId, (draft) => {
-    draft.spec = castDraft(spec);
-  });
+  tx.assign('node', nodeId, { spec });
   return nodeId;
 }
 

@@ -1,6 +1,5 @@
 // Control API: cluster volumes.
 
-import { castDraft } from 'immer';
 import type { ControlChange } from '../../model/calls.ts';
 import { equalData } from '../../model/equal.ts';
 import { CallFailure } from '../../model/failure.ts';
@@ -44,9 +43,7 @@ export function updateVolume(
   const access = (of: VolumeSpec) => [of.scope, of.sharing, of.access];
   if (!equalData(access(spec), access(current))) rejectUpdate('AccessMode');
   expectVersion(volume, version);
-  tx.update('volume', volumeId, (draft) => {
-    draft.spec = castDraft(spec);
-  });
+  tx.assign('volume', volumeId, { spec });
   return volumeId;
 }
 
@@ -65,8 +62,6 @@ export function removeVolume(tx: Transaction, volumeId: string, force: boolean):
     return volumeId;
   }
   if (volume.publish.length > 0) throw new CallFailure('FailedPrecondition', 'volume is still in use');
-  tx.update('volume', volumeId, (draft) => {
-    draft.pendingDelete = true;
-  });
+  tx.assign('volume', volumeId, { pendingDelete: true });
   return volumeId;
 }

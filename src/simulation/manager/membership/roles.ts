@@ -92,9 +92,7 @@ export const rolesReactor: Reactor<RolesState, RolesTimer, RolesJob> = {
     ) {
       return 'done';
     }
-    tx.update('node', job.nodeId, (draft) => {
-      draft.role = job.role;
-    });
+    tx.assign('node', job.nodeId, { role: job.role });
     return 'done';
   },
 

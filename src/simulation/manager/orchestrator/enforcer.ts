@@ -8,6 +8,7 @@ import { TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Reactor } from '../reactor.ts';
+import { deduct } from '../scheduler/generic.ts';
 import { meetsConstraints } from './placement.ts';
 
 /** Plain data. */
@@ -93,7 +94,7 @@ function violators(reader: Reader, nodeId: string, isCounted: (task: Task) => bo
     }
     nanoCpus -= reservations.nanoCpus;
     memoryBytes -= reservations.memoryBytes;
-    generic = task.assignedGenericResources.reduce(without, generic);
+    generic = deduct(generic, task.assignedGenericResources);
   }
   return found;
 }
@@ -134,15 +135,6 @@ function offers(offered: readonly GenericResource[], held: GenericResource): boo
     if (resource.kind !== held.kind) return false;
     if ('named' in held) return 'named' in resource && resource.named === held.named;
     return 'value' in resource && held.value <= resource.value;
-  });
-}
-
-function without(offered: readonly GenericResource[], held: GenericResource): GenericResource[] {
-  return offered.flatMap((resource) => {
-    if (resource.kind !== held.kind) return [resource];
-    if ('named' in held) return 'named' in resource && resource.named === held.named ? [] : [resource];
-    if (!('value' in resource)) return [resource];
-    return resource.value > held.value ? [{ ...resource, value: resource.value - held.value }] : [];
   });
 }
 

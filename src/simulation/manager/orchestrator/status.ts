@@ -9,9 +9,8 @@ import { applyAutomaticRollback } from './spec-transitions.ts';
 export function writeUpdating(tx: Transaction, serviceId: string): void {
   const service = tx.get('service', serviceId);
   if (service === undefined || service.updateStatus !== undefined) return;
-  tx.update('service', serviceId, (draft) => {
-    draft.updateStatus = { state: 'updating', message: 'update in progress', startedAt: tx.now };
-  });
+  const updateStatus = { state: 'updating', message: 'update in progress', startedAt: tx.now } as const;
+  tx.assign('service', serviceId, { updateStatus });
 }
 
 export function writePaused(tx: Transaction, serviceId: string, message: string): void {

@@ -3,7 +3,7 @@
 // number of nodes: at each leaf, the nodes without tasks of the service are in a heap that is reused across
 // groups, the others in a heap that lasts for one ranking (one service version).
 
-import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../model/constraint.ts';
+import { type Constraint, fieldOf } from '../../model/constraint.ts';
 import { lookupLabel, noLabels } from '../../model/labels.ts';
 import type { Node } from '../../model/objects.ts';
 import { assert } from '../../sim/assert.ts';
@@ -71,10 +71,8 @@ export interface NodeSurvey {
   current: { readonly tree: Tree; readonly ranking: Ranking } | undefined;
 }
 
-interface Preference {
-  readonly of: 'node' | 'engine';
-  readonly label: string;
-}
+/** A label of the node or of its engine. */
+type Preference = Pick<Constraint, 'field' | 'label'>;
 
 /**
  * Collects what a pass over tasks of `services` must know of the nodes, which are in ascending order of ID.
@@ -318,15 +316,12 @@ function finishBranch(branch: Branch): void {
 
 /** A preference that is not a spread over a node or engine label adds no level. */
 function parsePreference(descriptor: string): readonly Preference[] {
-  const nodeLabel = afterPrefix(descriptor, nodeLabelPrefix);
-  if (nodeLabel !== undefined) return [{ of: 'node', label: nodeLabel }];
-  const engineLabel = afterPrefix(descriptor, engineLabelPrefix);
-  if (engineLabel !== undefined) return [{ of: 'engine', label: engineLabel }];
-  return [];
+  const preference = fieldOf(descriptor);
+  return preference.label === '' ? [] : [preference];
 }
 
 /** A missing label counts as an empty one. */
-function labelValue(node: Node, { of, label }: Preference): string {
-  const labels = of === 'node' ? node.spec.labels : (node.description?.engineLabels ?? noLabels);
+function labelValue(node: Node, { field, label }: Preference): string {
+  const labels = field === 'node label' ? node.spec.labels : (node.description?.engineLabels ?? noLabels);
   return lookupLabel(labels, label) ?? '';
 }

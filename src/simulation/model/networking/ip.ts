@@ -46,11 +46,7 @@ export function sameIp(a: Ip, b: Ip): boolean {
 /** Whether `ip` lies in `cidr`. A subnet of one family contains no address of the other. */
 export function cidrContains({ ip: network, prefix }: Cidr, ip: Ip): boolean {
   if (isIpv4(ip) !== (isIpv4(network) && prefix >= 96)) return false;
-  return network.every((byte, index) => {
-    const bits = Math.min(8, Math.max(0, prefix - 8 * index));
-    const mask = 256 - 2 ** (8 - bits);
-    return (byte & mask) === ((ip[index] ?? 0) & mask);
-  });
+  return sameIp(maskIp({ ip: network, prefix }), maskIp({ ip, prefix }));
 }
 
 /** The first address of a subnet. */
