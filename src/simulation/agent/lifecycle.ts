@@ -57,7 +57,7 @@ export function launch(
   if (container.networks.some(isPending)) {
     container.phase = 'starting';
     setTimer(context, container, 'attach', attachTimeout);
-  } else startContainer(context, container, files, bridgeNumber);
+  } else startContainer(context, container);
   return undefined;
 }
 
@@ -76,7 +76,7 @@ function continueLaunch(context: AgentContext, container: Container): void {
   if (error === undefined && container.networks.some(isPending)) return;
   clearTimer(context, container, 'attach');
   container.phase = 'created';
-  if (error === undefined) startContainer(context, container, container.files, container.bridgeNumber);
+  if (error === undefined) startContainer(context, container);
   else refuse(container, networkingFailure + error);
 }
 

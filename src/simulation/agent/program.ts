@@ -21,14 +21,7 @@ import { runsSimulatedCommand } from './commands/listening.ts';
 import { assumeOneOffExit, isOneOff } from './commands/one-off.ts';
 import { exitCodeOfError, startMainCommand, startProbe } from './commands/start.ts';
 import { type Commands, probeSession } from './commands/state.ts';
-import {
-  type Container,
-  type ContainerFile,
-  diskKey,
-  isStandalone,
-  type KeptContainer,
-  killedExitCode,
-} from './container.ts';
+import { type Container, diskKey, isStandalone, type KeptContainer, killedExitCode } from './container.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
 import {
   applyProbeResult,
@@ -70,16 +63,8 @@ export function adoptContainer(context: AgentContext, container: Container, kept
   }
 }
 
-/** @param bridgeNumber if it is on `bridge` or `docker_gwbridge` */
-export function startContainer(
-  context: AgentContext,
-  container: Container,
-  files: readonly ContainerFile[],
-  bridgeNumber: number | undefined,
-): void {
+export function startContainer(context: AgentContext, container: Container): void {
   assert(container.phase === 'created', 'each run of a container is started once');
-  container.files = files;
-  container.bridgeNumber = bridgeNumber;
   container.phase = 'starting';
   const { start } = container.behaviour;
   const time =

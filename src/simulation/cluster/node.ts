@@ -27,7 +27,7 @@ import {
 } from './daemon/pull-command.ts';
 import { beginShutdown, continueShutdown, refuseMessage } from './daemon/shutdown.ts';
 import { stopAwaitingSwarm } from './daemon/startup.ts';
-import { createVolume, removeVolume, writeVolume } from './daemon/volumes.ts';
+import { ensureVolume, removeVolume, writeVolume } from './daemon/volumes.ts';
 import { breakStaleStreams, closeLogs, logsTimedOut, openLogs } from './logs.ts';
 import { answerError, daemonContext, type NodeContext, withAgent } from './membership/identity.ts';
 import { handleInit, notManagerError } from './membership/init.ts';
@@ -277,7 +277,8 @@ function handleCommand(
       changeImage(context, memory, command);
       return;
     case 'node.make-volume':
-      createVolume(context, memory, command);
+      // The engine has validated the options.
+      ensureVolume(context, memory, command.name, { ...command, driver: 'local' });
       return;
     case 'node.drop-volume':
       removeVolume(context, memory, command.name);

@@ -232,16 +232,11 @@ function forward(
   }
 }
 
-/** Handles a request that arrived over the overlay network. */
-export function handleOverlayRequest(
-  context: AgentContext,
-  state: AgentState,
-  request: OverlayRequest,
-): void {
-  deliver(context, state, request, true);
-}
-
-function deliver(
+/**
+ * Passes a request to the local container that has its address.
+ * @param overlay whether it has arrived over the overlay network
+ */
+export function deliver(
   context: AgentContext,
   state: AgentState,
   { id, route, networkId, address, port, client, confirm, http, probe }: Omit<OverlayRequest, 'kind'>,

@@ -14,7 +14,7 @@ import { backendAnswered, passToBackend } from '../proxy/requests.ts';
 import type { AgentState } from '../state.ts';
 import { callDependenciesAtStart, callDependenciesForRequest, dependencyAnswered } from './dependencies.ts';
 import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
-import { forwardAnswer, handleOverlayRequest, serveOnHostPort } from './forward.ts';
+import { deliver, forwardAnswer, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
 import { endInitialSync, recallPeers, sendToService } from './initial-sync.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
@@ -103,7 +103,7 @@ export function handleNetworkMessage(
       return;
     }
     case 'overlay.request':
-      handleOverlayRequest(context, state, message);
+      deliver(context, state, message, true);
       return;
     case 'overlay.connected':
       sendConnected(context, { ...message, overlay: false });

@@ -4,7 +4,7 @@
 import type { MountFiles } from '../../agent/mounts.ts';
 import { backingOf, cleanPath, type VolumeSettings } from '../../model/volume-options.ts';
 import type { Context } from '../../sim/context.ts';
-import type { NodeCommand, NodeMemory, SwarmTypes } from '../types.ts';
+import type { NodeMemory, SwarmTypes } from '../types.ts';
 import { backingAt, entriesUnder, holderOf, join, rootOf } from './volume-files.ts';
 
 /** The record of one volume or directory on the disk. */
@@ -77,15 +77,6 @@ export function ensureVolume(
 /** Creates a directory of the machine if it does not exist. */
 export function ensureDirectory(context: Context<SwarmTypes>, memory: NodeMemory, path: string): void {
   if (!hasPath(memory, path)) saveVolume(context, memory, path, new Map());
-}
-
-/** `docker volume create`. The caller has validated the options. */
-export function createVolume(
-  context: Context<SwarmTypes>,
-  memory: NodeMemory,
-  { name, options, labels }: Extract<NodeCommand, { readonly kind: 'node.make-volume' }>,
-): void {
-  ensureVolume(context, memory, name, { driver: 'local', options, labels });
 }
 
 /** `docker volume rm`. The caller has checked that no container uses the volume. */

@@ -3,7 +3,7 @@
 
 import { defaultTaskHistoryLimit } from '../../model/defaults.ts';
 import { millisecond } from '../../model/duration.ts';
-import type { Cluster, Task } from '../../model/objects.ts';
+import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -64,7 +64,8 @@ export const reaperReactor: Reactor<ReaperState, ReaperTimer, ReaperJob> = {
 
   change(context, state, event) {
     if (event.action === 'remove') return;
-    if (event.kind === 'cluster') limitChanged(state, event.after);
+    // With a new limit, existing history stays until a task is created in its slot (R-O31).
+    if (event.kind === 'cluster') state.historyLimit = event.after.spec.taskHistoryLimit;
     else if (event.kind === 'task' && event.action === 'create') mark(state, event.after);
     else if (event.kind !== 'task') return;
     else if (mustDelete(event.after)) state.doomed.add(event.id);
@@ -100,11 +101,6 @@ function requestPass(context: ReaperContext, state: ReaperState): void {
   delete state.timer;
   state.passing = true;
   context.request({ kind: 'pass' });
-}
-
-function limitChanged(state: ReaperState, cluster: Cluster): void {
-  // Existing history stays until a task is created in its slot (R-O31).
-  state.historyLimit = cluster.spec.taskHistoryLimit;
 }
 
 function mark(state: ReaperState, { serviceId, slot, nodeId }: Task): void {
