@@ -171,12 +171,8 @@ export function execute(
     for (const command of pipe.commands) value = evaluateCommand(dot, command, value);
     const result = value === undefined || value.kind === 'interface' ? invalid : value;
     for (const name of pipe.declared) {
-      if (!pipe.assigns) variables.push({ name, value: result });
-      else {
-        const variable = variables.findLast((candidate) => candidate.name === name);
-        if (variable === undefined) throw fail(`undefined variable: ${name}`);
-        variable.value = result;
-      }
+      if (pipe.assigns) lookup(name).value = result;
+      else variables.push({ name, value: result });
     }
     return result;
   };
@@ -194,7 +190,7 @@ export function execute(
         return evaluateFields(dot, base, first, first.names, args, final);
       }
       case 'variable':
-        return evaluateFields(dot, lookup(first.name), first, first.names, args, final);
+        return evaluateFields(dot, lookup(first.name).value, first, first.names, args, final);
       case 'function':
         at(first);
         return callFunction(dot, first.name, command, final);
@@ -208,10 +204,10 @@ export function execute(
     }
   };
 
-  const lookup = (name: string): GoValue => {
+  const lookup = (name: string): Variable => {
     const variable = variables.findLast((candidate) => candidate.name === name);
     if (variable === undefined) throw fail(`undefined variable: ${name}`);
-    return variable.value;
+    return variable;
   };
 
   const evaluateOperand = (dot: GoValue, operand: Operand): GoValue => {
