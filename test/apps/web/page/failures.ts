@@ -41,11 +41,11 @@ export function testFailures(open: Open, folder: string): void {
       const transaction = request.result.transaction('worlds', 'readwrite');
       sessionStorage.setItem('swarmlab.tab', 'stored');
       transaction.objectStore('worlds').put({ tab: 'stored', at: 1, text: stored });
-      await new Promise((resolve) => transaction.addEventListener('complete', resolve));
-      // The page would store its own world when it is left.
+      // The page would store its own world over it: shortly after it has loaded, and when it is left.
       IDBObjectStore.prototype.put = () => {
         throw new Error('read-only');
       };
+      await new Promise((resolve) => transaction.addEventListener('complete', resolve));
     }, text);
     await page.reload();
   }
