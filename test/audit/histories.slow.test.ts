@@ -40,6 +40,23 @@ test.each<[string, History['steps'], string]>([
   expect([falseClaims, checked.has(kind)]).toEqual([[], true]);
 });
 
+test('a request is not said to succeed now if it needs more time', async () => {
+  const codes = ["lab.crash('manager1');", "lab.crash('worker1');", 'lab.repair();'];
+  const steps = codes.map((code, i) => ({ code, wait: i === 0 ? 10 : 2 }));
+  const returning = {
+    ...history,
+    seed: '164163',
+    managers: 1,
+    workers: 3,
+    replicas: 1,
+    constraint: 'node.platform.os==linux',
+    steps,
+    asked: 'worker1',
+  };
+  const { falseClaims, checked } = await findingsOf((each) => auditSubjects(each, returning));
+  expect([falseClaims, checked.has('line requestRefused')]).toEqual([[], true]);
+});
+
 test.each<[History['ending'], string]>([
   ['check of db', 'listed fault'],
   ['error', 'no reason for error'],

@@ -82,12 +82,16 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
     containers.some(({ machine, hangs }) => machine === host && hangs),
   ),
   willNotStart: hasTask('rejected', 'failed'),
-  willExit: inSomeState(
-    ([, host, code], { containers }) =>
-      containers.some(
-        ({ machine, phase, exitCode }) => machine === host && phase === 'exited' && exitCode === code,
-      ) || !containers.some(({ machine, runs }) => machine === host && runs),
-  ),
+  willExit: inSomeState(([name, host, code], { containers }) => {
+    const [service, slot] = String(name).split('.');
+    const own = containers.filter(
+      (each) => each.machine === host && each.service === service && [each.slot, host].includes(slot),
+    );
+    return (
+      own.some(({ phase, exitCode }) => phase === 'exited' && exitCode === code) ||
+      !own.some(({ runs }) => runs)
+    );
+  }),
   willUpdate: inSomeState(
     ([, state], { update }) => update === state || (state === 'rollback_started' && update !== 'updating'),
   ),

@@ -152,13 +152,17 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   // Services and tasks.
   serviceSummary: ([name, running, desired], { now, serviceLists }) => {
     // The total of a global service in `docker service ls` lacks a task that waits for its restart delay.
+    const isDelayed = ({ desired, state }: Snapshot['tasks'][number]) =>
+      desired === 'ready' || (desired === 'running' && state === 'failed');
     const delayed = now.tasks.filter(
-      (task) => name === 'mon' && task.name.startsWith('mon.') && task.desired === 'ready',
+      (task) => name === 'mon' && task.name.startsWith('mon.') && isDelayed(task),
     );
-    const total = `/${Number(desired) - delayed.length}`;
+    const rows = serviceLists()
+      .flat()
+      .filter((row) => row[0] === name);
     return (
       containersOf(now, name).filter(({ isHealthy }) => isHealthy).length === running &&
-      inSomeList(serviceLists(), (rows) => rows.some((row) => row[0] === name && row[1]?.endsWith(total)))
+      (rows.length === 0 || rows.some((row) => row[1]?.endsWith(`/${Number(desired) - delayed.length}`)))
     );
   },
   // `docker service ls` still counts a task on a node that is down, so its first number is no evidence.

@@ -66,12 +66,12 @@ function checkLine({ findings, draft, world }: Subject): void {
         'no task serves',
       );
   }
-  const isRolledBack = all.some(
-    ({ id, args }) =>
-      id === 'lastUpdateRolledBack' || (id === 'updateHasStopped' && !String(args[0]).endsWith('paused')),
-  );
-  if (isRolledBack)
-    findings.check('rolled back', now.update === 'rollback_completed', `the update is ${now.update}`);
+  for (const { id, args } of all) {
+    const claimed =
+      id === 'updateHasStopped' ? args[0] : id === 'lastUpdateRolledBack' && 'rollback_completed';
+    if (claimed && !String(claimed).endsWith('paused'))
+      findings.check('rolled back', now.update === claimed, `the update is ${now.update}`);
+  }
 }
 
 async function checkChain(subject: Subject): Promise<void> {

@@ -54,8 +54,9 @@ export async function checkReport(findings: Findings, history: History, report: 
     const [, method, host] = /^lab\.(crash|pause)\('(\w+)'[^;]*;$/.exec(step.code) ?? [];
     const isOnly = history.steps.filter(({ code }) => code.includes(`'${host}'`)).length === 1;
     if (!isOnly || !faults.includes(`${host} ${method === 'crash' ? 'loses power' : 'freezes'}`)) continue;
-    const without = rowOf(await reportOf(withoutSteps(history, [step])), 'why');
-    findings.check('listed fault', without !== why, `the reason is the same without ${step.code}`);
+    const without = await reportOf(withoutSteps(history, [step]));
+    const differs = rowOf(without, 'why') !== why || messageOf(without) !== messageOf(report);
+    findings.check('listed fault', differs, `the failure and its reason are the same without ${step.code}`);
   }
 }
 

@@ -139,3 +139,23 @@ test('a lost machine is to be restarted, although its database has only an anony
   const why = await explainerAfter(`${db}; lab crash worker1; sleep 60`, 1, 1);
   expect(why('db')).toContain('You can: Restart worker1.');
 });
+
+test('a drained node is the reason for a pending task, and not a later fault of its machine', async () => {
+  const why = await explainerAfter(
+    `${feed}; docker node update --availability drain worker1; sleep 3; lab isolate worker1; sleep 2`,
+    1,
+    1,
+  );
+  expect(firstLine(why('feed'))).toContain('because worker1 is drained');
+});
+
+test('a machine that has joined again without its label is not called down', async () => {
+  const why = await explainerAfter(`docker node update --label-add d=1 worker1
+    docker service create -q --name db --constraint node.labels.d==1 nginx; ${rejoin}`);
+  expect(firstLine(why('db'))).toContain('no node meets the constraint node.labels.d==1');
+});
+
+test('a new swarm has no old entry of its first node', async () => {
+  const why = await explainerAfter('docker swarm leave --force; sleep 5; docker swarm init; sleep 30');
+  expect(why('manager1')).toContain('admits manager1 to the swarm');
+});

@@ -7,7 +7,6 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
-import { servingCount } from '../origins/availability.ts';
 import { rootLink } from '../origins/links.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import { explainService } from '../services/service.ts';
@@ -36,11 +35,9 @@ export class Incident {
   }
 
   /** Sends the request again in a copy of the present. Undefined if its client is gone. */
-  retry(service?: Service): 'succeeds' | 'fails' | undefined {
+  retry(): 'succeeds' | 'fails' | undefined {
     if (!this.#hasClient()) return undefined;
-    // The test requests first give the network time to recover, in which a new task could start.
-    if (service !== undefined && servingCount(this.record, service.id) === 0) return 'fails';
-    const { failed, errors, reached } = sendTestRequests(this.record, [this.request], trials);
+    const { failed, errors, reached } = sendTestRequests(this.record, [this.request], trials, { delay: 0 });
     return failed === 0 && errors === 0 && reached.size > 0 ? 'succeeds' : 'fails';
   }
 

@@ -183,8 +183,10 @@ const requestTimeout = 5 * second;
 export const firstTestStream = Number.MAX_SAFE_INTEGER - 1_000;
 
 interface ProbeOptions {
-  /** Inputs to inject one minute before the requests. */
+  /** Inputs to inject first. */
   readonly undo?: readonly Input<SwarmTypes>[];
+  /** Microseconds until the requests begin. Default: the time in which the network recovers. */
+  readonly delay?: number;
   /** Microseconds from one request to the next. */
   readonly every?: number;
   /** Send all requests over one connection. */
@@ -196,7 +198,7 @@ export function sendTestRequests(
   { world }: Pick<RunRecord, 'world'>,
   sources: readonly RequestSource[],
   count: number,
-  { undo = [], every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
+  { undo = [], delay = recoveryTime, every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
 ): Outcome {
   const copy = world.fork();
   const reached = new Set<string>();
@@ -229,7 +231,7 @@ export function sendTestRequests(
   for (const input of undo) copy.inject(input);
   // Nodes start monitoring each other only after the first request.
   send(firstTestStream - sources.length, 1);
-  copy.runUntil(copy.now + recoveryTime);
+  copy.runUntil(copy.now + delay);
   send(firstTestStream, count);
   const end = copy.now + 2 * requestTimeout + count * every;
   while (ended < sources.length * count && copy.step(end)) {}

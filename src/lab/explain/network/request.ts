@@ -187,7 +187,7 @@ function explainOutage(
 /** Explains a failure by the service's problem if that persists, and otherwise by replaying the run. */
 function explainByService(incident: Incident, service: Service | undefined, outcome: Message): Draft {
   const { past, request } = incident;
-  const retry = incident.retry(service);
+  const retry = incident.retry();
   const trouble = service && incident.troubleOf(service);
   const lasting = service && trouble && retry !== 'succeeds' ? incident.lasting(service, trouble) : undefined;
   if (lasting !== undefined) {

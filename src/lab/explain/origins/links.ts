@@ -212,8 +212,9 @@ function changeText(record: RunRecord, change: Change): Statement | undefined {
   }
 }
 
-/** Whether a node that joins has the name of one that is still listed. */
-function hasOldEntry(record: RunRecord, { event: { id }, seq }: Change): boolean {
+/** Whether a node that joins has the name of one that is still listed. A swarm's first node has none. */
+function hasOldEntry(record: RunRecord, { event: { id }, host, seq }: Change): boolean {
+  if (record.nodeName(id) === host) return false;
   return record
     .changesOf('node')
     .some(

@@ -32,7 +32,9 @@ export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined 
     .findLast(
       ({ event }) => event.action === 'update' && isEligible(event.before) && !isEligible(event.after),
     );
-  if (change === undefined) return undefined;
+  // A machine that has joined again is not lost, although its old entry is down.
+  if (change === undefined || record.nodeId(record.nodeName(change.event.id)) !== change.event.id)
+    return undefined;
   const node = view.store.get('node', change.event.id);
   const reason = node && exclusionOf(record, node, task);
   return node && reason && { node, reason };

@@ -13,7 +13,7 @@ import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks
 import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
-import type { Network, Task } from '../../../simulation/model/objects.ts';
+import type { Network, Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
@@ -22,7 +22,7 @@ import { rolloutOf } from '../quiescence.ts';
 import { isHealthy } from '../running.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { lossOf, machineLoss } from './losses.ts';
-import { outagesOf } from './outages.ts';
+import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import {
   containerOf,
   healthTestOf,
@@ -120,7 +120,11 @@ export function restartObstacle({ swarm }: ServiceScope, task: Task): Obstacle {
 
 function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot): NoNode {
   const { constraints } = task.spec.placement;
-  const nodes = state.list('node');
+  // The old entry of a machine that has joined again is down, but the machine is not.
+  const isOldEntry = (node: Node) =>
+    hasLeft(swarm, hostOf(swarm, node), node.id) &&
+    swarm.memoryOf(hostOf(swarm, node))?.identity !== undefined;
+  const nodes = state.list('node').filter((node) => !isOldEntry(node));
   const allowed = nodes.filter(
     (node) => meetsConstraints(constraints, node) && [node.id, ''].includes(task.nodeId),
   );

@@ -32,7 +32,9 @@ export function hostOf({ world }: SwarmState, node: Node | undefined): string {
 export function outagesOf(swarm: SwarmState, nodes: readonly Node[]): readonly Outage[] {
   const unavailable = [...new Set(nodes)].flatMap((node) => {
     const host = hostOf(swarm, node);
-    const state = (host === '' ? undefined : machineOutage(swarm, host)) ?? recordedOutage(node);
+    // A drained node takes no task, whatever has happened to its machine since.
+    const recorded = recordedOutage(node);
+    const state = host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
     return state === undefined ? [] : { state, machine: node.description?.hostname ?? node.id };
   });
   return groupsOf(unavailable, ({ state }) => state).map((group) => ({
