@@ -159,3 +159,40 @@ test('a new swarm has no old entry of its first node', async () => {
   const why = await explainerAfter('docker swarm leave --force; sleep 5; docker swarm init; sleep 30');
   expect(why('manager1')).toContain('admits manager1 to the swarm');
 });
+
+test('a pending task has no scheduler while the swarm has no leader', async () => {
+  const why = await explainerAfter(
+    `docker service create -d --name web --constraint node.labels.a==b nginx; sleep 5
+    lab crash manager1 manager2; sleep 30; if ssh manager3 docker node ls; then exit 1; fi`,
+    3,
+    0,
+  );
+  expect(firstLine(why('web.1'))).toBe('web.1 is pending: there is no leader, so no scheduler runs.');
+});
+
+test('a task that is not replaced still runs on its machine, which is marked down', async () => {
+  const why = await explainerAfter(
+    `docker service create -q --name web --restart-condition none --constraint node.hostname==worker1 nginx
+    lab isolate worker1; sleep 30; docker node ls | grep 'worker1.*Down'; ssh worker1 docker ps | grep web.1`,
+  );
+  expect(firstLine(why('web.1'))).toMatch(/^web\.1 still runs: worker1 has been cut off for 30/);
+});
+
+test('the tasks of a service that has just been scaled down are not removed yet', async () => {
+  const why = await explainerAfter(
+    'docker service create -q --name web --replicas 3 nginx; docker service scale -d web=1',
+  );
+  expect(firstLine(why('web'))).toBe('web runs 3 of 1 tasks: the orchestrator has not removed 2 tasks yet.');
+  expect(why('web')).toContain('After 3 minutes, web runs 1 of 1 tasks.');
+});
+
+test('a client without an overlay network cannot resolve a service', async () => {
+  const why = await explainerAfter(
+    `docker network create -d overlay back; docker service create -q --name db --network back nginx
+    docker service create -q --name web nginx; if docker exec $(docker ps -q -f name=web) curl db; then exit 1; fi`,
+    1,
+    0,
+  );
+  expect(why('request')).toContain('web.1 is on no overlay network, and db is on back');
+  expect(why('request')).toContain('docker service update --network-add back web');
+});
