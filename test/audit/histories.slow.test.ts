@@ -69,6 +69,10 @@ test.each<[History['ending'], string]>([
 
 test.each<Message>([
   msg('nodeReady', 'worker1', '', ''),
+  msg('nodeReady', 'worker2', msg('duration', 30_000_000, 1), msg('duration', 15_000_000, 1)),
+  msg('nodeIs', 'worker2', msg('state', 'drained')),
+  msg('nodeStateWithoutLeader', 'worker2', msg('state', 'ready')),
+  msg('knownAsOldEntry', 'worker2', 'manager1'),
   msg('quorumLost', 1, 3, 2),
   msg('serviceSummary', 'db', 1, 1),
   msg('serviceSummary', 'mon', 1, 2),

@@ -44,12 +44,15 @@ export function truthOf(history: History) {
     hosts.filter((host) => docker(host, 'node inspect self -f {{.ManagerStatus.Leader}}') === 'true'),
   );
   const lists = once((line: string) =>
-    leaders(undefined).map((host) =>
-      (docker(host, line) ?? '')
-        .toLowerCase()
-        .split('\n')
-        .map((row) => row.split('|')),
-    ),
+    // A frozen leader lists nothing.
+    leaders(undefined)
+      .flatMap((host) => docker(host, line) ?? [])
+      .map((output) =>
+        output
+          .toLowerCase()
+          .split('\n')
+          .map((row) => row.split('|')),
+      ),
   );
   const future = once(() => futureOf(swarm.world, everyService));
   return {

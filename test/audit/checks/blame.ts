@@ -22,7 +22,7 @@ export function blamedSteps(steps: readonly Step[], chain: readonly ExplanationL
       // An orderly stop takes a while, and the commands of a drain do not name their node.
       const isInTime = ['reboot', 'daemon-restart'].includes(kind)
         ? since > -0.2 && since < 60
-        : [0, duration / second].some((time) => Math.abs(since - time) < 0.2);
+        : [0, duration / second].some((time) => Math.abs(since - time) < 0.1);
       const isNamed = kind === 'drain' || targets.some((name) => sentence.includes(name));
       return command === undefined && isInTime && isNamed;
     }),

@@ -131,9 +131,11 @@ export async function checkOutage(audit: Audit, claimed: ClaimedOutage, snapshot
   // A client also sees the routing mesh, which the polls do not show.
   if (symptom.condition !== 'responds' && seconds >= minSeconds) {
     const length = real ? real.to - real.from : 0;
+    // An outage can end between the last poll and the question.
+    const isOver = real?.isOver === true || from + seconds > (snapshots.at(-1)?.at ?? 0);
     const isRight =
       end === 'over'
-        ? real?.isOver === true && Math.abs(length - seconds) <= tolerance
+        ? isOver && Math.abs(length - seconds) <= tolerance
         : end === 'never'
           ? real?.isOver === false
           : Math.abs((real?.from ?? 0) - from) <= tolerance;

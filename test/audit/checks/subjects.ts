@@ -18,6 +18,7 @@ function wordsIn(value: unknown): readonly string[] {
 }
 
 const idOf = (value: unknown) => messagesIn(value)[0]?.id;
+const micros = (duration: unknown) => Number(messagesIn(duration)[0]?.args[0]);
 const machineOf = ({ now }: Truth, host: unknown) => now.machines.find(({ name }) => name === host);
 
 /** The containers of a machine, a service or a slot. Those of a frozen machine count. */
@@ -59,6 +60,12 @@ export function isInState(truth: Truth, host: unknown, state: unknown): boolean 
 }
 
 const hasNoLeader: Check = (_, { now, hosts, accepts }) => now.leader === undefined || !hosts.some(accepts);
+/** The leader of another swarm does not know the machine. */
+const hasNoLeaderOver: Check = (args, truth) =>
+  hasNoLeader(args, truth) ||
+  truth.hosts
+    .filter(truth.accepts)
+    .every((host) => truth.docker(host, `node inspect ${args[0]}`) === undefined);
 const willElect: Check = (_, { future }) => future().some(({ hasQuorum }) => hasQuorum);
 const isDown: Check = ([host], truth) => isListed(truth, host, 'down');
 const isOutside: Check = ([host], { docker }) =>
@@ -100,7 +107,7 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   quorumLost: hasNoLeader,
   electionFails: hasNoLeader,
   notReconnected: hasNoLeader,
-  nodeStateWithoutLeader: hasNoLeader,
+  nodeStateWithoutLeader: hasNoLeaderOver,
   serviceWithoutLeader: hasNoLeader,
   pendingWithoutLeader: hasNoLeader,
   hasNoLeader: (args, truth) => hasNoLeader(args, truth) && (!args[0] || truth.lab.managers().length === 0),
@@ -120,16 +127,15 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
     const [items = []] = messagesIn(list)[0]?.args ?? [];
     return [items].flat().length === containersOf(now, subject).filter(({ runs }) => runs).length;
   },
-  knownAsOldEntry: ([host, managers], { docker }) =>
-    wordsIn(managers).every(
-      (manager) =>
-        docker(manager, `node inspect -f {{.ID}} ${host}`) !==
-        docker(String(host), 'info -f {{.Swarm.NodeID}}'),
-    ),
+  // A machine that is off tells no ID.
+  knownAsOldEntry: ([host, managers], { docker }) => {
+    const id = docker(String(host), 'info -f {{.Swarm.NodeID}}') ?? 'none';
+    return wordsIn(managers).every((manager) => docker(manager, `node inspect -f {{.ID}} ${host}`) !== id);
+  },
   // Nodes.
-  nodeIs: ([host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
+  nodeIs: ([host, state], truth) => isInState(truth, host, wordsIn(state)[0]),
   staysEmptyAfterReturn: isReady,
-  nodeReady: isReady,
+  nodeReady: (args, truth) => isReady(args, truth) && micros(args[1]) <= micros(args[2]),
   nodeMarked: ([host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   nodeStaysEmpty: (args, truth) => isReady(args, truth) && containersOf(truth.now, args[0]).length === 0,
   nodeDownAfterSilence: isDown,
@@ -138,7 +144,7 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   nodeAwaited: ([, host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   outageUnnoticed: ([host, outage, state], truth) =>
     isInState(truth, host, outage) && isListed(truth, host, wordsIn(state)[0]),
-  outageWithoutLeader: (args, truth) => isInState(truth, args[0], args[1]) && hasNoLeader(args, truth),
+  outageWithoutLeader: (args, truth) => isInState(truth, args[0], args[1]) && hasNoLeaderOver(args, truth),
   nodeInactive: ([host, isDrained, , tasks], truth) =>
     isListed(truth, host, isDrained ? 'drain' : 'pause') &&
     containersOf(truth.now, host).length <= Number(tasks),

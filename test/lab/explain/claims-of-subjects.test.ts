@@ -196,3 +196,17 @@ test('a client without an overlay network cannot resolve a service', async () =>
   expect(why('request')).toContain('web.1 is on no overlay network, and db is on back');
   expect(why('request')).toContain('docker service update --network-add back web');
 });
+
+test('no node is called ready by the word of a frozen leader', async () => {
+  const why = await explainerAfter('lab pause manager1; sleep 30');
+  expect(firstLine(why('worker1'))).toMatch(/^worker1 .*; there is no leader to /);
+  expect(firstLine(why('manager1'))).toMatch(
+    /^manager1 has been frozen for 30.*; there is no leader to mark/,
+  );
+});
+
+test('a machine that has joined again is not said to be marked down with its old entry', async () => {
+  const why = await explainerAfter(`ssh worker1 docker swarm leave
+    ssh worker1 docker swarm join --token "$(docker swarm join-token -q worker)" manager1:2377; sleep 1`);
+  expect(why('worker1')).not.toContain('marks worker1 down');
+});

@@ -167,6 +167,8 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
       if ((state !== 'ready' && state !== 'down') || this.#nodeStates.get(event.id) === state) return;
       this.#nodeStates.set(event.id, state);
       const host = event.after.description?.hostname ?? this.#record.nodeName(event.id);
+      // The old entry of a machine that has joined again says nothing about the machine.
+      if (this.#record.nodeId(host) !== event.id) return;
       this.#add({ clause: msg('willMarkNode', host, msg('state', state)), host });
     } else if (event.kind === 'service' && event.action === 'update') {
       const { spec, updateStatus } = event.after;

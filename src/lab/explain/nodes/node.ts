@@ -71,7 +71,7 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const outage = currentOutage(record, host);
   if (outage !== undefined && node.status.state !== 'down')
     return explainUnnoticed(record, host, node, outage, stateChange);
-  if (record.leader() === undefined) {
+  if (lacksLeader(record)) {
     const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
     return { ...explainLeader(record), subject: host, line };
   }
@@ -93,6 +93,12 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
     default:
       return explainAwaited(record, host, node, stateChange);
   }
+}
+
+/** A frozen leader checks no heartbeats. */
+function lacksLeader(record: RunRecord): boolean {
+  const [host] = record.leader() ?? [];
+  return host === undefined || record.world.isPaused(host);
 }
 
 /** Explains the machine of a node, unless it has a newer node. Undefined if the subject is no node's ID. */
@@ -122,7 +128,7 @@ function explainUnnoticed(
 ): Draft {
   const grace = currentGrace(record, node);
   const advice = restoreAdvice(record, host);
-  if (record.leader() === undefined) {
+  if (lacksLeader(record)) {
     // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
     const { youCan: _, ...noLeader } = explainLeader(record);
     return {
