@@ -9,7 +9,8 @@ const isOnlyFixes = process.env.ONLY_FIXES !== undefined;
 
 test('few workloads have a false claim, or lack a cause, and no fix does harm', inBothTiers, async () => {
   const seeds = caseSeeds(4, 500);
-  const [wrong, silent] = [new Map<number, string>(), new Map<number, string>()];
+  const silent = new Map<number, string>();
+  const wrong = { incidents: new Map<number, string>(), histories: new Map<number, string>() };
   const checked = new Map<string, number>();
   const grave: string[] = [];
   let withVolume = 0;
@@ -19,12 +20,13 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
     if ('--mount' in incident.flags) withVolume += 1;
     for (const [name, { findings, text }] of results) {
       for (const [kind, count] of findings.checked) checked.set(kind, (checked.get(kind) ?? 0) + count);
-      const list = findings.falseClaims.length > 0 ? wrong : findings.silence ? silent : undefined;
+      const part = ['subjects', 'failed script'].includes(name) ? wrong.histories : wrong.incidents;
+      const list = findings.falseClaims.length > 0 ? part : findings.silence ? silent : undefined;
       if (findings.silence) silent.set(seed, text);
       if (list === undefined) continue;
       list.set(seed, `workload ${seed}, ${name}: ${text}`);
       if (findings.isGrave) grave.push(`workload ${seed}, ${name}: ${text}`);
-      print(`\n${list === wrong ? 'FALSE' : 'SILENT'} ${list.get(seed)}`);
+      print(`\n${list === part ? 'FALSE' : 'SILENT'} ${list.get(seed)}`);
     }
   }
   print(
@@ -33,17 +35,19 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
       .sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10))
       .join(', '),
   );
+  const total = new Set([...wrong.incidents.keys(), ...wrong.histories.keys()]).size;
   print(
-    `${seeds.length} workloads, ${withVolume} with a volume: ${wrong.size} have a false claim, and ${silent.size} lack a cause`,
+    `${seeds.length} workloads, ${withVolume} with a volume: ${total} have a false claim (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
   );
   print(
     `${checked.get('fix') ?? 0} fixes and ${checked.get('advice') ?? 0} pieces of advice were run. Findings of a harmful fix, or of advice that is refused or has no effect: ${grave.length}`,
   );
   expect(checked.size).toBeGreaterThan(isOnlyFixes ? 0 : 10);
   expect(grave.length, grave.join('\n\n')).toBe(0);
-  // A sample of 500 with the share of docs/fidelity.md stays below 4 % nineteen times in twenty.
-  expect(wrong.size, [...wrong.values()].join('\n\n')).toBeLessThanOrEqual(
-    isOnlyFixes ? 0 : cases(0, 0.04 * seeds.length),
-  );
+  // In a sample of 500 with the shares of docs/fidelity.md, each part stays below 4 % nineteen times in twenty.
+  for (const part of Object.values(wrong))
+    expect(part.size, [...part.values()].join('\n\n')).toBeLessThanOrEqual(
+      isOnlyFixes ? 0 : cases(0, 0.04 * seeds.length),
+    );
   expect(silent.size, [...silent.values()].join('\n\n')).toBeLessThanOrEqual(Math.ceil(0.1 * seeds.length));
 });

@@ -201,9 +201,10 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
       const { loss, failure } = cause;
       if (loss === undefined) return [what];
       const image = shortImage(loss.task.spec.container.image);
+      const who = loss.kind === 'registry' ? spec.name : image;
       // A release that fails by itself would exceed any sensible ratio.
       if (!isLostToFault(loss))
-        return [msg('asClause', what, lossClause(loss, image)), ...lossDetails(loss, cause)];
+        return [msg('asClause', what, lossClause(loss, who)), ...lossDetails(loss, cause)];
       return [
         msg('asClause', what, lossClause(loss, msg('newTaskOf', image))),
         ...(failure ? [msg('limitExceeded', failure.failedTasks, failure.slots, limitText(failure))] : []),

@@ -36,13 +36,18 @@ export function needlessFaults(
 ): readonly TimedFault[] {
   const affordable = Math.floor(maxEvents / world.handled) - 1;
   if (affordable < 1 || reported.kind === 'unknown') return [];
-  const causes = causesIn(replayWithout(world, [], time), names);
+  // A lost quorum is not needed if a service has the reported trouble without it.
+  const causesWithout = (omitted: readonly Fault[]) =>
+    causesIn(replayWithout(world, omitted, time), names).filter(
+      (cause) => 'service' in cause || !('service' in reported),
+    );
+  const causes = causesWithout([]);
   if (!causes.map(causeKeyOf).includes(causeKeyOf(reported))) return [];
   const textsOf = (all: readonly Cause[]) => all.map((cause) => causeText(cause));
   const isSameWithout = (faults: readonly TimedFault[]): boolean => {
     const omitted = faults.map(({ fault }) => fault);
     // A later input may need an omitted fault, as a wipe needs a crash.
-    const texts = attempt(WorldError, () => textsOf(causesIn(replayWithout(world, omitted, time), names)));
+    const texts = attempt(WorldError, () => textsOf(causesWithout(omitted)));
     return texts !== undefined && equalData(texts, textsOf(causes));
   };
   const faults = world.journal.flatMap(({ at, input }) =>

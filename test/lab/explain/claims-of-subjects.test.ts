@@ -197,11 +197,10 @@ test('a client without an overlay network cannot resolve a service', async () =>
   expect(why('request')).toContain('docker service update --network-add back web');
 });
 
-test('no node is called ready by the word of a frozen leader', async () => {
-  const why = await explainerAfter('lab pause manager1; sleep 30');
-  expect(firstLine(why('worker1'))).toMatch(/^worker1 .*; there is no leader to /);
-  expect(firstLine(why('manager1'))).toMatch(
-    /^manager1 has been frozen for 30.*; there is no leader to mark/,
+test('no manager is called ready by the word of a frozen leader', async () => {
+  const why = await explainerAfter('lab crash manager3; sleep 30; lab pause manager1; sleep 30', 3, 0);
+  expect(firstLine(why('manager2'))).toBe(
+    'manager2 was last recorded as ready; there is no leader to check it.',
   );
 });
 
@@ -209,4 +208,10 @@ test('a machine that has joined again is not said to be marked down with its old
   const why = await explainerAfter(`ssh worker1 docker swarm leave
     ssh worker1 docker swarm join --token "$(docker swarm join-token -q worker)" manager1:2377; sleep 1`);
   expect(why('worker1')).not.toContain('marks worker1 down');
+});
+
+test('an update that is paused without the registry names the service that cannot pull', async () => {
+  const why = await explainerAfter(`docker service create -q --name web nginx; lab registry down
+    docker service update -d --no-resolve-image --image shop:2 web; sleep 20`);
+  expect(firstLine(why('web'))).toContain('because web cannot pull shop:2 while the registry is down');
 });

@@ -80,6 +80,9 @@ describe('of the faults that a script injects itself', () => {
   test('none is needed for a wrong constraint', async () => {
     const typo = 'docker service create -d --name db --constraint node.labels.x==y redis';
     expect(await faultsOf('lab crash worker2', typo, 'sleep 40; lab expect db.running = 1')).toBeNull();
+    // The leader has not yet stepped down.
+    const withoutQuorum = 'sleep 40; lab crash manager2 manager3; lab expect db.running = 1';
+    expect(await faultsOf(typo, withoutQuorum)).toBeNull();
   });
 
   test('a fault stays if it harms only requests', async () => {

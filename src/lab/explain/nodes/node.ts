@@ -71,7 +71,9 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const outage = currentOutage(record, host);
   if (outage !== undefined && node.status.state !== 'down')
     return explainUnnoticed(record, host, node, outage, stateChange);
-  if (lacksLeader(record)) {
+  const [leader] = record.leader() ?? [];
+  // A frozen leader checks no heartbeats.
+  if (leader === undefined || record.world.isPaused(leader)) {
     const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
     return { ...explainLeader(record), subject: host, line };
   }
@@ -93,12 +95,6 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
     default:
       return explainAwaited(record, host, node, stateChange);
   }
-}
-
-/** A frozen leader checks no heartbeats. */
-function lacksLeader(record: RunRecord): boolean {
-  const [host] = record.leader() ?? [];
-  return host === undefined || record.world.isPaused(host);
 }
 
 /** Explains the machine of a node, unless it has a newer node. Undefined if the subject is no node's ID. */
@@ -128,7 +124,7 @@ function explainUnnoticed(
 ): Draft {
   const grace = currentGrace(record, node);
   const advice = restoreAdvice(record, host);
-  if (lacksLeader(record)) {
+  if (record.leader() === undefined) {
     // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
     const { youCan: _, ...noLeader } = explainLeader(record);
     return {
