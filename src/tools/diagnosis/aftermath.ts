@@ -1,7 +1,7 @@
 // Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { type DataTest, DataWatcher } from '../../lab/explain/future/data-use.ts';
+import { type DataTest, DataWatcher, keyOf } from '../../lab/explain/future/data-use.ts';
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { runAhead } from '../../lab/explain/future/look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from '../../lab/explain/future/standing.ts';
@@ -90,11 +90,16 @@ export function dataOf({ run: { session } }: CheckedRun): Aftermath {
 
 export function aftermathOf(checked: CheckedRun): Aftermath {
   const { session } = checked.run;
-  let services: readonly Standing[] | undefined;
+  let settled: ReturnType<typeof settledCopy> | undefined;
+  const later = () => (settled ??= settledCopy(session));
   const waits = [...session.openChecks].filter(({ kind }) => kind === 'wait');
   return {
-    ...dataOf(checked),
-    services: () => (services ??= settledServices(session)),
+    // A run can end just before a new task starts beside another one.
+    data: dataOf(checked).data.map((use) => {
+      const { writers = 0 } = later().data.find((each) => keyOf(each) === keyOf(use)) ?? {};
+      return { ...use, writers: Math.max(use.writers, writers) };
+    }),
+    services: () => later().services,
     failures: [
       ...checked.failed.map(({ location, line }) => location ?? line),
       // A script may have handled the timeout.
@@ -105,13 +110,16 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
   };
 }
 
-function settledServices(session: Session): readonly Standing[] {
+function settledCopy(session: Session): Pick<Aftermath, 'data'> & { readonly services: readonly Standing[] } {
   const swarm = session.swarm.at(session.swarm.world.fork());
+  const watcher = new DataWatcher(swarm.world, holdsData);
   repairAll(swarm, session.faults.schedule);
   settle(swarm);
-  return (swarm.state()?.list('service') ?? []).flatMap(
-    ({ id }) => standingOf(undefined, swarm.world, id) ?? [],
-  );
+  const services = swarm.state()?.list('service') ?? [];
+  return {
+    data: watcher.uses,
+    services: services.flatMap(({ id }) => standingOf(undefined, swarm.world, id) ?? []),
+  };
 }
 
 function settle(swarm: Swarm): void {

@@ -151,6 +151,16 @@ test('an update finds no room, although a rollback ends it before the end of the
   expect(await verdictOn(lines, edit('web', startFirst))).toBe('remedy');
 });
 
+test('a second writer counts although it starts only after the end of the run', async () => {
+  const lines = [
+    'set -e; lab cluster --managers 1 --workers 2',
+    `${create} db --replicas 2 --replicas-max-per-node 1 --constraint node.role==worker ${rows}`,
+    'lab crash worker2; until docker node ls | grep -q Down; do sleep 1; done; sleep 1',
+    'test -z "$(docker service ps db | grep "no suitable node")"',
+  ];
+  expect(await verdictOn(lines, edit('db', edits.replicasPerNode(2)))).toBe('second writer');
+});
+
 test('a pinned database is no second writer, although its machine returns with the old task', async () => {
   const lines = [
     'lab cluster --managers 1 --workers 2; lab image postgres:17 --stop 8s',
