@@ -46,7 +46,7 @@ export const nodes = {
   ruleSilentManager: () =>
     "A manager's report has no time limit. It waits until the connection to the old leader recovers or ends.",
   avoidSilentManager: () =>
-    'To avoid this, keep tasks off the managers: drain them, or add the constraint node.role==worker.',
+    'To avoid this, keep tasks off the managers. Copy the data of a service before you move it.',
   neverTriedToJoin: (host: string) => `${host} is not in the swarm: nobody has run docker swarm join there.`,
   notJoined: (host: string, hasFailed: boolean) =>
     `${host} is not in the swarm: its last attempt to join ${hasFailed ? 'has failed' : 'has not succeeded yet'}.`,

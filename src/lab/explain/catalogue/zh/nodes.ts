@@ -41,8 +41,7 @@ export const nodes: typeof english = {
     zh`${host} 把一个任务的状态发给当时的领导者 ${leader}，但没有得到回应。`,
   holdsReports: (host) => zh`${host} 已向新的领导者注册，但它的所有报告都排在那一份之后等待。`,
   ruleSilentManager: () => '管理节点的报告没有时间限制，会一直等到通往旧领导者的连接恢复或结束。',
-  avoidSilentManager: () =>
-    '要避免这种情况，请不要在管理节点上运行任务：排空它们，或添加约束 node.role==worker。',
+  avoidSilentManager: () => '要避免这种情况，请不要在管理节点上运行任务。迁移服务之前，请先复制它的数据。',
   neverTriedToJoin: (host) => zh`${host} 不在集群中：没有人在它上面运行过 docker swarm join。`,
   notJoined: (host, hasFailed) =>
     zh`${host} 不在集群中：它最近一次加入${hasFailed ? '失败了' : '还没有成功'}。`,
