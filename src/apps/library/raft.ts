@@ -21,21 +21,18 @@ const changeOrNull: Check = (what, value) => {
   if (value !== null) change(what, value);
 };
 
-function checked<F extends (...args: never[]) => unknown>(
+function checked<Args extends unknown[], Result>(
   name: string,
-  call: F,
+  call: (...args: Args) => Result,
   ...checks: readonly Check[]
-): F {
+): (...args: Args) => Result {
   const named = checks.map((check, index) => ({ check, index, what: `argument ${index + 1} of ${name}` }));
-  return new Proxy(call, {
-    apply(target, self, args) {
-      for (const { check, index, what } of named) check(what, args[index]);
-      return Reflect.apply(target, self, args);
-    },
-  });
+  return (...args) => {
+    for (const { check, index, what } of named) check(what, args[index]);
+    return call(...args);
+  };
 }
 
-export const advance = checked('advance', raft.advance, node, env);
 export const applyConfigurationChange = checked(
   'applyConfigurationChange',
   raft.applyConfigurationChange,
@@ -50,7 +47,6 @@ export const encodedSize = checked('encodedSize', raft.encodedSize, entry, callb
 export const findProgress = checked('findProgress', raft.findProgress, list(progress), number);
 export const firstIndex = checked('firstIndex', raft.firstIndex, log);
 export const forgetLeader = checked('forgetLeader', raft.forgetLeader, node);
-export const hasReady = checked('hasReady', raft.hasReady, node);
 export const isJoint = checked('isJoint', raft.isJoint, configuration);
 export const isLearner = checked('isLearner', raft.isLearner, progress);
 export const isPaused = checked('isPaused', raft.isPaused, progress);
@@ -58,7 +54,6 @@ export const isVoter = checked('isVoter', raft.isVoter, configuration, number);
 export const keepSnapshot = checked('keepSnapshot', raft.keepSnapshot, node, snapshot);
 export const lastIndex = checked('lastIndex', raft.lastIndex, log);
 export const lastTerm = checked('lastTerm', raft.lastTerm, log);
-export const propose = checked('propose', raft.propose, node, env);
 export const proposeConfigurationChange = checked(
   'proposeConfigurationChange',
   raft.proposeConfigurationChange,
@@ -70,10 +65,36 @@ export const readIndex = checked('readIndex', raft.readIndex, node);
 export const reportSnapshot = checked('reportSnapshot', raft.reportSnapshot, node, number);
 export const reportUnreachable = checked('reportUnreachable', raft.reportUnreachable, node, number);
 export const restart = checked('restart', raft.restart, durable, env);
-export const step = checked('step', raft.step, node, env, message);
-export const takeReady = checked('takeReady', raft.takeReady, node, env);
 export const termAt = checked('termAt', raft.termAt, log, number);
 export const tick = checked('tick', raft.tick, node, env);
 export const ticksToElection = checked('ticksToElection', raft.ticksToElection, node);
 export const transferLeadership = checked('transferLeadership', raft.transferLeadership, node, env, number);
 export const votersOnly = checked('votersOnly', raft.votersOnly, ids);
+
+// A loop calls these for each entry. The checks would take longer than Raft itself, so they run only
+// for an argument that lacks its member.
+export const hasReady: typeof raft.hasReady = (state) => {
+  if (!state?.log) node('argument 1 of hasReady', state);
+  return raft.hasReady(state);
+};
+export const takeReady: typeof raft.takeReady = (state, environment) => {
+  if (!state?.log) node('argument 1 of takeReady', state);
+  if (!environment?.random) env('argument 2 of takeReady', environment);
+  return raft.takeReady(state, environment);
+};
+export const advance: typeof raft.advance = (state, environment) => {
+  if (!state?.log) node('argument 1 of advance', state);
+  if (!environment?.random) env('argument 2 of advance', environment);
+  return raft.advance(state, environment);
+};
+export const step: typeof raft.step = (state, environment, received) => {
+  if (!state?.log) node('argument 1 of step', state);
+  if (!environment?.random) env('argument 2 of step', environment);
+  if (!received?.kind) message('argument 3 of step', received);
+  return raft.step(state, environment, received);
+};
+export const propose: typeof raft.propose = (state, environment, data) => {
+  if (!state?.log) node('argument 1 of propose', state);
+  if (!environment?.random) env('argument 2 of propose', environment);
+  return raft.propose(state, environment, data);
+};
