@@ -62,7 +62,7 @@ async function simulate(file: string, property: string, seed: string, schedule: 
 async function expectOutage(file: string, property: string, report: string) {
   const whole = groupOf(/ outage (.*?) odds /, report);
   // The auditor checks the figure with the repairs, which comes first.
-  const row = /^\S+; without (?:the repair, |a repair, it )(.*)/.exec(whole)?.[1] ?? whole;
+  const row = /^\S+; (?:it would have lasted|without a repair, it) (.*)/.exec(whole)?.[1] ?? whole;
   const seed = /repeat .*?--seed (\S+)/.exec(report)?.[1] ?? '1';
   const schedule = parseSchedule('faults', /--faults '(.*?)'/.exec(report)?.[1] ?? 'none');
   const at = duration('the time', `${groupOf(/violated at (\d+:[\d.]+)/, report).replace(':', 'm')}s`);
