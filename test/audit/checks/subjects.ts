@@ -60,12 +60,6 @@ export function isInState(truth: Truth, host: unknown, state: unknown): boolean 
 }
 
 const hasNoLeader: Check = (_, { now, hosts, accepts }) => now.leader === undefined || !hosts.some(accepts);
-/** The leader of another swarm does not know the machine. */
-const hasNoLeaderOver: Check = (args, truth) =>
-  hasNoLeader(args, truth) ||
-  truth.hosts
-    .filter(truth.accepts)
-    .every((host) => truth.docker(host, `node inspect ${args[0]}`) === undefined);
 const willElect: Check = (_, { future }) => future().some(({ hasQuorum }) => hasQuorum);
 const isDown: Check = ([host], truth) => isListed(truth, host, 'down');
 const isOutside: Check = ([host], { docker }) =>
@@ -107,7 +101,7 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   quorumLost: hasNoLeader,
   electionFails: hasNoLeader,
   notReconnected: hasNoLeader,
-  nodeStateWithoutLeader: hasNoLeaderOver,
+  nodeStateWithoutLeader: hasNoLeader,
   serviceWithoutLeader: hasNoLeader,
   pendingWithoutLeader: hasNoLeader,
   hasNoLeader: (args, truth) => hasNoLeader(args, truth) && (!args[0] || truth.lab.managers().length === 0),
@@ -144,7 +138,7 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   nodeAwaited: ([, host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   outageUnnoticed: ([host, outage, state], truth) =>
     isInState(truth, host, outage) && isListed(truth, host, wordsIn(state)[0]),
-  outageWithoutLeader: (args, truth) => isInState(truth, args[0], args[1]) && hasNoLeaderOver(args, truth),
+  outageWithoutLeader: (args, truth) => isInState(truth, args[0], args[1]) && hasNoLeader(args, truth),
   nodeInactive: ([host, isDrained, , tasks], truth) =>
     isListed(truth, host, isDrained ? 'drain' : 'pause') &&
     containersOf(truth.now, host).length <= Number(tasks),

@@ -71,9 +71,7 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const outage = currentOutage(record, host);
   if (outage !== undefined && node.status.state !== 'down')
     return explainUnnoticed(record, host, node, outage, stateChange);
-  const [leader] = record.leader() ?? [];
-  // A frozen leader checks no heartbeats.
-  if (leader === undefined || record.world.isPaused(leader)) {
+  if (record.leader() === undefined) {
     const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
     return { ...explainLeader(record), subject: host, line };
   }
@@ -292,9 +290,11 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const limit = graceNormal * (grace?.period ?? 0);
   return {
     subject: host,
-    line: grace
-      ? msg('nodeReady', host, duration(silent), duration(limit))
-      : msg('nodeMarked', host, msg('state', 'ready')),
+    // A frozen leader lets the limit pass.
+    line:
+      grace && silent <= limit
+        ? msg('nodeReady', host, duration(silent), duration(limit))
+        : msg('nodeMarked', host, msg('state', 'ready')),
     chain: chainOf([
       ...returnLinks(record, stateChange),
       ...(grace ? graceLinks(grace, grace.begun.at) : []),
