@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { citedRules, rulesIn } from '../../../../bundling/rule-texts.ts';
 import { marksOf } from '../../../../src/apps/web/page/diagram/service-colours.ts';
+import { nextImage } from '../../../../src/apps/web/page/panels/next-image.ts';
 import { breakRows, wrapProse } from '../../../../src/apps/web/page/terminal/layout.ts';
 import {
   applyKey,
@@ -132,4 +133,13 @@ test('the page has the rules that explanations cite, and few others', () => {
   const cited = Object.keys(citedRules());
   for (const reference of ['R-R156', 'R-O88', 'R-N12']) expect(cited).toContain(reference);
   expect(cited.length).toBeLessThan(200);
+});
+
+test.each([
+  ['nginx:1.28', 'nginx:1.29'],
+  ['nginx', 'nginx:2'],
+  ['registry:5000/app', 'registry:5000/app:2'],
+  ['registry:5000/app2:v3-alpine', 'registry:5000/app2:v4-alpine'],
+])('the suggested update of %s is to %s', (image, next) => {
+  expect(nextImage(image)).toBe(next);
 });

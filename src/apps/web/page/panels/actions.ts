@@ -15,6 +15,7 @@ import { machines, updates } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { addChoice, labelAction, partitionActions } from './build-actions.ts';
 import type { Choice } from './menu.tsx';
+import { nextImage } from './next-image.ts';
 
 export interface Action {
   readonly what: string;
@@ -212,12 +213,4 @@ export function loadActions(service: ServiceViewModel): readonly Action[] {
   if (port === undefined || machine === undefined) return [];
   const line = `lab load ${machine.name}:${port} --rate 5 --for 1m`;
   return [{ what: texts.value.actions.load(name), line }];
-}
-
-/** An image with the tag after this one: `nginx:1.28` is followed by `nginx:1.29`. */
-export function nextImage(image: string): string {
-  const tag = /^(.*:)(.*?)(\d+)(\D*)$/.exec(image.replace(/@.*/, ''));
-  if (tag === null || tag[1]?.includes('/') === undefined) return `${image.replace(/[@:][^/]*$/, '')}:2`;
-  const [, name = '', before = '', number = '0', after = ''] = tag;
-  return `${name}${before}${Number(number) + 1}${after}`;
 }

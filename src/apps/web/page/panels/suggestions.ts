@@ -18,10 +18,10 @@ import {
   inSwarm,
   joinActions,
   loadActions,
-  nextImage,
   recoveryAction,
   swarmOfService,
 } from './actions.ts';
+import { nextImage } from './next-image.ts';
 
 const maxSuggestions = 5;
 
