@@ -120,11 +120,15 @@ export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
 }
 
 /** Replays `run` up to a virtual time, without some of its faults. */
-export function replayWithout(run: ReplayableRun, omitted: readonly Fault[], time: number): SwarmWorld {
+export function replayWithout(
+  run: ReplayableRun,
+  omitted: readonly { readonly fault: Fault }[],
+  time: number,
+): SwarmWorld {
   const world = startingPointOf(run)();
   const inputs = run.journal.slice(world.journal.length).filter(({ at }) => at <= time);
   const isOmitted = (input: Input<SwarmTypes>) =>
-    input.kind === 'fault' && omitted.some((fault) => fault === input.fault);
+    input.kind === 'fault' && omitted.some(({ fault }) => fault === input.fault);
   world.schedule(inputs.filter(({ input }) => !isOmitted(input)));
   world.runUntil(time);
   return world;

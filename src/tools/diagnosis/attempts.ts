@@ -15,7 +15,7 @@ import type { Candidate } from './candidate.ts';
 import { type CheckedFailure, causeOfFailure } from './diagnose.ts';
 import { checkOf } from './early-check.ts';
 import { lastingRaces, racesBehind } from './races.ts';
-import { type Change, type Replay, replayOf, type UserTest } from './user-test.ts';
+import { type Change, type OnRun, type Replay, replayOf, type UserTest } from './user-test.ts';
 
 /** The most simulated events that all runs may use together while looking for one fix. */
 const eventBudget = 1_500_000;
@@ -135,9 +135,10 @@ export class AttemptRunner {
     const earlier = changes.some(({ labels }) => labels === 'moved') ? [] : replays;
     let hasEvidence = false;
     try {
-      for (const replay of earlier) await this.#requirePass(replay, change, replay === replays[0]);
+      const made: CheckedRun[] = [];
+      for (const replay of earlier) made.push(await this.#requirePass(replay, change, replay === replays[0]));
       hasEvidence = earlier.length > 0;
-      const hasPassed = await this.#test.repeat(change, async (outcome, replay) => {
+      const onRun: OnRun = async (outcome, replay) => {
         const failed = failedIn(outcome).filter((property) => !remaining.has(property));
         if (failed.includes(this.#property)) {
           const result = await this.#failureIn(await replay(change), replay);
@@ -154,7 +155,8 @@ export class AttemptRunner {
           remaining.add(property);
         }
         [runs, hasEvidence] = [runs + 1, earlier.length > 0];
-      });
+      };
+      const hasPassed = await this.#test.repeat(change, onRun, made);
       return remedy(hasPassed && remaining.size + remainingRaces.size === 0 ? 'passed' : 'failed');
     } catch (error) {
       if (error instanceof AttemptEnd) return error.result;
@@ -169,16 +171,17 @@ export class AttemptRunner {
    * @param isReported whether it is the run that the report describes
    * @throws AttemptEnd if the property fails in the replay, or the changes do harm there
    */
-  async #requirePass(replay: Replay, change: Change, isReported: boolean): Promise<void> {
+  async #requirePass(replay: Replay, change: Change, isReported: boolean): Promise<CheckedRun> {
     const checked = await replay(change);
     const violated = violatedIn(checked);
     if (violated.includes(this.#property)) throw new AttemptEnd(await this.#failureIn(checked, replay));
     const aftermath = aftermathOf(checked);
-    if (violated.length === 0 && !mayBeHarmful(aftermath)) return;
+    if (violated.length === 0 && !mayBeHarmful(aftermath)) return checked;
     // The original run ended at its first violation, so it has no verdict for the other properties.
     const before = this.#baselines.get(replay) ?? (await this.#baselineOf(replay));
     requireNoHarm(harmOf(before.aftermath, aftermath, isReported ? this.#service : undefined));
     if (violated.some((property) => !before.violated.includes(property))) throw new AttemptEnd();
+    return checked;
   }
 
   async #baselineOf(replay: Replay) {

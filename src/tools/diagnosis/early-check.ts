@@ -6,9 +6,11 @@ import { formatTime, timeText } from '../../lab/base/time.ts';
 import { unmetConditions, waitForCondition } from '../../lab/operations/conditions.ts';
 import type { Caller } from '../../lab/operations/wait.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { second } from '../../simulation/model/duration.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
 import type { Candidate } from './candidate.ts';
 import type { CheckedFailure } from './diagnose.ts';
+
+const longestWait = 5 * minute;
 
 export const unattended: Caller = { interrupted: () => false };
 
@@ -35,6 +37,11 @@ export function beforeCheckAt(
   );
 }
 
+/** Whether the run has left the swarm alone for longer than a wait would. Other changes are then likelier to help. */
+export function hasWaited({ checked, failure }: CheckedFailure): boolean {
+  return failure.at - (checked.run.session.swarm.world.journal.at(-1)?.at ?? 0) > longestWait;
+}
+
 /** @param isReported whether it is the failure that the report names */
 export function waitBefore(found: CheckedFailure, isReported: boolean): Candidate | false {
   const place = checkOf(found);
@@ -50,7 +57,7 @@ export function waitBefore(found: CheckedFailure, isReported: boolean): Candidat
         // No wait has a negated condition.
         if (isNegated) return;
         const [condition, from] = [words.join(' '), session.swarm.world.now];
-        yield* waitForCondition(session, words, { timeout: '5m', caller: unattended });
+        yield* waitForCondition(session, words, { timeout: timeText(longestWait), caller: unattended });
         const { now } = session.swarm.world;
         const line = isScript ? `lab wait ${quoted(condition)}` : `lab.until('${condition}')`;
         const delay = timeText(Math.max(1, Math.round((now - from) / second)) * second);

@@ -17,7 +17,7 @@ import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
 import { changesAgainst, changesFor, changesForVacancies } from './candidates.ts';
 import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
-import { checkOf, waitBefore } from './early-check.ts';
+import { checkOf, hasWaited, waitBefore } from './early-check.ts';
 import { explained } from './explained.ts';
 import { fixText } from './fix-text.ts';
 import { MachineCandidates } from './machine-candidates.ts';
@@ -67,10 +67,9 @@ export async function findFix(
     // A shorter phase that seems not to be enough by itself is likelier to complete another change.
     const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
     const mayTune = lastingRaces(failed.races).length === 0 && !isOwnEarlyCheck(failed);
-    for (const next of [
-      ...againstRaces,
-      ...(mayTune ? [waitBefore(failed, failed.failure.location === firstFailure.location), ...others] : []),
-    ])
+    const wait = waitBefore(failed, failed.failure.location === firstFailure.location);
+    const tunings = hasWaited(failed) ? [...others, wait] : [wait, ...others];
+    for (const next of [...againstRaces, ...(mayTune ? tunings : [])])
       enqueue(changes, next, [...replays, replay]);
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);

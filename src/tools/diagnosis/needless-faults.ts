@@ -10,6 +10,7 @@ import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isFault } from '../../simulation/faults/records.ts';
+import { minute } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
@@ -36,35 +37,40 @@ export function needlessFaults(
 ): readonly TimedFault[] {
   const affordable = Math.floor(maxEvents / world.handled) - 1;
   if (affordable < 1 || reported.kind === 'unknown') return [];
-  // A lost quorum is not needed if a service has the reported trouble without it.
-  const causesWithout = (omitted: readonly Fault[]) =>
-    causesIn(replayWithout(world, omitted, time), names).filter(
-      (cause) => 'service' in cause || !('service' in reported),
-    );
-  const causes = causesWithout([]);
-  if (!causes.map(causeKeyOf).includes(causeKeyOf(reported))) return [];
-  const textsOf = (all: readonly Cause[]) => all.map((cause) => causeText(cause));
-  const isSameWithout = (faults: readonly TimedFault[]): boolean => {
-    const omitted = faults.map(({ fault }) => fault);
-    // A later input may need an omitted fault, as a wipe needs a crash.
-    const texts = attempt(WorldError, () => textsOf(causesWithout(omitted)));
-    return texts !== undefined && equalData(texts, textsOf(causes));
+  const inputs = world.journal.filter(({ at }) => at <= time);
+  // A replay goes on to the failure only if it has the trouble soon after its last input, as the rest may take hours.
+  const soon = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);
+  const troubledReplay = (omitted: readonly TimedFault[]): SwarmWorld | undefined => {
+    const replayed = replayWithout(world, omitted, soon);
+    return troubleAt(replayed, soon, reported, names) && replayed;
   };
-  const faults = world.journal.flatMap(({ at, input }) =>
-    at <= time && input.kind === 'fault' && isFault(input.fault) ? { at, fault: input.fault } : [],
+  const whole = troubledReplay([]);
+  if (whole === undefined) return [];
+  const faults = inputs.flatMap(({ at, input }) =>
+    input.kind === 'fault' && isFault(input.fault) ? { at, fault: input.fault } : [],
   );
   const needless: TimedFault[] = [];
-  for (const fault of faults.slice(-affordable).toReversed())
-    if (isSameWithout([...needless, fault])) needless.push(fault);
+  for (const fault of faults.slice(-affordable).toReversed()) {
+    // A later input may need an omitted fault, as a wipe needs a crash.
+    const without = attempt(WorldError, () => troubledReplay([...needless, fault]));
+    const trouble = without && troubleAt(without, time, reported, names);
+    if (trouble !== undefined && equalData(trouble, troubleAt(whole, time, reported, names)))
+      needless.push(fault);
+  }
   return needless;
 }
 
-function causesIn(world: SwarmWorld, names: readonly string[]): readonly Cause[] {
+/** Runs a world on, and describes its causes. Undefined if the reported one is not among them. */
+function troubleAt(world: SwarmWorld, time: number, reported: Cause, names: readonly string[]) {
+  world.runUntil(time);
   const swarm = SwarmView.of(world);
   const state = swarm.state();
   const ofServices = names.flatMap((name) => {
     const service = state?.findByName('service', name);
     return state && service ? serviceCause({ swarm, state, service }) : [];
   });
-  return [quorumCause(swarm) ?? [], ofServices].flat();
+  // A lost quorum is not needed if a service has the reported trouble without it.
+  const causes = 'service' in reported ? ofServices : [quorumCause(swarm) ?? [], ofServices].flat();
+  const hasReported = causes.map(causeKeyOf).includes(causeKeyOf(reported));
+  return hasReported ? causes.map((cause) => causeText(cause)) : undefined;
 }

@@ -17,7 +17,7 @@ export type Change = (subject: TestDefinition) => TestDefinition;
 export type Replay = (change: Change) => Promise<CheckedRun>;
 
 /** Receives each run of a test. It throws to end the test early. */
-type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
+export type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
 
 export interface UserTest {
   /** Completes "Tested in", such as `the same campaign`. */
@@ -30,9 +30,10 @@ export interface UserTest {
   readonly mayContinue?: (share: number) => Promise<boolean> | boolean;
   /**
    * Makes the runs of the test with a change.
+   * @param made the runs that have just been replayed with this change, and need not be made again
    * @returns whether the test passes. It can fail without a failed run, such as for lack of evidence
    */
-  repeat(change: Change, onRun: OnRun): Promise<boolean>;
+  repeat(change: Change, onRun: OnRun, made?: readonly CheckedRun[]): Promise<boolean>;
 }
 
 export function replayOf(subject: TestDefinition, seed: string, schedule: FaultSchedule | string): Replay {
@@ -83,12 +84,14 @@ export function givenRuns(
 ): UserTest {
   return {
     name: seeds.length === 1 ? 'this run only' : `the same ${seeds.length} seeds`,
-    repeat: async (change, onRun) => {
+    repeat: async (change, onRun, made = []) => {
       const outcomes: RunOutcome[] = [];
       for (const seed of seeds) {
         const replay: Replay = (each) =>
           checkDefinition(each(subject), { seed, faults: schedule && fromSchedule(schedule) });
-        const outcome = outcomeOf(seed, await replay(change));
+        // A replay lets a scheduled fault miss, which the test does not.
+        const same = schedule ? undefined : made.find(({ run }) => run.session.beginning.seed === seed);
+        const outcome = outcomeOf(seed, same ?? (await replay(change)));
         outcomes.push(outcome);
         await onRun(outcome, replay);
       }

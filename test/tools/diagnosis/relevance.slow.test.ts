@@ -71,6 +71,11 @@ describe('of the faults that a script injects itself', () => {
     expect(await faultsOf("lab property 'web.running = 1 within 20s'", faults)).toEqual(['worker1']);
   });
 
+  test('that also holds for a check long after the last fault', async () => {
+    const faults = 'lab crash worker2; sleep 5; lab crash worker1; sleep 900';
+    expect(await faultsOf(faults, 'lab expect web.running = 1')).toEqual(['worker1']);
+  });
+
   test('a refused command needs the managers, and a missing task its worker too', async () => {
     const faults = 'lab crash worker1 worker2 manager2 manager3; sleep 60';
     expect(await faultsOf(faults, 'docker node ls')).toEqual(['manager2', 'manager3']);

@@ -50,6 +50,32 @@ test('in a scenario the wait is a method, and an assertion of its own gets no mo
   expect(await failure((lab) => lab.expectEqual('web', lab.alive('web').length, 3))).not.toContain(' fix ');
 });
 
+test('a check after a long pause still gets the wait, if nothing else helps', async () => {
+  const report = await reportOf([
+    'lab cluster --managers 1 --workers 0',
+    'lab image slow:1 --pull 7m',
+    'docker service create -d --name web slow:1; sleep 360',
+    "lab expect 'web.running = 1'",
+  ]);
+  expect(report).toContain('fix Wait before the check');
+});
+
+test('a fix that is tested in one run repeats that run once', async () => {
+  const sizes: number[] = [];
+  const report = await assertScenario({
+    title: 'Lost quorum',
+    cluster: { managers: 3, workers: 0 },
+    script(lab) {
+      lab.crash('manager2', 'manager3');
+      lab.wait('10m');
+      sizes.push(lab.status().machines.length);
+      lab.expect('has quorum');
+    },
+  }).catch((error) => unwrapped(error.message));
+  expect(report).toContain('fix Use 5 managers.');
+  expect(sizes.filter((size) => size === 5)).toHaveLength(1);
+});
+
 const lostQuorum = [
   'lab cluster --managers 3 --workers 3',
   `${create} web --replicas 3 --constraint node.role==worker nginx`,
