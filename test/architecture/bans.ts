@@ -75,9 +75,8 @@ export const mayAwait: readonly string[] = [
   'src/tools/run/plan-workload.ts',
   'src/tools/run/plan.ts',
 
-  'src/tools/run/session-run.ts',
   'src/tools/run/test.ts',
-  'src/tools/run/watched.ts',
+  'src/tools/run/scenario-file.ts',
   'src/tools/run/workload.ts',
   'src/tools/sweep/sweep.ts',
   'src/lab/session/plan/link.ts',

@@ -4,8 +4,7 @@ import { loadScenarios } from '../io/load-scenario.ts';
 import { placeOfFile } from '../io/source-location.ts';
 import { stopWatching, watchScenarioFile } from '../io/watchdog.ts';
 import { scenarioWorkload } from './scenario-workload.ts';
-import { watched } from './watched.ts';
-import type { Workload } from './workload.ts';
+import type { Workload, WorkloadFailure } from './workload.ts';
 
 export interface LoadedScenario {
   readonly title: string;
@@ -27,7 +26,20 @@ export function scenariosIn(file: string, watchdog: boolean): readonly LoadedSce
     zh: typeof scenario.zh === 'string' ? scenario.zh : undefined,
     workload: () => {
       const workload = scenarioWorkload(scenario, placeOfFile(file));
-      return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;
+      return watchdog ? watched(workload, file) : workload;
     },
   }));
+}
+
+/** The watchdog is on only while the workload runs, and not between the runs of a sweep. */
+function watched(workload: Workload, file: string): Workload {
+  return {
+    ...workload,
+    start: (session, io) => {
+      watchScenarioFile(file)(session.swarm.world);
+      const execution = workload.start(session, io);
+      const run = async (): Promise<WorkloadFailure | undefined> => await execution.run();
+      return { location: () => execution.location(), run: () => run().finally(stopWatching) };
+    },
+  };
 }

@@ -4,19 +4,9 @@ import type { Outcome } from '../../lab/api/scenario.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { type Check, checkText, handledFailures } from '../../lab/session/checks.ts';
-import type { Plan } from '../../lab/session/plan/plan.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
-import { withRefusal } from './refused-plan.ts';
-import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
-
-export interface ScriptOptions extends TestOptions {
-  readonly seed: string;
-  readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
-  /** Called after the run with a plan that replays it. */
-  readonly onPlan?: (plan: Plan) => void;
-}
+import type { TestRun } from './test.ts';
 
 /** `seed` is that of the last world: `lab cluster --seed`, `lab seed` and `lab load-world` override the option. */
 export interface ScriptOutcome extends Outcome {
@@ -24,20 +14,6 @@ export interface ScriptOutcome extends Outcome {
   readonly exitCode: number;
   /** How many assertions of a passing run were false, with the failure handled. Absent if none. */
   readonly handledFailures?: number;
-}
-
-/** Runs a test, and prints why it failed after the workload's own output. */
-export async function runAndPrint(test: Test, options: ScriptOptions): Promise<ScriptOutcome> {
-  let isAtLineStart = true;
-  const tracked = (print: (text: string) => void) => (text: string) => {
-    if (text !== '') isAtLineStart = text.endsWith('\n');
-    print(text);
-  };
-  const [out, err] = [tracked(options.out), tracked(options.err)];
-  const run = await runTest(test, { ...options, out, err });
-  for (const line of problemLines(run)) err(`${isAtLineStart ? '' : '\n'}${line}\n`);
-  options.onPlan?.(withRefusal(run.plan() ?? run.session.plan, run));
-  return scriptOutcome(run);
 }
 
 /**

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
-import { runAndPrint } from '../../../src/tools/run/session-run.ts';
+import { runAndPrint } from '../../support/run-script.ts';
 import { withRealResult } from './disputed.ts';
 import { parseSpecFile, type SpecTest } from './spec-file.ts';
 

@@ -4,8 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Session } from '../../../src/lab/session/session.ts';
-import type { ScriptOptions } from '../../../src/tools/run/session-run.ts';
-import { runScript } from '../../support/run-script.ts';
+import { runScript, type ScriptOptions } from '../../support/run-script.ts';
 
 /**
  * @param files files next to the script, by path

@@ -18,10 +18,9 @@ import { faultKinds } from '../../../src/simulation/faults/kinds.ts';
 import { counterexampleOf } from '../../../src/tools/campaign/counterexample.ts';
 import { smallerSchedules } from '../../../src/tools/campaign/shrink-schedule.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
-import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { runScript } from '../../support/run-script.ts';
+import { runAndPrint, runScript } from '../../support/run-script.ts';
 import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
-import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { parseStandIn } from '../../../src/tools/run/stand-ins.ts';
+import { runAndPrint } from '../../support/run-script.ts';
 
 async function run(text: string, ...standIn: string[]) {
   let printed = '';

@@ -12,9 +12,9 @@ import { readPlan } from '../../../../src/lab/session/plan/read.ts';
 import type { ClusterRequest } from '../../../../src/lab/setup/cluster.ts';
 import { bytesOfText } from '../../../../src/simulation/model/encoding/bytes.ts';
 import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
-import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
+import type { ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
 import { writePlan } from '../../../../src/tools/run/write-plan.ts';
-import { runPlan, runScript } from '../../../support/run-script.ts';
+import { runPlan, runScript, type ScriptOptions } from '../../../support/run-script.ts';
 import { caseCount, inBothTiers } from '../../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
