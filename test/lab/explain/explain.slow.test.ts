@@ -247,7 +247,7 @@ test('E5: an update completes although all its tasks crash, because they crash a
     'app',
   );
   expect(explanation.line).toBe(
-    'app runs 0 of 5 tasks: the 5 crashes came after the monitor period of its update.',
+    'app runs 0 of 5 tasks: the 5 crashes were reported after the monitor period of its update.',
   );
   expect(explanation.chain[0]?.sentence).toBe(
     'The operator types "docker service update --detach --image app:2 app" on manager1.',

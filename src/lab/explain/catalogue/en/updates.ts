@@ -29,7 +29,7 @@ export const updates = {
   completedDespite: (failed: number, tasks: number, limit: string) =>
     `its update tolerated ${failed} of ${tasks} failing (${limit})`,
   crashesAfterMonitor: (crashes: number) =>
-    `the ${crashes === 1 ? 'crash' : `${crashes} crashes`} came after the monitor period of its update`,
+    `the ${crashes === 1 ? 'crash was' : `${crashes} crashes were`} reported after the monitor period of its update`,
   lastUpdateCompleted: (tasks: string, settings: string) =>
     `its last update replaced ${tasks}${settings && `, because ${settings === 'force' ? 'it was forced' : `${settings} changed`}`}`,
   failuresInMonitor: (monitor: string, failed: number, slots: number) =>

@@ -23,7 +23,7 @@ export const updates: typeof english = {
     zh`${tasks}中有 ${failed} 个失败，${isExceeded ? '超过' : '未超过'}上限（${limit}）`,
   failuresIgnored: () => '失败动作是 continue，所以更新不计入崩溃',
   completedDespite: (failed, tasks, limit) => zh`更新容忍了 ${tasks} 个任务中的 ${failed} 个失败（${limit}）`,
-  crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃发生在更新的观察期之后`,
+  crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃在更新的观察期之后才被上报`,
   lastUpdateCompleted: (tasks, settings) =>
     settings === '' ? zh`上次更新替换了 ${tasks}` : zh`上次更新替换了 ${tasks}，因为 ${settings} 有更改`,
   failuresInMonitor: (monitor, failed, slots) =>
