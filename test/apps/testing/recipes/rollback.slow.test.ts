@@ -8,7 +8,7 @@ test('a failed update rolls back, unless the leader changes', () => {
   const property = fc.property(fc.nat(), victims, fc.nat(15), (seed, victim, delay) => {
     const lab = createLab({ managers: 3, workers: 2, seed });
     lab.image('web:2', { exits: { after: '2s', code: 1 } });
-    const update = { failureAction: 'rollback' } as const;
+    const update = { failureAction: 'rollback', monitor: '30s' } as const;
     lab.service.create('web', { image: 'web:1', update, constraints: ['node.role==worker'] });
     lab.untilConverged();
     const newLeaders: string[] = [];
