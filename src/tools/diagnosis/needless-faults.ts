@@ -38,22 +38,21 @@ export function needlessFaults(
   const affordable = Math.floor(maxEvents / world.handled) - 1;
   if (affordable < 1 || reported.kind === 'unknown') return [];
   const inputs = world.journal.filter(({ at }) => at <= time);
-  // A replay goes on to the failure only if it has the trouble soon after its last input, as the rest may take hours.
-  const soon = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);
-  const troubledReplay = (omitted: readonly TimedFault[]): SwarmWorld | undefined => {
-    const replayed = replayWithout(world, omitted, soon);
-    return troubleAt(replayed, soon, reported, names) && replayed;
-  };
-  const whole = troubledReplay([]);
-  if (whole === undefined) return [];
+  const early = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);
+  const whole = replayWithout(world, [], early);
+  // The rest of a run may take hours. If the trouble is there early, a replay that lacks it then goes no further.
+  const firstLook = troubleAt(whole, early, reported, names) === undefined ? time : early;
+  if (troubleAt(whole, firstLook, reported, names) === undefined) return [];
   const faults = inputs.flatMap(({ at, input }) =>
     input.kind === 'fault' && isFault(input.fault) ? { at, fault: input.fault } : [],
   );
   const needless: TimedFault[] = [];
   for (const fault of faults.slice(-affordable).toReversed()) {
     // A later input may need an omitted fault, as a wipe needs a crash.
-    const without = attempt(WorldError, () => troubledReplay([...needless, fault]));
-    const trouble = without && troubleAt(without, time, reported, names);
+    const trouble = attempt(WorldError, () => {
+      const without = replayWithout(world, [...needless, fault], firstLook);
+      return troubleAt(without, firstLook, reported, names) && troubleAt(without, time, reported, names);
+    });
     if (trouble !== undefined && equalData(trouble, troubleAt(whole, time, reported, names)))
       needless.push(fault);
   }

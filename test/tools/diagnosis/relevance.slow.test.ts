@@ -76,6 +76,14 @@ describe('of the faults that a script injects itself', () => {
     expect(await faultsOf(faults, 'lab expect web.running = 1')).toEqual(['worker1']);
   });
 
+  test('none is needed for a program that exits long after the last fault', async () => {
+    const late = [
+      'lab image app:1 --exit 1 --after 10m',
+      `${create} app --restart-condition none --constraint node.hostname==worker1 app:1`,
+    ];
+    expect(await faultsOf(...late, 'lab crash worker2; sleep 900; lab expect app.running = 1')).toBeNull();
+  });
+
   test('a refused command needs the managers, and a missing task its worker too', async () => {
     const faults = 'lab crash worker1 worker2 manager2 manager3; sleep 60';
     expect(await faultsOf(faults, 'docker node ls')).toEqual(['manager2', 'manager3']);
