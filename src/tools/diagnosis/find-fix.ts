@@ -104,7 +104,10 @@ export async function findFix(
   const told =
     name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
   const noFix = dataObstacle(harms);
-  return told?.advice === undefined && noFix !== undefined ? { noFix } : (told ?? {});
+  if (told?.advice === undefined && noFix !== undefined) return { noFix };
+  // `told` has a note only for a long run, of which a few attempts use up the budget.
+  if (told?.note === undefined || runner.hasBudget) return told ?? {};
+  return { note: `The search for a fix did not finish: try a shorter run. ${told.note}` };
 }
 
 /**

@@ -89,8 +89,10 @@ export function givenRuns(
       for (const seed of seeds) {
         const replay: Replay = (each) =>
           checkDefinition(each(subject), { seed, faults: schedule && fromSchedule(schedule) });
-        // A replay lets a scheduled fault miss, which the test does not.
-        const same = schedule ? undefined : made.find(({ run }) => run.session.beginning.seed === seed);
+        // A replay lets a scheduled fault miss, so it stands for a run of the test only if neither has a schedule.
+        const same = made.find(
+          ({ run: { session } }) => !schedule && !session.faults.hasSource && session.beginning.seed === seed,
+        );
         const outcome = outcomeOf(seed, same ?? (await replay(change)));
         outcomes.push(outcome);
         await onRun(outcome, replay);

@@ -76,6 +76,16 @@ test('a fix that is tested in one run repeats that run once', async () => {
   expect(sizes.filter((size) => size === 5)).toHaveLength(1);
 });
 
+test('a run of many hours says that its search for a fix did not finish', async () => {
+  const report = await reportOf([
+    'docker node update --label-add db=1 worker1',
+    `${create} db --constraint node.labels.db==1 redis`,
+    'lab crash worker3 worker1; sleep 36000',
+    "lab expect 'db.running = 1'",
+  ]);
+  expect(report).toContain('The search for a fix did not finish');
+});
+
 const lostQuorum = [
   'lab cluster --managers 3 --workers 3',
   `${create} web --replicas 3 --constraint node.role==worker nginx`,
