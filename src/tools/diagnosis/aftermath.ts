@@ -1,21 +1,19 @@
 // Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
 
-import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type DataTest, DataWatcher, keyOf } from '../../lab/explain/future/data-use.ts';
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { runAhead } from '../../lab/explain/future/look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from '../../lab/explain/future/standing.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { isUpdating, Quiescence } from '../../lab/observe/quiescence.ts';
-import { copySession } from '../../lab/operations/clone.ts';
 import { expectCondition } from '../../lab/operations/conditions.ts';
-import { Session } from '../../lab/session/session.ts';
+import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { profileOf } from '../project/services/images.ts';
 import { storageOf } from '../project/services/storage.ts';
 import type { CheckedRun } from '../run/check-test.ts';
-import { beforeCheckAt, unattended } from './early-check.ts';
+import { beforeCheckAt, trialIn, unattended } from './early-check.ts';
 import { repairAll } from './follower.ts';
 
 interface Observation {
@@ -50,18 +48,10 @@ export function observe(session: Session, check: string | undefined): void {
   });
   if (check === undefined) return;
   beforeCheckAt(check, session, 'last', (words, isNegated) => {
-    const copy = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }, { hasStory: false });
-    copySession(session, copy);
-    observation.holdsLater = () => {
+    observation.holdsLater = trialIn(session, (copy) => {
       settle(copy.swarm);
-      try {
-        copy.fibers.drive(expectCondition(copy, words, { isNegated }, unattended));
-        return true;
-      } catch (error) {
-        if (error instanceof ScenarioFailure) return false;
-        throw error;
-      }
-    };
+      return expectCondition(copy, words, { isNegated }, unattended);
+    });
     return undefined;
   });
 }

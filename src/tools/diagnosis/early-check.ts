@@ -1,18 +1,23 @@
 // The fix for a check that only came too early: a wait for its condition.
 
-import { AssertionFailure } from '../../lab/base/failure.ts';
+import { AssertionFailure, ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime, timeText } from '../../lab/base/time.ts';
+import { copySession } from '../../lab/operations/clone.ts';
 import { unmetConditions, waitForCondition } from '../../lab/operations/conditions.ts';
 import type { Caller } from '../../lab/operations/wait.ts';
-import type { Session } from '../../lab/session/session.ts';
+import { Session } from '../../lab/session/session.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import type { Candidate } from './candidate.ts';
 import type { CheckedFailure } from './diagnose.ts';
 
 const longestWait = 5 * minute;
 
 export const unattended: Caller = { interrupted: () => false };
+
+const waitLimit = { timeout: timeText(longestWait), caller: unattended };
 
 /** The place of a failure that is a `lab expect` with a built-in condition. */
 export function checkOf({
@@ -37,15 +42,26 @@ export function beforeCheckAt(
   );
 }
 
-/** Whether the run has left the swarm alone for longer than a wait would. Other changes are then likelier to help. */
-export function hasWaited({ checked, failure }: CheckedFailure): boolean {
-  return failure.at - (checked.run.session.swarm.world.journal.at(-1)?.at ?? 0) > longestWait;
+/** Copies a session now. The result tells later whether a check or a wait succeeds in that copy. */
+export function trialIn(session: Session, check: (copy: Session) => Fiber<unknown>): () => boolean {
+  const copy = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }, { hasStory: false });
+  copySession(session, copy);
+  return () => attempt(ScenarioFailure, () => [copy.fibers.drive(check(copy))]) !== undefined;
+}
+
+/** Waits in a copy of a run that has ended long after its last input, because an attempt would repeat the whole run. */
+function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
+  const { unmetExpectation: unmet, swarm, faults } = run.session;
+  const isQuiet = failure.at - (swarm.world.journal.at(-1)?.at ?? 0) > longestWait;
+  // A copy has neither background jobs nor the repairs of injected faults.
+  if (unmet === undefined || !isQuiet || run.hasUnfinishedJobs || faults.hasSource) return false;
+  return unmet.isNegated || !trialIn(run.session, (copy) => waitForCondition(copy, unmet.words, waitLimit))();
 }
 
 /** @param isReported whether it is the failure that the report names */
 export function waitBefore(found: CheckedFailure, isReported: boolean): Candidate | false {
   const place = checkOf(found);
-  if (place === undefined) return false;
+  if (place === undefined || waitsInVain(found)) return false;
   const isScript = found.checked.run.failure?.cause === undefined;
   let observed: string | undefined;
   return {
@@ -57,7 +73,7 @@ export function waitBefore(found: CheckedFailure, isReported: boolean): Candidat
         // No wait has a negated condition.
         if (isNegated) return;
         const [condition, from] = [words.join(' '), session.swarm.world.now];
-        yield* waitForCondition(session, words, { timeout: timeText(longestWait), caller: unattended });
+        yield* waitForCondition(session, words, waitLimit);
         const { now } = session.swarm.world;
         const line = isScript ? `lab wait ${quoted(condition)}` : `lab.until('${condition}')`;
         const delay = timeText(Math.max(1, Math.round((now - from) / second)) * second);

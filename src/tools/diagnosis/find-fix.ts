@@ -17,7 +17,7 @@ import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
 import { changesAgainst, changesFor, changesForVacancies } from './candidates.ts';
 import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
-import { checkOf, hasWaited, waitBefore } from './early-check.ts';
+import { checkOf, waitBefore } from './early-check.ts';
 import { explained } from './explained.ts';
 import { fixText } from './fix-text.ts';
 import { MachineCandidates } from './machine-candidates.ts';
@@ -68,8 +68,7 @@ export async function findFix(
     const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
     const mayTune = lastingRaces(failed.races).length === 0 && !isOwnEarlyCheck(failed);
     const wait = waitBefore(failed, failed.failure.location === firstFailure.location);
-    const tunings = hasWaited(failed) ? [...others, wait] : [wait, ...others];
-    for (const next of [...againstRaces, ...(mayTune ? tunings : [])])
+    for (const next of [...againstRaces, ...(mayTune ? [wait, ...others] : [])])
       enqueue(changes, next, [...replays, replay]);
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);

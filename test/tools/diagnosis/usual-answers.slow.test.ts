@@ -50,7 +50,7 @@ test('in a scenario the wait is a method, and an assertion of its own gets no mo
   expect(await failure((lab) => lab.expectEqual('web', lab.alive('web').length, 3))).not.toContain(' fix ');
 });
 
-test('a check after a long pause still gets the wait, if nothing else helps', async () => {
+test('a check after a long pause still gets the wait', async () => {
   const report = await reportOf([
     'lab cluster --managers 1 --workers 0',
     'lab image slow:1 --pull 7m',
@@ -58,6 +58,39 @@ test('a check after a long pause still gets the wait, if nothing else helps', as
     "lab expect 'web.running = 1'",
   ]);
   expect(report).toContain('fix Wait before the check');
+});
+
+test('a check after a long pause gets the wait also if a background job makes it true', async () => {
+  const report = await reportOf([
+    'lab cluster --managers 1 --workers 1',
+    `${create} agent --mode global nginx`,
+    'lab crash worker1; (sleep 420; lab restart worker1) &',
+    'sleep 400',
+    "lab expect 'agent.running = 2'",
+  ]);
+  expect(report).toContain('fix Wait before the check');
+});
+
+test('a long run is not repeated for a wait that cannot help', async () => {
+  const runsWith = async (check: (lab: Lab) => void) => {
+    let runs = 0;
+    const result = assertScenario({
+      title: 'Lost worker',
+      cluster: { managers: 1, workers: 1 },
+      script(lab) {
+        runs++;
+        lab.docker('service create --name agent --mode global nginx');
+        lab.crash('worker1');
+        lab.wait('10m');
+        check(lab);
+      },
+    });
+    await expect(result).rejects.toThrow('agent');
+    return runs;
+  };
+  // No wait is ever tried for an assertion of the scenario's own.
+  const withoutWait = await runsWith((lab) => lab.expectEqual('agent', 1, 2));
+  expect(await runsWith((lab) => lab.expect('agent.running = 2'))).toBe(withoutWait);
 });
 
 test('a fix that is tested in one run repeats that run once', async () => {
@@ -80,7 +113,7 @@ test('a run of many hours says that its search for a fix did not finish', async 
   const report = await reportOf([
     'docker node update --label-add db=1 worker1',
     `${create} db --constraint node.labels.db==1 redis`,
-    'lab crash worker3 worker1; sleep 36000',
+    'lab crash worker3 worker1; sleep 54000',
     "lab expect 'db.running = 1'",
   ]);
   expect(report).toContain('The search for a fix did not finish');
