@@ -7,7 +7,7 @@ function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<Pha
     election: 'the managers elect a leader',
     'no quorum': 'the managers have no quorum',
     heartbeats: `the managers wait for ${awaited}'s heartbeats`,
-    machine: `${awaited || 'a machine'} is not connected to the managers`,
+    machine: `${awaited || 'a machine'} is off or not connected to the managers`,
     'silent manager': `${awaited} has stopped reporting its tasks`,
     scheduling: `Swarm assigns and reports ${task || 'tasks'}`,
     'no node': `${task} waits for a suitable node`,

@@ -9,7 +9,7 @@ function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<Pha
     election: '管理节点选举领导者',
     'no quorum': '管理节点没有达到法定人数',
     heartbeats: zh`管理节点等待 ${awaited} 的心跳`,
-    machine: zh`${awaited || '一台机器'} 没有连接到管理节点`,
+    machine: zh`${awaited || '一台机器'} 已关机或没有连接到管理节点`,
     'silent manager': zh`${awaited} 不再报告它的任务`,
     scheduling: zh`Swarm 分配并报告 ${task || '任务'}`,
     'no node': zh`${task} 等待合适的节点`,
