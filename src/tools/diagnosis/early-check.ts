@@ -51,10 +51,12 @@ export function trialIn(session: Session, check: (copy: Session) => Fiber<unknow
 
 /** Waits in a copy of a run that has ended long after its last input, because an attempt would repeat the whole run. */
 function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
-  const { unmetExpectation: unmet, swarm, faults } = run.session;
+  const { unmetExpectation: unmet, openChecks, swarm, faults } = run.session;
   const isQuiet = failure.at - (swarm.world.journal.at(-1)?.at ?? 0) > longestWait;
+  // If several checks have failed, `unmet` may belong to a later one.
+  if (unmet === undefined || openChecks.size > 1 || !isQuiet) return false;
   // A copy has neither background jobs nor the repairs of injected faults.
-  if (unmet === undefined || !isQuiet || run.hasUnfinishedJobs || faults.hasSource) return false;
+  if (run.hasUnfinishedJobs || faults.hasSource) return false;
   return unmet.isNegated || !trialIn(run.session, (copy) => waitForCondition(copy, unmet.words, waitLimit))();
 }
 

@@ -67,8 +67,8 @@ export async function findFix(
     // A shorter phase that seems not to be enough by itself is likelier to complete another change.
     const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
     const mayTune = lastingRaces(failed.races).length === 0 && !isOwnEarlyCheck(failed);
-    const wait = waitBefore(failed, failed.failure.location === firstFailure.location);
-    for (const next of [...againstRaces, ...(mayTune ? [wait, ...others] : [])])
+    const isReported = failed.failure.location === firstFailure.location;
+    for (const next of [...againstRaces, ...(mayTune ? [waitBefore(failed, isReported), ...others] : [])])
       enqueue(changes, next, [...replays, replay]);
   };
   const firstReplay = replayOf(subject, beginning.seed, faults.schedule);

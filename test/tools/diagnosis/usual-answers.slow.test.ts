@@ -50,24 +50,26 @@ test('in a scenario the wait is a method, and an assertion of its own gets no mo
   expect(await failure((lab) => lab.expectEqual('web', lab.alive('web').length, 3))).not.toContain(' fix ');
 });
 
-test('a check after a long pause still gets the wait', async () => {
+test.each([
+  ['alone', []],
+  ['before another check that fails', ["lab expect 'web.running = 5' || true"]],
+])('a check after a long pause still gets the wait: %s', async (_, rest) => {
   const report = await reportOf([
     'lab cluster --managers 1 --workers 0',
     'lab image slow:1 --pull 7m',
     'docker service create -d --name web slow:1; sleep 360',
     "lab expect 'web.running = 1'",
+    ...rest,
   ]);
   expect(report).toContain('fix Wait before the check');
 });
 
-test('a check after a long pause gets the wait also if a background job makes it true', async () => {
-  const report = await reportOf([
-    'lab cluster --managers 1 --workers 1',
-    `${create} agent --mode global nginx`,
-    'lab crash worker1; (sleep 420; lab restart worker1) &',
-    'sleep 400',
-    "lab expect 'agent.running = 2'",
-  ]);
+test.each([
+  ['a background job', 'lab crash worker1; (sleep 420; lab restart worker1) &', {}],
+  ['the end of an injected fault', 'lab faults begin', { faults: 'crash worker1 at 1s for 420s' }],
+])('a check after a long pause gets the wait also if %s makes it true', async (_, fault, flags) => {
+  const setup = ['lab cluster --managers 1 --workers 1', `${create} agent --mode global nginx`];
+  const report = await reportOf([...setup, fault, 'sleep 400', "lab expect 'agent.running = 2'"], flags);
   expect(report).toContain('fix Wait before the check');
 });
 
@@ -91,6 +93,7 @@ test('a long run is not repeated for a wait that cannot help', async () => {
   // No wait is ever tried for an assertion of the scenario's own.
   const withoutWait = await runsWith((lab) => lab.expectEqual('agent', 1, 2));
   expect(await runsWith((lab) => lab.expect('agent.running = 2'))).toBe(withoutWait);
+  expect(await runsWith((lab) => lab.expectNot('agent.running = 1'))).toBe(withoutWait);
 });
 
 test('a fix that is tested in one run repeats that run once', async () => {
