@@ -178,7 +178,7 @@ run_typed_examples() {
 # The programs of earlier releases compile with the installed declarations, which lack the internal members of the sources.
 # Needs the packages of link_test_packages.
 compile_released_programs() {
-  cp -r "$checkout/test/released/programs" released
+  cp -r "$checkout/test/stored/programs" released
   "$checkout/node_modules/.bin/tsc" released/*.ts released/types/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
 }
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { apiPagePath, entryPoints, supportingTypesPath } from '../../site/contents.ts';
-import { declaredExports } from '../released/names.ts';
+import { declaredExports } from '../stored/names.ts';
 
 test.each([...entryPoints])('the API reference has exactly the exports of %s', (source, name) => {
   const headings = readFileSync(apiPagePath(name), 'utf8').match(/(?<=^### ).*/gm) ?? [];

@@ -75,7 +75,7 @@ const client = (swarm: ServedSwarm) =>
   fetch(`${swarm.host().replace('tcp', 'http')}/services`).catch(() => {});
 const plans = new Fixture('plans', () => testing.plans({ cluster, setup: script, client }));
 
-const realSwarm = new URL('../released/0.8.0/swarm.json', import.meta.url);
+const realSwarm = new URL('../stored/0.8.0/swarm.json', import.meta.url);
 
 const newNode = () => raft.restart<string, string>(durable, env);
 const node = newNode();

@@ -8,9 +8,9 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { swarmFromFile } from '../../../src/tools/io/swarm-file.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { type } from '../../released/typist.ts';
 import { isInstalled } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
+import { type } from '../../support/typist.ts';
 import { openServer } from './instant-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));

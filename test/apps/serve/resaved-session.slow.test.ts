@@ -7,8 +7,8 @@ import { afterAll, expect, test } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { loadSession } from '../../../src/tools/io/session-file.ts';
-import { type } from '../../released/typist.ts';
 import { runScript } from '../../support/run-script.ts';
+import { type } from '../../support/typist.ts';
 import { inProcess } from '../cli/in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));

@@ -5,8 +5,8 @@ import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
-import { releasedSession } from '../../released/sessions.ts';
-import { type } from '../../released/typist.ts';
+import { releasedSession } from '../../stored/sessions.ts';
+import { type } from '../../support/typist.ts';
 import { explainIn, play } from './harness.ts';
 import { staged } from './statements.ts';
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../../src/lab/session/saved-session.ts';
-import { releasedSession } from '../../released/sessions.ts';
+import { releasedSession } from '../../stored/sessions.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainerAfter } from './explainer.ts';
 

@@ -5,7 +5,7 @@ import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { scriptText } from '../../../src/lab/session/export/script-text.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { readRealSwarm } from '../../../src/lab/setup/real-swarm/cluster.ts';
-import { type } from '../../released/typist.ts';
+import { type } from '../../support/typist.ts';
 
 let nodes = '';
 let services = '';

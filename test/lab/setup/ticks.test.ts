@@ -10,7 +10,7 @@ import { isConnected } from '../../../src/simulation/manager/peers.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
 import { sizeNotes } from '../../../src/tools/export/machines.ts';
 import { defaultsOfWorkload } from '../../../src/tools/tolerance/default-properties.ts';
-import { type } from '../../released/typist.ts';
+import { type } from '../../support/typist.ts';
 
 function start(flags: string): Session {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });

@@ -9,7 +9,7 @@ import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { prepareCampaign } from '../../../src/tools/campaign/setup.ts';
 import { type CampaignOptions, runJob, seedRunner } from '../../../src/tools/campaign/spec.ts';
-import { releasedSession } from '../../released/sessions.ts';
+import { releasedSession } from '../../stored/sessions.ts';
 import { defaults } from './harness.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-beginning-'));

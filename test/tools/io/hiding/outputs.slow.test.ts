@@ -10,7 +10,7 @@ import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
 import { type Lab, plans } from '../../../../src/testing.ts';
 import { forgetValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { inProcess } from '../../../apps/cli/in-process.ts';
-import { cliDefinition } from '../../../released/names.ts';
+import { cliDefinition } from '../../../stored/names.ts';
 import { assertScenario, holds } from '../../../support/brief-library.ts';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';

@@ -9,7 +9,7 @@ import projectDigests from './project-digests.json' with { type: 'json' };
 import tourDigests from './tour-digests.json' with { type: 'json' };
 
 const remedy = (file: string): string =>
-  `if ${release} is released, raise the version; then record the digest of each seed in test/released/${file}`;
+  `if ${release} is released, raise the version; then record the digest of each seed in test/stored/${file}`;
 
 // Seed 1 keeps the streams and timers of release 1.1. Seed 2 stands for all other seeds.
 describe.each(['1', '2'] as const)('with seed %s', (seed) => {

@@ -1,6 +1,6 @@
 // Prints `programs/types/exports.ts`: a program that derives every type that the exports of a release lead to, with
 // indexed access, `Parameters` and `ReturnType`, and asserts what each one is.
-// `npx tsx test/released/exported-types.ts [PACKAGE]` takes the built package in that folder, by default this checkout.
+// `npx tsx test/stored/exported-types.ts [PACKAGE]` takes the built package in that folder, by default this checkout.
 
 import {
   mkdirSync,
@@ -270,7 +270,7 @@ try {
   symlinkSync(join(root, 'node_modules/fast-check'), join(folder, 'node_modules/fast-check'), 'junction');
   const compilerOptions = { strict: true, target: 'es2023', module: 'nodenext', types: [] };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-  const heading = `// The types that programs can derive from the exports of ${version}. \`test/released/exported-types.ts\` wrote this file.\n`;
+  const heading = `// The types that programs can derive from the exports of ${version}. \`test/stored/exported-types.ts\` wrote this file.\n`;
   process.stdout.write([heading, prelude, ...assertionsFor(folder), ''].join('\n'));
 } finally {
   rmSync(folder, { recursive: true });

@@ -8,8 +8,8 @@ import { Session } from '../../src/lab/session/session.ts';
 import { minute } from '../../src/simulation/model/duration.ts';
 import { decodeGraph } from '../../src/simulation/sim/codec.ts';
 import { inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
+import { type } from '../support/typist.ts';
 import { releasedSession } from './sessions.ts';
-import { type } from './typist.ts';
 
 function open(text: string): Session {
   const session = new Session({ seed: 'another', cluster: { managers: 1 }, fresh: true });

@@ -1,4 +1,4 @@
-// The types that programs can derive from the exports of 1.3.0. `test/released/exported-types.ts` wrote this file.
+// The types that programs can derive from the exports of 1.3.0. `test/stored/exported-types.ts` wrote this file.
 
 import type * as fc from 'fast-check';
 import type * as main from 'swarmlab';

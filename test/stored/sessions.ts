@@ -1,5 +1,5 @@
 // The sessions of each format that are kept, and how they were made. Run as a program, it writes those of the format of now:
-// `npx tsx test/released/sessions.ts`. Those of earlier formats are as their release wrote them, and never change.
+// `npx tsx test/stored/sessions.ts`. Those of earlier formats are as their release wrote them, and never change.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { formatVersion } from '../../src/lab/session/saved-session.ts';
 import { Session } from '../../src/lab/session/session.ts';
 import { millisecond } from '../../src/simulation/model/duration.ts';
-import { type } from './typist.ts';
+import { type } from '../support/typist.ts';
 
 const folder = new URL('sessions/', import.meta.url);
 

@@ -1,4 +1,4 @@
-// The names that users' programs rely on: exports, commands and flags. `npx tsx test/released/names.ts` adds the new
+// The names that users' programs rely on: exports, commands and flags. `npx tsx test/stored/names.ts` adds the new
 // ones to names.json, under the current version.
 
 import { randomUUID } from 'node:crypto';
