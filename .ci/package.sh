@@ -223,5 +223,5 @@ run_queue() {
   node_modules/.bin/swarmlab worker --queue "redis://127.0.0.1:$port" &
   # shellcheck disable=SC2064
   trap "kill $! $redis" EXIT
-  timeout 300 node_modules/.bin/swarmlab check --seeds 1..2 --queue "redis://127.0.0.1:$port"
+  timeout 300 node_modules/.bin/swarmlab self-test --seeds 1..2 --queue "redis://127.0.0.1:$port"
 }

@@ -64,7 +64,7 @@ export default [
       lab.expect(
         'even with --force, a manager must be demoted before it is removed',
         lab
-          .refusal(() => lab.node.remove('manager4', { force: true }))
+          .rejection(() => lab.node.remove('manager4', { force: true }))
           ?.endsWith(
             'is a cluster manager and is a member of the raft cluster. It must be demoted to worker before removal',
           ) === true,

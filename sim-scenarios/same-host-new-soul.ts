@@ -52,7 +52,7 @@ export default {
     lab.expect(
       'the ambiguous name is rejected',
       lab
-        .refusal(() => lab.node.update('worker1', { addLabels: { disk: 'ssd' } }))
+        .rejection(() => lab.node.update('worker1', { addLabels: { disk: 'ssd' } }))
         ?.endsWith('node worker1 is ambiguous (2 matches found)') === true,
     );
 

@@ -13,11 +13,9 @@ export type {
   RaftHarness,
   RaftHarnessOptions,
   RaftNode,
-  RaftStage,
-  RaftStageOptions,
 } from './lab/api/raft-harness.ts';
 export type { Outcome, Scenario } from './lab/api/scenario.ts';
-export { Refusal, Rejection, ScenarioFailure } from './lab/base/failure.ts';
+export { Rejection, ScenarioFailure } from './lab/base/failure.ts';
 export type {
   Decider,
   Explanation,

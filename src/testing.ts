@@ -1,14 +1,9 @@
 // The public API of `swarmlab/testing`, with which users test a simulated swarm from their own test runner.
 
-import type { LabProperty } from './lab/api/custom-property.ts';
-import type { FaultKind } from './simulation/faults/kinds.ts';
-import type { HostProgram } from './tools/run/client.ts';
-import type { FaultOptions } from './tools/search/fault-options.ts';
-
 export type { CreatedLab } from './apps/library/create-lab.ts';
 export { assertScenario, type ScenarioOptions } from './apps/testing/assert-scenario.ts';
 export { clusters, faults, planOf, services } from './apps/testing/generators.ts';
-export { type HoldsOptions, holds, keeps, type PlanPredicate } from './apps/testing/holds.ts';
+export { type HoldsOptions, holds, type PlanPredicate } from './apps/testing/holds.ts';
 export { type CommandKind, type CommandOptions, swarmCommands } from './apps/testing/model/commands.ts';
 export { modelOf, type NodeModel, type ServiceModel, type SwarmModel } from './apps/testing/model/model.ts';
 export type { SwarmCommand } from './apps/testing/model/steps.ts';
@@ -35,15 +30,3 @@ export type { Caveat } from './tools/sweep/caveats.ts';
 export type { MeasurementSummary, SeedMeasurement } from './tools/sweep/measurements.ts';
 export type { CaveatOptions } from './tools/sweep/review.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
-
-/** @deprecated Use {@link LabProperty}. */
-export type LabPromise = LabProperty;
-
-/** @deprecated Use {@link HostProgram}. */
-export type Program = HostProgram;
-
-/** @deprecated Use {@link FaultKind}. */
-export type TroubleKind = FaultKind;
-
-/** @deprecated Use {@link FaultOptions}. */
-export type TroubleOptions = FaultOptions;

@@ -30,7 +30,7 @@ async function campaign(file: string, properties: readonly string[] = [], expect
     faultKinds,
     seeds,
     property: properties,
-    workers: 1,
+    processes: 1,
   });
   if (code !== expected) throw new Error(`the campaign has exited with ${code}`);
 }

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { apiFolder, pagePaths } from '../../site/contents.ts';
+import { pagePaths } from '../../site/contents.ts';
 import { changeProse } from '../../site/markdown.ts';
 import { release } from '../../src/lab/base/release.ts';
 
@@ -11,7 +11,7 @@ const releaseNumber =
   /(?<=(?:release|swarmlab)s? )[01]\.\d+(?:\.\d+)?|(?<![\w.:@/-])[01]\.\d\.0(?![\w-]|\.\d)/gi;
 
 /** A table of a saved format may say since when a field exists. */
-const hasTablesOfFormats = (path: string) => path === 'docs/reference/plans.md' || path.startsWith(apiFolder);
+const hasTablesOfFormats = (path: string) => path === 'docs/reference/plans.md';
 
 function earlierReleasesIn(path: string, page: string): string[] {
   let prose = '';

@@ -65,7 +65,9 @@ async function measure({
   await campaign?.close();
   if (errors.length > 0) throw errors[0];
   for (const seed of new Set(results.flatMap((result) => result.campaign?.skipped ?? [])))
-    print(`warning: seed ${seed} fails without a mutant and was skipped: run swarmlab check --seeds ${seed}`);
+    print(
+      `warning: seed ${seed} fails without a mutant and was skipped: run swarmlab self-test --seeds ${seed}`,
+    );
   return results;
 }
 

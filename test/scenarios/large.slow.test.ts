@@ -6,6 +6,6 @@ import { runScenario } from '../../src/tools/run/scenario.ts';
 
 test.each([false, true])('the Swarm3K workload passes with 7 workers (overlay: %s)', (overlay) => {
   const scenario = workload({ workers: 7, tasks: 60, services: 3, overlay });
-  const { failure, promises } = runScenario(scenario, { seed: '1', invariants: true });
-  expect({ failure, promises }).toEqual({ failure: undefined, promises: 3 });
+  const { failure, assertions } = runScenario(scenario, { seed: '1', invariants: true });
+  expect({ failure, assertions }).toEqual({ failure: undefined, assertions: 3 });
 });

@@ -41,7 +41,7 @@ describe.each(tierItems(scenarios, { pathOf: ([name]) => `sim-scenarios/${name}`
       let [events, lines] = [0, 0];
       const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
       expect(watched.failure).toBeUndefined();
-      expect(watched.promises).toBeGreaterThan(0);
+      expect(watched.assertions).toBeGreaterThan(0);
       expect(runScenario(scenario, { seed })).toEqual(watched);
       expect(events).toBeGreaterThan(watched.events);
       expect(lines).toBeGreaterThan(20);

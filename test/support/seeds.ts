@@ -1,6 +1,6 @@
 // Finds a run with a situation that a test cannot force. A fixed seed would lose it when the timing changes.
 
-/** Seed 1 is left out, because it keeps the timing of an earlier release. */
+/** Seed 1 is left out, because its timers run in step. */
 const seeds = Array.from({ length: 40 }, (_, i) => String(i + 2));
 
 /** Returns the result of the first seed that has the situation. */

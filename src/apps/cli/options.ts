@@ -17,13 +17,14 @@ import {
 } from './flag-values.ts';
 import { OutputOption } from './output-option.ts';
 
-/** A flag whose value is stored under another name than its own. */
-class StoredAs extends Option {
+/** A second name of a flag. It is hidden from the help, and its value is stored under `attribute`. */
+export class FlagAlias extends Option {
   readonly #attribute: string;
 
-  constructor(flags: string, attribute: string, description?: string) {
-    super(flags, description);
+  constructor(flags: string, attribute: string) {
+    super(flags);
     this.#attribute = attribute;
+    this.hideHelp();
   }
 
   override attributeName(): string {
@@ -31,15 +32,7 @@ class StoredAs extends Option {
   }
 }
 
-/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
-export class FlagAlias extends StoredAs {
-  constructor(flags: string, attribute: string) {
-    super(flags, attribute);
-    this.hideHelp();
-  }
-}
-
-/** @param reason such as `applies only to campaigns` */
+/** @param reason such as `does not apply to merge` */
 export function warnAboutIgnored(
   command: Command,
   isIgnored: (option: Option) => boolean,
@@ -257,13 +250,9 @@ export function addFaultOptions(command: Command): Command {
     .option('--invariants', "also check the simulator's own invariants");
 }
 
-/** Adds `--processes` and its alias `--workers`, which means nodes in `shell`, `serve` and `lab cluster`. */
 export function addProcessesOption(command: Command, byDefault: string): Command {
-  const count = wholeNumber(1, 256);
   const description = `how many runs to make at once on this computer (default: ${byDefault})`;
-  return command
-    .addOption(new StoredAs('--processes <number>', 'workers', description).argParser(count))
-    .addOption(new FlagAlias('--workers <number>', 'workers').argParser(count));
+  return command.option('--processes <number>', description, wholeNumber(1, 256));
 }
 
 /** The flags that decide where the runs execute: in local processes, as one shard, or through a queue. */
@@ -274,7 +263,7 @@ export function addSweepOptions(command: Command): Command {
       new Option(
         '--queue <address>',
         'distribute the runs to `swarmlab worker` processes through Redis, such as redis://localhost:6379',
-      ).conflicts('workers'),
+      ).conflicts('processes'),
     );
 }
 

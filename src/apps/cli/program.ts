@@ -11,7 +11,7 @@ import type { WorkerFlags } from '../../tools/jobs/queue/worker.ts';
 import type { StepOptions } from '../../tools/run/report-steps.ts';
 import type { CampaignFlags } from './campaign/flags.ts';
 import { addProgramOptions, programOf } from './campaign/program-options.ts';
-import type { CheckFlags } from './check/check.ts';
+import type { StackFlags } from './check/stack.ts';
 import { allowClosedOutput, deferSignals, runToEnd } from './ending.ts';
 import { collect, maxSeeds, seedList, seedText, serverSpeed, speed, wholeNumber } from './flag-values.ts';
 import { arrangeHelp } from './help.ts';
@@ -229,8 +229,7 @@ const check = program
   .usage('[options] [files...]')
   .description('deploy stack files, try updates and common failures, and propose fixes')
   .argument('[files...]', 'a project folder, or stack files, merged in order, or - for standard input')
-  .addOption(propertyOption())
-  .addOption(new FlagAlias('--promise <line>', 'property').argParser(collect));
+  .addOption(propertyOption());
 addReportOptions(check, 'print the report as JSON')
   .addOption(engineOption())
   .addOption(
@@ -239,9 +238,7 @@ addReportOptions(check, 'print the report as JSON')
       'the lowest severity that fails the check; without the flag, warning. caveat also fails for each caveat that accept: does not list',
     ).choices(['caveat', 'warning', 'error']),
   )
-  .option('--verbose', 'print every finding with its fix, the result of each service, and all caveats');
-const sharedWithCampaigns = new Set(check.options);
-check
+  .option('--verbose', 'print every finding with its fix, the result of each service, and all caveats')
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
   .option(
@@ -262,7 +259,6 @@ check
       'composeFile',
     ),
   )
-  .addOption(new FlagAlias('--mended <file>', 'fixed'))
   .option('--diff', 'end the report with all fixes as a unified diff')
   .option('--markdown', 'print the report as Markdown')
   .addOption(new OutputOption('--sarif', outputKinds.sarif, 'write a SARIF report, for code scanning'))
@@ -273,47 +269,14 @@ check
       .argParser(wholeNumber(1, 1000))
       .conflicts(['show', 'writeBaseline']),
   );
-const documented = new Set(addPageOptions(check).options);
-// For compatibility, `check` acts as `campaign` with a script, and as `self-test` without a file. Its help
-// hides the flags of both.
-addSweepOptions(addFaultOptions(addSeedOptions(check)));
-for (const option of check.options) if (!documented.has(option)) option.hideHelp();
-check
-  .configureHelp({ visibleCommands: () => [] })
-  .action(async (files: readonly string[], given: CheckFlags, command: Command) => {
-    const { checkCommand, isStackCheck } = await import('./check/check.ts');
-    if (files.length > 0 && given.composeFile !== undefined)
-      command.error(
-        'error: name the stack files either all with -c or all without it, so that their order is clear',
-      );
-    const [file] = files;
-    const isStack = isStackCheck(file, given);
-    if (!isStack && files.length > 1) command.error('error: too many arguments: a campaign takes one file');
-    const flags = files.length > 1 ? { ...given, composeFile: files } : given;
-    if (isStack) warnAboutCampaignFlags(command);
-    else
-      warnAboutIgnored(
-        command,
-        (option) => documented.has(option) && !sharedWithCampaigns.has(option),
-        'applies only to stack files',
-      );
-    await search(() => checkCommand(file, flags));
-  });
-addCampaignMerge(check, '--fail-on', '--verbose', '--regressions');
-
-/** `--workers` is the old name of `--processes`, but a user of the stack check means the size of the swarm. */
-function warnAboutCampaignFlags(command: Command): void {
-  const hasWorkers = args.some((word) => word.split('=')[0] === '--workers');
-  if (hasWorkers) {
-    const setting = `workers: ${command.getOptionValue('workers')}`;
-    process.stderr.write(
-      `warning: --workers is ignored: to set the size of the swarm, write "${setting}" in swarmlab.yml\n`,
+addPageOptions(check).action(async (files: readonly string[], flags: StackFlags, command: Command) => {
+  if (files.length > 0 && flags.composeFile !== undefined)
+    command.error(
+      'error: name the stack files either all with -c or all without it, so that their order is clear',
     );
-  }
-  const isIgnored = (option: Option): boolean =>
-    !documented.has(option) && !(hasWorkers && option.long === '--processes');
-  warnAboutIgnored(command, isIgnored, 'applies only to campaigns');
-}
+  const { checkCommand } = await import('./check/check.ts');
+  await search(() => checkCommand(files, flags));
+});
 
 const tolerance = program
   .command('tolerance')
@@ -376,7 +339,7 @@ const worker = program
     "lend this computer's cores to every campaign or tolerance search whose --queue is the same Redis. It is no node of a swarm",
   )
   .requiredOption('--queue <address>', 'the Redis address, such as redis://localhost:6379')
-  .setOptionValueWithSource('workers', 1, 'default')
+  .setOptionValueWithSource('processes', 1, 'default')
   .action(async (flags: WorkerFlags) => {
     const { workerCommand } = await import('../../tools/jobs/queue/worker.ts');
     exitCode = await workerCommand(flags, deferSignals());
@@ -520,6 +483,9 @@ async function runCommandLine(): Promise<number> {
     const [file, extension] = /^[^-].*\.(\w+)$/.exec(args[0] ?? '') ?? [];
     const command = extension === 'yml' || extension === 'yaml' ? 'check' : 'run';
     if (file !== undefined) program.showHelpAfterError(`(did you mean \`swarmlab ${command} ${file}\`?)`);
+    // The flags that come with a script are unknown to `check`, which then never sees the script.
+    const script = args.find((word) => /^[^-].*\.(?:sh|bash|[cm]?[jt]s)$/.test(word));
+    if (script !== undefined) check.showHelpAfterError(`(did you mean \`swarmlab campaign ${script}\`?)`);
     if (args.length === 0 || lang) {
       allowClosedOutput();
       exitCode = await (await import('./tour.ts')).tourCommand({ ...(lang && { lang }) });

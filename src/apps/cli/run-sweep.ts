@@ -15,7 +15,7 @@ import { atFirstFailure, type Bails, type Strategy, Sweep } from '../../tools/sw
 import { deferSignals, interruptionText, mayContinue } from './ending.ts';
 
 export interface SweepFlags {
-  readonly workers?: number;
+  readonly processes?: number;
   readonly shard?: Shard;
   /** The address of the Redis whose workers make the runs. */
   readonly queue?: string;
@@ -24,7 +24,7 @@ export interface SweepFlags {
 }
 
 export interface SweepOptions<O> extends SweepFlags {
-  /** How to send runs to other processes. If absent, this process makes `workers` runs at once. */
+  /** How to send runs to other processes. If absent, this process makes `processes` runs at once. */
   readonly jobs?: QueueResults<O> & { readonly jobOf: (runs: readonly string[]) => Job };
   /** Where `bail` stops. Default: at the first run that fails. */
   readonly bails?: Bails<O>;
@@ -64,7 +64,7 @@ export async function runSweep<O extends RunOutcome>(
   {
     jobs,
     queue,
-    workers,
+    processes: workers,
     bail,
     bails = atFirstFailure,
     timeUp,

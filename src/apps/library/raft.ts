@@ -16,7 +16,6 @@ const configuration = objectWith('voters', 'a configuration, such as votersOnly(
 const snapshot = objectWith('configuration', 'a snapshot, such as { index, term, configuration, data }');
 const durable = objectWith('config', 'an object such as { id, config, hardState, snapshot, entries }');
 const change = objectWith('operations', 'a change of the configuration');
-const ids: Check = (what, value) => list(number)(what, value instanceof Set ? [...value] : value);
 const changeOrNull: Check = (what, value) => {
   if (value !== null) change(what, value);
 };
@@ -69,7 +68,7 @@ export const termAt = checked('termAt', raft.termAt, log, number);
 export const tick = checked('tick', raft.tick, node, env);
 export const ticksToElection = checked('ticksToElection', raft.ticksToElection, node);
 export const transferLeadership = checked('transferLeadership', raft.transferLeadership, node, env, number);
-export const votersOnly = checked('votersOnly', raft.votersOnly, ids);
+export const votersOnly = checked('votersOnly', raft.votersOnly, list(number));
 
 // A loop calls these for each entry. The checks would take longer than Raft itself, so they run only
 // for an argument that lacks its member.

@@ -86,15 +86,6 @@ const checkOptions = options<ScenarioOptions>({
   invariants: boolean,
 });
 
-/** No value has this key, so only the type `any` is assignable to a type that requires it. */
-declare const untyped: unique symbol;
-
-/** Options of type `any`, as from `JSON.parse`, may or may not have `measure`, so the result is untyped too. */
-export function assertScenario<Result = void>(
-  target: TestTarget<Result>,
-  given: ScenarioOptions & { readonly [untyped]: true },
-  // biome-ignore lint/suspicious/noExplicitAny: released programs use this result both as `void` and as measurements
-): Promise<any>;
 /** With the option `measure`, it resolves to the outages of each condition with all seeds. */
 export function assertScenario<Result = void>(
   target: TestTarget<Result>,

@@ -12,7 +12,7 @@ import type { Arbitrary } from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
-import { boolean, numberOrDigits, objectWith, options } from '../../lab/base/validate.ts';
+import { boolean, number, objectWith, options } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { idleFaultId } from '../../lab/operations/idle-faults.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
@@ -318,8 +318,8 @@ class PlanTests {
   async assertEveryRequest(plans: Arbitrary<TestPlan>, given: EveryRequestOptions = {}): Promise<void> {
     checkPlans('the first argument of assertEveryRequest', plans);
     anObject('the second argument of assertEveryRequest', given);
-    const seed = numberOrDigits('assertEveryRequest.seed', given.seed ?? 1);
-    const signal = given.signal ?? undefined;
+    const { seed = 1, signal } = given;
+    number('assertEveryRequest.seed', seed);
     if (signal !== undefined) checkSignal('assertEveryRequest.signal', signal);
     // Version 5 of fast-check returns a promise.
     for (const plan of await fc.sample(plans, { seed, numRuns: 1 })) {
@@ -462,6 +462,3 @@ function requireEvidence(result: Review, remedy = ''): void {
   if (result.problems.length > 0) throw new Error(problemsText(result, remedy));
   printCaveats('holds', result);
 }
-
-/** @deprecated Use {@link holds}. */
-export const keeps = holds;

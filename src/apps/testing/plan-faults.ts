@@ -5,7 +5,6 @@
 // or extend a plan. `plan.faultLines` then keeps the data, so that `holds` can convert the lines back.
 
 import { equalData } from '../../simulation/model/equal.ts';
-import { isRepairLine } from '../../tools/self-test/shrink-passes.ts';
 import { faultLines } from './fault-lines.ts';
 import type { GeneratedFaults, PlanSwarm, TestPlan } from './plan-options.ts';
 import { hasClient } from './plan-subject.ts';
@@ -71,5 +70,5 @@ export function hasGeneratedFaults(plan: TestPlan): boolean {
 
 /** `faults()` returns plain strings for `planOf`, so only their repair lines show that they were generated. */
 export function hasFaultLines({ lines }: TestPlan): boolean {
-  return lines.some(({ type }) => isRepairLine(type));
+  return lines.some(({ type }) => /^lab repair;.* lab wait converged$/.test(type));
 }

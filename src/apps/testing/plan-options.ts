@@ -46,8 +46,6 @@ export interface PlanOptions<Result = void> extends SystemOptions, ClusterOption
   readonly setup?: readonly string[] | Script<Result>;
   /** Replaces `setup`. The scenario keeps its own cluster, except where the `ClusterOptions` override it. */
   readonly scenario?: TestScenario<Result>;
-  /** @deprecated Use `setup`. */
-  readonly begin?: readonly string[];
   /**
    * A stack file is a project that is deployed after `setup`, under the name of the file. A script, scenario,
    * plan or saved session takes the place of `setup`.
@@ -62,15 +60,11 @@ export interface PlanOptions<Result = void> extends SystemOptions, ClusterOption
   /** A file in which counterexamples are saved. Saved counterexamples run before the generated faults. */
   readonly regressions?: string;
   readonly faults?: FaultOptions;
-  /** @deprecated Use `faults`. */
-  readonly trouble?: FaultOptions;
 }
 
 export interface GeneratedFaults {
   readonly options: FaultOptions;
   readonly rounds: readonly Round[];
-  /** @deprecated It has no effect: `holds` searches each swarm and setup. */
-  readonly meetsObligations?: boolean;
 }
 
 /** A plan with all that `holds` needs to know about it, so that a copy is the same test. */
@@ -167,7 +161,5 @@ const checkPlanOptions = options<PlanOptions>({
   regressions: text,
   scenario: checkScenario,
   setup: (what, value) => void (typeof value === 'function' || list(text)(what, value)),
-  begin: list(text),
   faults: checkFaultOptions,
-  trouble: checkFaultOptions,
 });

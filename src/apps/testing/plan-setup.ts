@@ -5,7 +5,6 @@
 
 import type { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { disk, isProject, isWholeProject, type StackOptions } from '../../tools/project/load/files.ts';
 import { requireProjectFor, stackOptionsIn } from '../../tools/project/system.ts';
@@ -31,7 +30,7 @@ function workloadOf(given: PlanOptions): Setup {
   if (file !== undefined && given.project === undefined && isWholeProject(file))
     return { ...workloadOf(otherOptions), project: file };
 
-  const written = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
+  const written = given.setup ?? [];
   const steps = typeof written === 'function' ? written : written.map(withDocker);
   if (given.scenario !== undefined) {
     if (!isEmpty(steps) || file !== undefined)

@@ -4,13 +4,12 @@
 import type { Arbitrary } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { distinctBy } from '../../lab/base/groups.ts';
-import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
 import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
 import { isWholeProject } from '../../tools/project/load/files.ts';
 import type { ChosenSwarm } from '../../tools/project/project.ts';
-import { concurrentOf, type FaultOptions } from '../../tools/search/fault-options.ts';
+import type { FaultOptions } from '../../tools/search/fault-options.ts';
 import { checkProgram } from '../client/options.ts';
 import { fromPlanStream } from './chained-values.ts';
 import { fc } from './fast-check.ts';
@@ -35,7 +34,7 @@ export function plans<Result = void>(given: WithOneSize<PlanOptions<Result>>): A
 export function plans<Result = void>(given?: PlanOptions<Result>): Arbitrary<TestPlan>;
 export function plans(options: WithOneSize<PlanOptions> = {}): Arbitrary<TestPlan> {
   const given = readPlanOptions('plans', options);
-  const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
+  const faultOptions = given.faults ?? {};
   const setup = { ...clientOf(given), ...setupOf(given) };
   const { replay } = given;
   if (replay === undefined) return fromPlanStream(randomPlans(given, setup, faultOptions));
@@ -96,7 +95,7 @@ function mostMachines(given: PlanOptions, { file, project }: Setup, options: Fau
   const generated = given.cluster ? sizeOf(given.cluster) : Math.max(...managers) + Math.max(...workers);
   if (given.scenario?.cluster !== undefined) return Math.max(generated, sizeOf(given.scenario.cluster));
   // A file may bring a swarm of any size.
-  if ((file ?? project) !== undefined) return Math.max(generated, concurrentOf(options) ?? 0);
+  if ((file ?? project) !== undefined) return Math.max(generated, options.concurrent ?? 0);
   return generated;
 }
 
@@ -178,10 +177,8 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
     ...(workers !== undefined && { workers: sizeOf(workers, given.workers) }),
   };
   const optionsWithSize = given.cluster === undefined ? { ...given, ...size } : given;
-  // Keep the replay's size for a stack file: replays up to 0.6.0 name the machines of a generated swarm.
-  const planOptions = isOfStackFile(given, setup) ? optionsWithSize : given;
   return fc.noShrink(clusters(optionsWithSize)).map((cluster) => ({
-    ...planIn(cluster, seed, planOptions, setup),
+    ...planIn(cluster, seed, given, setup),
     schedule,
     [fc.toStringMethod]: planText,
   }));

@@ -7,7 +7,6 @@ import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
 import { timeText } from '../../lab/base/time.ts';
 import {
   boolean,
-  booleanOrText,
   type Check,
   checkedLater,
   list,
@@ -19,7 +18,7 @@ import {
 import { parseFaultKind } from '../../lab/session/faults/schedule.ts';
 import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printError, printErrorOnce } from '../../tools/io/output.ts';
-import { anObject, type SystemOptions, systemChecks } from '../../tools/project/system.ts';
+import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { eventLog } from '../../tools/report/event-log.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
@@ -142,9 +141,8 @@ const failures = new WeakMap<Counterexample, DiagnosedRun>();
 /** Formats a report as text. `verbose` adds the sets, the slowest run and the evidence of each property. */
 export function toleranceText(report: ToleranceReport, given: { readonly verbose?: boolean } = {}): string {
   objectWith('files', 'the result of `await tolerance(...)`')('the first argument of toleranceText', report);
-  // `map` passes an index.
-  if (typeof given !== 'number') anObject('the second argument of toleranceText', given);
-  const verbose = booleanOrText('toleranceText.verbose', given.verbose ?? false);
+  options({ verbose: boolean })('toleranceText', given);
+  const { verbose = false } = given;
   const more = 'toleranceText(report, { verbose: true })';
   return maskedOutput(() => searchText(report, { failures, more }, errorTextOptions(verbose)));
 }

@@ -2,7 +2,7 @@
 
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 
-/** The optional fields are absent in a page that an earlier release has stored. */
+/** A stored page may lack the optional fields. */
 export interface TrialFocus {
   /** The full name of that service. Empty for the swarm itself. */
   readonly service: string;

@@ -20,8 +20,7 @@ import { unhealthyCaveat } from './task-reads.ts';
 export interface LabProperty {
   /** Names the property in reports. */
   readonly name: string;
-  /** `in the end` is an alias of `eventually`. */
-  readonly when: 'always' | 'never' | 'eventually' | 'in the end' | 'sometimes';
+  readonly when: 'always' | 'never' | 'eventually' | 'sometimes';
   /**
    * How long the condition may be false (for `never`: true), such as `30s`. Default: `5m` for `eventually`,
    * otherwise `0s`.
@@ -76,7 +75,7 @@ export function customProperty(
     throw new ScenarioFailure('a property must be a string, or an object with name, when and holds');
   const { name, when, within, holds } = property;
   text('the name of a property', name);
-  oneOf('always', 'never', 'eventually', 'in the end', 'sometimes')(`"when" of the property "${name}"`, when);
+  oneOf('always', 'never', 'eventually', 'sometimes')(`"when" of the property "${name}"`, when);
   if (typeof holds !== 'function')
     throw new ScenarioFailure(`"holds" of the property "${name}" must be a function`);
   checkFields(`the property "${name}"`, property);
@@ -85,7 +84,7 @@ export function customProperty(
   const limit = within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within);
   return {
     text: name,
-    operator: when === 'in the end' ? 'eventually' : when,
+    operator: when,
     within: limit,
     createProbe: (host) => functionProbe(property, limit ?? 0, host, labOf(host)),
   };

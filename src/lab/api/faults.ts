@@ -28,7 +28,7 @@ export class LabFaults extends Waiter {
       throw new ScenarioFailure(
         `lab.boot takes a boot time first: to turn ${time} on now, write lab.restart('${time}')`,
       );
-    if (time !== undefined) duration('the boot time', time);
+    duration('the boot time', time);
     this.driver.call(machine.restart, hosts, time);
   }
 

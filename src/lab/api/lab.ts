@@ -177,11 +177,6 @@ export class Lab extends LabAssertions {
     }
   }
 
-  /** @deprecated Use {@link Lab.rejection}. */
-  refusal(act: () => unknown): string | undefined {
-    return this.rejection(act);
-  }
-
   // Images.
 
   /** Defines how an image behaves, on every node or only `on` one. Existing containers are not affected. */
@@ -277,11 +272,6 @@ export class Lab extends LabAssertions {
       throw new ScenarioFailure(`the bound of lab.random must be a positive integer, not ${bound}`);
     }
     return this.#session.random(purpose, bound);
-  }
-
-  /** @deprecated Use {@link Lab.random}. */
-  draw(purpose: string, bound: number): number {
-    return this.random(purpose, bound);
   }
 
   // Worlds.

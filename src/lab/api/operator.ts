@@ -6,19 +6,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import {
-  boolean,
-  booleanOrText,
-  duration,
-  list,
-  mapOf,
-  nameIn,
-  number,
-  numberOrDigits,
-  oneOf,
-  options,
-  text,
-} from '../base/validate.ts';
+import { boolean, duration, list, mapOf, nameIn, number, oneOf, options, text } from '../base/validate.ts';
 import { availabilities, containersOn, type NodeView, type TaskView } from '../observe/views.ts';
 import { type VolumeOptions, type VolumeView, volumeFlags } from '../setup/cluster-volume.ts';
 import type { DockerClients, Input } from './docker-clients.ts';
@@ -139,13 +127,13 @@ export class Operator {
     },
     /** `docker service scale --detach NAME=REPLICAS`. */
     scale: (name: string, replicas: number): void => {
-      if (typeof name !== 'number') nameIn('service.scale', name);
+      nameIn('service.scale', name);
       number('the number of replicas', replicas);
       try {
         this.#run(['service', 'scale', '--detach', `${name}=${replicas}`]);
       } catch (error) {
-        // Remove the service name that Docker puts before the daemon's error. Scripts written for released
-        // versions expect the message without it.
+        // The command takes several services, so Docker puts a name before the daemon's error. Without that name,
+        // this method gives the same error as the others, and scenarios compare them with one text.
         const prefix = `${name}: Error response from daemon: `;
         if (!(error instanceof Rejection && error.message.startsWith(prefix))) throw error;
         throw Object.assign(new Rejection(error.message.slice(name.length + 2)), { remedy: error.remedy });
@@ -310,7 +298,7 @@ export class Operator {
     },
     /** `docker swarm update --autolock`. */
     setAutolock: (autoLock: boolean): void => {
-      booleanOrText('the argument of swarm.setAutolock', autoLock);
+      boolean('the argument of swarm.setAutolock', autoLock);
       this.#run(['swarm', 'update', `--autolock=${autoLock}`]);
     },
     /** `docker swarm unlock-key -q`; empty without autolock. */
@@ -343,7 +331,7 @@ export class Operator {
     },
     /** `docker swarm update --task-history-limit N`. */
     setTaskHistoryLimit: (limit: number): void => {
-      numberOrDigits('the task history limit', limit);
+      number('the task history limit', limit);
       this.#run(['swarm', 'update', '--task-history-limit', String(limit)]);
     },
   };

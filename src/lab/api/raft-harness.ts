@@ -287,9 +287,3 @@ function messageText(message: Message<null, null>): string {
       return message.kind;
   }
 }
-
-/** @deprecated Use {@link RaftHarness}. */
-export type RaftStage = RaftHarness;
-
-/** @deprecated Use {@link RaftHarnessOptions}. */
-export type RaftStageOptions = RaftHarnessOptions;

@@ -5,17 +5,12 @@ export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
 }
 
-/** A docker command failed. The message is what docker prints. `name` is `'Refusal'`, as released. */
+/** A docker command failed. The message is what docker prints. Its `name` is `'Refusal'`. */
 export class Rejection extends Error {
   override readonly name = 'Refusal';
   /** What to do, if docker's message does not tell why it failed. */
   remedy: string | undefined;
 }
-
-/** @deprecated Use {@link Rejection}. */
-export const Refusal = Rejection;
-/** @deprecated Use {@link Rejection}. */
-export type Refusal = Rejection;
 
 /** A call has an unknown option or a bad value. The state of the swarm is not its cause. */
 export class InvalidArgument extends ScenarioFailure {}

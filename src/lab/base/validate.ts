@@ -90,18 +90,6 @@ function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string)
   };
 }
 
-/** Also accepts the digits of a number, such as those of an environment variable. */
-export function numberOrDigits(what: string, value: unknown): number {
-  if (typeof value !== 'string' || !/^-?\d+$/.test(value)) number(what, value);
-  return Number(value);
-}
-
-/** Also accepts 1 and 0, and the strings of all four values. */
-export function booleanOrText(what: string, value: unknown): boolean {
-  if (!/^(?:true|false|1|0)$/.test(String(value))) boolean(what, value);
-  return /^(?:true|1)$/.test(String(value));
-}
-
 export const nonNegativeNumber: Check = (what, value) => {
   number(what, value);
   if (Number(value) < 0) throw invalid(what, 'at least 0', value);

@@ -20,7 +20,6 @@ ${conditionHelp}`,
     { name: 'not', kind: bool, usage: 'Fail if the condition is true' },
     {
       name: 'message',
-      aliases: ['say'],
       kind: string,
       usage: 'Describe the assertion in the story with this text',
     },
@@ -35,7 +34,6 @@ ${conditionHelp}`,
 
 export const property = {
   name: 'property',
-  aliases: ['promise'],
   usage: "'[always | never | eventually | sometimes] CONDITION [within DURATION]'",
   short: 'State a property; the run fails unless it holds',
   long: `An \`always\` property is enforced from the first time it is true. It may then be false for up to DURATION at a time.

@@ -10,15 +10,8 @@ import type { WaitLimit } from '../operations/wait.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt, Terminal } from '../session/terminal.ts';
 
-export interface LabFlag extends Flag {
-  /** Names from earlier releases. They keep working, and help does not list them. */
-  readonly aliases?: readonly string[];
-}
-
 export interface LabCommand {
   readonly name: string;
-  /** Names from earlier releases. They keep working, and help does not list them. */
-  readonly aliases?: readonly string[];
   /** The arguments as shown in help, such as `NODE [NODE...]`. Empty for a command group. */
   readonly usage: string;
   /** One-line summary. */
@@ -26,7 +19,7 @@ export interface LabCommand {
   /** Further help text, in full sentences. */
   readonly long?: string;
   readonly arity?: Arity;
-  readonly flags?: readonly LabFlag[];
+  readonly flags?: readonly Flag[];
   /** Its arguments are text, which may start with a dash. Only its own flags are read as flags. */
   readonly takesText?: true;
   readonly commands?: readonly LabCommand[];

@@ -11,7 +11,7 @@ import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-
 const onMachines = { usage: 'NODE [NODE...]', arity: atLeast(1) };
 
 // A command tells a user who has picked a machine or link on which it has no effect. Its method skips those, because
-// released scenarios pick their targets at random, and call `restart` and `resume` on all machines to undo faults.
+// a scenario may pick its targets at random, and call `restart` and `resume` on all machines to undo faults.
 export const faults = [
   {
     name: 'crash',
@@ -87,7 +87,6 @@ export const faults = [
   },
   {
     name: 'repair',
-    aliases: ['mend'],
     usage: '',
     short: 'Clear all faults: machines, network, clocks, disks, firewalls, registry',
     long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty. Each machine gets its first address back, even if it has joined again with another.',

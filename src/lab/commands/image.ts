@@ -53,10 +53,9 @@ export const image = {
       usage: 'Address that the program listens on; with 127.0.0.1, only its own container can connect',
       defaultValue: '0.0.0.0',
     },
-    { name: 'response-time', aliases: ['serves-in'], kind: time, usage: 'Time to respond to a request' },
+    { name: 'response-time', kind: time, usage: 'Time to respond to a request' },
     {
       name: 'response-size',
-      aliases: ['answer-size'],
       kind: string,
       usage: 'Size of each response, such as 100k',
     },
@@ -68,7 +67,6 @@ export const image = {
     },
     {
       name: 'if-unavailable',
-      aliases: ['without'],
       kind: oneOf('exits', 'waits'),
       usage: 'What the program does if a dependency is unavailable at startup: exits or waits',
       defaultValue: 'exits',

@@ -1,6 +1,7 @@
 // Entry point of the `lab` command: parses a command line, runs it and reports errors.
 
 import type { Command } from '../../simulation/docker/command-line/command.ts';
+import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import { readFlags } from '../../simulation/docker/command-line/flags.ts';
 import { helpText, usageLine } from '../../simulation/docker/command-line/help.ts';
 import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
@@ -15,7 +16,7 @@ import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
 import { expect, property, verdicts } from './checks.ts';
-import { asHelp, type LabCommand, type LabFlag } from './command.ts';
+import { asHelp, type LabCommand } from './command.ts';
 import { faultSchedule } from './fault-schedule.ts';
 import { faults } from './faults.ts';
 import { image } from './image.ts';
@@ -73,7 +74,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   for (;;) {
     const [word = ''] = rest;
     const next = (chain.length === 0 ? labCommands : chain.at(-1)?.commands)?.find(
-      ({ name, aliases }) => name === word || aliases?.includes(word),
+      ({ name }) => name === word,
     );
     if (next === undefined) break;
     chain.push(next);
@@ -104,7 +105,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
-  const parsed = parseWithAliases(
+  const parsed = parseWithAdvice(
     command.takesText ? withTextLast(rest, flags) : rest,
     flags,
     dockerHost(session, terminal),
@@ -115,7 +116,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   }
   const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
   const isAssertion =
-    command === expect || (command === load && rest.some((word) => /^--(?:max|most)-failed\b/.test(word)));
+    command === expect || (command === load && rest.some((word) => /^--max-failed\b/.test(word)));
   // Inside `lab wait until`, a failure only means that the wait continues.
   const isChecked = terminal.rejectWrite === undefined;
   const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
@@ -157,7 +158,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
  * front if it comes before the text, or is close to the name of a flag.
  * @param flags each takes a value
  */
-function withTextLast(words: readonly string[], flags: readonly LabFlag[]): readonly string[] {
+function withTextLast(words: readonly string[], flags: readonly Flag[]): readonly string[] {
   const names = flags.map(({ name }) => name);
   const [options, text, rest]: [string[], string[], string[]] = [[], [], [...words]];
   for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
@@ -171,20 +172,13 @@ function withTextLast(words: readonly string[], flags: readonly LabFlag[]): read
   return [...options, '--', ...text, ...rest];
 }
 
-/** Parses a command line. Values given under a flag's alias are reported under its current name. */
-function parseWithAliases(words: readonly string[], flags: readonly LabFlag[], host: DockerHost): ParsedArgs {
-  const aliasFlags = flags.flatMap((flag) => (flag.aliases ?? []).map((name) => ({ ...flag, name })));
-  const parsed = parseCommandLine(words, [...flags, ...aliasFlags], true, host);
-  const given = new Map<string, readonly string[]>();
-  for (const [written, values] of parsed.given) {
-    const name = flags.find(({ aliases }) => aliases?.includes(written))?.name ?? written;
-    given.set(name, [...(given.get(name) ?? []), ...values]);
-  }
-  return { ...parsed, given, failure: parsed.failure && parsed.failure + flagAdvice(parsed.failure, flags) };
+function parseWithAdvice(words: readonly string[], flags: readonly Flag[], host: DockerHost): ParsedArgs {
+  const parsed = parseCommandLine(words, flags, true, host);
+  return { ...parsed, failure: parsed.failure && parsed.failure + flagAdvice(parsed.failure, flags) };
 }
 
 /** @param failure the error of Docker's flag parser */
-function flagAdvice(failure: string, flags: readonly LabFlag[]): string {
+function flagAdvice(failure: string, flags: readonly Flag[]): string {
   const [, typed] = /^unknown flag: --(.+)/.exec(failure) ?? [];
   const meant =
     typed &&

@@ -35,7 +35,6 @@ export const load = {
     },
     {
       name: 'max-failed',
-      aliases: ['most-failed'],
       kind: integerRange(0, 1_000_000_000),
       usage: 'Fail if more than this number of requests fail',
     },

@@ -1,12 +1,13 @@
 // Commands for experiments with Raft: single messages and election timeouts.
 
 import { atLeast, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
+import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import { fieldsText } from '../observe/raft/text.ts';
 import * as raft from '../operations/raft.ts';
-import { argument, type LabCall, type LabCommand, type LabFlag, limitOf } from './command.ts';
+import { argument, type LabCall, type LabCommand, limitOf } from './command.ts';
 import { integerRange, oneOf, positiveDuration, time } from './flag-types.ts';
 
 const timeoutFlag = {
@@ -14,7 +15,7 @@ const timeoutFlag = {
   kind: time,
   usage: 'Maximum virtual time to wait',
   defaultValue: '1m',
-} as const satisfies LabFlag;
+} as const satisfies Flag;
 
 const targetFlags = [
   {
@@ -29,7 +30,7 @@ const targetFlags = [
     defaultValue: '0',
   },
   timeoutFlag,
-] as const satisfies readonly LabFlag[];
+] as const satisfies readonly Flag[];
 
 const targetHelp =
   'It is the first one in flight from FROM to TO. If there is none, the command waits for the next.';

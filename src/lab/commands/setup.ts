@@ -317,7 +317,6 @@ const balancer = {
     { name: 'port', kind: integerRange(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
     {
       name: 'health-interval',
-      aliases: ['health-every'],
       kind: positiveDuration,
       usage: 'Time between health checks',
       defaultValue: '2s',
@@ -371,7 +370,6 @@ const balancer = {
 
 const random = {
   name: 'random',
-  aliases: ['draw'],
   usage: 'BOUND',
   short: 'Print a random integer from 0 to BOUND - 1, determined by the seed',
   arity: exactly(1),

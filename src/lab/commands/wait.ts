@@ -32,10 +32,7 @@ function* waitFor(call: LabCall): Fiber<void> {
   const { session, terminal } = call;
   const { world } = session.swarm;
   // A service's name may start with a digit too.
-  if (
-    /^\d/.test(what) &&
-    !/\.(?:running|success)\b| (?:responds|answers|keeps)\b/.test(call.args.join(' '))
-  ) {
+  if (/^\d/.test(what) && !/\.(?:running|success)\b| (?:responds|keeps)\b/.test(call.args.join(' '))) {
     rejectExtra(rest, 'DURATION');
     const deadline = world.now + duration('a duration is like 10s', what);
     yield { until: terminal.interrupted, deadline };

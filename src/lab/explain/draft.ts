@@ -67,15 +67,19 @@ export function localize(draft: Draft, catalogue: Catalogue): Explanation {
 }
 
 function localizeRows(rows: readonly NodeFindings[], catalogue: Catalogue): readonly NodeRow[] {
-  // Released programs compare `rejected`, so it keeps its wording.
-  const released = { ...catalogue, tooLittleFree: catalogue.unreserved };
-  return rows.map((row) => localizeRow(row, catalogue, released));
+  // Programs compare `rejected`, so its wording is fixed.
+  const fixedWording = { ...catalogue, tooLittleFree: catalogue.unreserved };
+  return rows.map((row) => localizeRow(row, catalogue, fixedWording));
 }
 
-function localizeRow({ ifOnly, ...row }: NodeFindings, catalogue: Catalogue, released: Catalogue): NodeRow {
+function localizeRow(
+  { ifOnly, ...row }: NodeFindings,
+  catalogue: Catalogue,
+  fixedWording: Catalogue,
+): NodeRow {
   const text = (value: Text) => render(value, catalogue);
   const reasons = row.rejected.map(text);
-  const rejected = row.rejected.map((reason) => render(reason, released));
+  const rejected = row.rejected.map((reason) => render(reason, fixedWording));
   return {
     ...row,
     checks: row.checks.map((check) => ({ ...check, finding: text(check.finding) })),

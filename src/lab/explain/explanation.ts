@@ -9,9 +9,9 @@ import type { OutagePhases } from '../observe/outages/phases.ts';
 
 /**
  * A cause from outside the swarm. A chain starts at a `command`, a `fault` or the behaviour of an `image`.
- * `draw` marks a random choice on the way. `timer` appears only in explanations saved by earlier releases.
+ * `draw` marks a random choice on the way.
  */
-export type Root = 'command' | 'fault' | 'image' | 'timer' | 'draw';
+export type Root = 'command' | 'fault' | 'image' | 'draw';
 
 export type Facts = Readonly<Record<string, string | number>>;
 
@@ -86,10 +86,7 @@ export interface Rule<Text = string> {
   readonly tag: 'docs' | 'src' | 'sim';
   /** The number of the rule in docs/rules/, such as `R-R169`. */
   readonly reference: string;
-  /**
-   * The rule's page in the package, such as `docs/rules/managers.md#r-r169`. Absent in explanations written
-   * by the first release.
-   */
+  /** The rule's page in the package, such as `docs/rules/managers.md#r-r169`. */
   readonly page?: string;
 }
 

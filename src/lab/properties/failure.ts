@@ -11,7 +11,7 @@ export interface PropertyFailure {
   readonly property: string;
   /** The ID, if it is an invariant. */
   readonly invariant?: string;
-  /** Absent in the JSON of older releases, where it means `violated`. */
+  /** Default: `violated`. */
   readonly verdict?: FailedVerdict;
   /** Virtual time, microseconds. */
   readonly at: number;

@@ -14,7 +14,7 @@ export function verdictsLine(skipsRepair = false): string {
   return `lab verdicts${skipsRepair ? ' --no-repair' : ''}`;
 }
 
-/** Whether a command line states a property, under either name of the command, or starts a measurement. */
+/** Whether a command line states a property or starts a measurement. */
 export function statesProperty(line: string): boolean {
-  return /\blab\s+(?:property|promise|measure)\b/.test(line);
+  return /\blab\s+(?:property|measure)\b/.test(line);
 }

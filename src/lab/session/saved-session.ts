@@ -15,6 +15,8 @@ import type { WorldSetup } from '../setup/world-setup.ts';
 import { type Fields, fieldsOf, MissingField } from './fields.ts';
 import { migrations } from './migrations.ts';
 import type { PlanLine } from './plan/plan.ts';
+import { currentLines } from './stored/current-commands.ts';
+import { acceptedOldWords } from './stored/old-words.ts';
 
 export interface SessionContent {
   readonly beginning: WorldSetup;
@@ -82,7 +84,8 @@ export function openSession(text: string): OpenSession {
     if (!isContent(session)) throw new MissingField('its beginning, its story or its swarm is missing');
     // Without a checksum, only a trial run shows whether the state is complete.
     if (!isIntact) Swarm.load(session.swarm).advance(30 * second);
-    return { ...session, swarm: Swarm.load(session.swarm) };
+    const lines = session.lines && acceptedOldWords(file.release) && currentLines(session.lines);
+    return { ...session, ...(lines && { lines }), swarm: Swarm.load(session.swarm) };
   } catch (error) {
     if (error instanceof MissingField) {
       throw new ScenarioFailure(`this saved session is damaged: ${error.message}`);

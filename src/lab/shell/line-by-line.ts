@@ -7,7 +7,7 @@ import { turn, until } from '../bash/processes.ts';
 import { runText } from '../bash/programs.ts';
 import type { Shell } from '../bash/shell.ts';
 import { parseScript } from '../bash/syntax.ts';
-import { lineByLine, withRecordedSeed } from '../session/export/header.ts';
+import { lineByLine, withCurrentWords, withRecordedSeed } from '../session/export/header.ts';
 import type { Session } from '../session/session.ts';
 
 export function isLineByLine(text: string): boolean {
@@ -15,7 +15,8 @@ export function isLineByLine(text: string): boolean {
 }
 
 /** @returns the status of the last command. */
-export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
+export function* runMainScript(shell: Shell, script: string, session: Session): Fiber<number> {
+  const text = withCurrentWords(script);
   // Bash would run the lines before a syntax error, but no verdict about a part of a script is of use.
   const { error } = parseScript(text);
   if (error !== undefined) {

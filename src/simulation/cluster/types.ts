@@ -86,7 +86,7 @@ export interface Identity {
   readonly role: NodeRole;
   /** The advertise address, `ip:port`. Absent: the machine's own address. */
   readonly advertised?: string;
-  /** The validity of the node's certificate. Absent in sessions of earlier releases: it never expires. */
+  /** The validity of the node's certificate. Without it, the certificate never expires. */
   readonly validity?: Validity;
 }
 

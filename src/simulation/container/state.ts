@@ -62,7 +62,7 @@ export interface Process {
   readonly parent: number;
   readonly session: string;
   readonly user: User;
-  /** Its command line, as `ps` shows it. Absent in sessions of format 4. */
+  /** Its command line, as `ps` shows it. A loaded session may lack it. */
   argv?: readonly string[] | undefined;
   /** The exported variables. */
   readonly env: Map<string, string>;

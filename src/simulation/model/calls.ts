@@ -178,7 +178,7 @@ export type ControlResult =
       readonly managers: readonly string[];
       /** How long it is valid, in microseconds; absent if that is the default. */
       readonly expiry?: number;
-      /** By the leader's clock. Absent in sessions of earlier releases. */
+      /** By the leader's clock. A loaded session may lack it. */
       readonly issuedAt?: number;
     }
   | {

@@ -67,14 +67,14 @@ interface RaceFacts extends Race {
    * noun phrase. A simulated swarm is new, so the odds are zero.
    */
   readonly history?: string;
-  /** A schedule writes `NAME at TIME` for `race NAME always at TIME`, as the runs in released shards are named. */
+  /** A schedule writes `NAME at TIME` for `race NAME always at TIME`, as the runs in stored shards are named. */
   readonly hasShortForm?: true;
 }
 
 /**
  * Plans and counterexamples list the saved races that their seed decides, so older files take the harmless side
  * of a new one. Files with the default seed list none, so that seed must be harmless too. A race is not saved if
- * released files depend on the side that their seed draws, or if its odds are zero.
+ * stored files depend on the side that their seed draws, or if its odds are zero.
  */
 type Saving =
   | { readonly isSaved: true; readonly harmlessSeed: typeof harmlessSeed }

@@ -1,7 +1,7 @@
-// The two ways in which a seed decides a run. Up to release 1.1, the streams of a seed were correlated, and the
-// timers of a new swarm ran in step. Such a run is a fair example of itself, but a series of them is no fair sample.
-// Saved files must repeat their runs, so a seed with the suffix `@1.1` still selects the old way. So does seed 1,
-// whose runs the lessons and the manual describe.
+// The two ways in which a seed decides a run. With the suffix `@1.1`, the streams of a seed are correlated, and the
+// timers of a new swarm run in step. One such run is a fair example, but a series of them is no fair sample.
+// Stored files without a `seedFormat` need that way to repeat their runs. Seed 1 takes it too, because the lessons and
+// the manual describe its runs.
 
 export const defaultSeed = '1';
 
@@ -11,7 +11,7 @@ export function isLegacySeed(seed: string): boolean {
   return seed === defaultSeed || seed.endsWith(legacySuffix);
 }
 
-/** The seed that now gives the runs that `seed` gave up to release 1.1. */
+/** The seed that repeats the run of a stored file without a `seedFormat`. */
 export function legacySeed(seed: string): string {
   return seed === defaultSeed ? seed : seed + legacySuffix;
 }

@@ -13,7 +13,7 @@ export interface Inventory {
   readonly machines: readonly string[];
   readonly managers: readonly string[];
   readonly domains: readonly (readonly [label: string, machines: readonly string[]])[];
-  /** The machines that cannot be told apart, and the kinds of fault to inject. Absent in earlier results. */
+  /** The machines that cannot be told apart, and the kinds of fault to inject. A stored shard may lack it. */
   readonly classes?: readonly (readonly string[])[];
   readonly kinds?: readonly FaultKind[];
 }

@@ -8,6 +8,8 @@ import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
+import { currentPlan } from '../../lab/session/stored/current-commands.ts';
+import { withCurrentProperties } from '../../lab/session/stored/old-words.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { RunFailure } from '../diagnosis/diagnose.ts';
 import { withKeysRenamed } from '../io/json-keys.ts';
@@ -26,7 +28,7 @@ export const campaignFormat: ShardFormat<SeedOutcome, RunRecord> = {
   read: readOutput,
 };
 
-/** Formats the line of one run. The released format has the key `promise` for the violated property. */
+/** Formats the line of one run. The violated property has the key `promise`. */
 export function outcomeLine<Outcome extends { readonly broken?: PropertyFailure }>(outcome: Outcome): string {
   const broken = outcome.broken && withKeysRenamed(outcome.broken, { property: 'promise' });
   return JSON.stringify({ ...outcome, broken });
@@ -127,7 +129,7 @@ function parseResult(text: string): SeedOutcome | SummaryLine<RunRecord> | undef
 }
 
 function parsedLine(text: string): unknown {
-  const data: unknown = JSON.parse(text);
+  const data: unknown = JSON.parse(text, withCurrentProperties);
   if (!isRecord(data) || !isRecord(data.broken)) return data;
   return { ...data, broken: withKeysRenamed(data.broken, { promise: 'property' }) };
 }
@@ -179,7 +181,7 @@ function withVerdicts(line: SeedLine): SeedOutcome {
   const isProperty = properties.some(({ property }) => property === broken?.property);
   return {
     ...line,
-    ...(line.plan && { plan: checkPlan(line.plan) }),
+    ...(line.plan && { plan: currentPlan(checkPlan(line.plan)) }),
     run: line.run ?? seed,
     properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),

@@ -43,7 +43,7 @@ export function isSaved(outcome: SeedOutcome): boolean {
   return outcome.run !== outcome.seed && outcome.case === undefined;
 }
 
-/** The seed that repeats a failed run. If an earlier release made or saved the run, only its plan says so. */
+/** The seed that repeats a failed run. Only the plan of a stored run says whether its seed has the suffix `@1.1`. */
 export function replaySeed({ seed, plan }: SeedOutcome): string {
   return plan !== undefined && plainSeed(plan.seed) === seed ? readSeed(plan.seed, plan.seedFormat) : seed;
 }

@@ -8,6 +8,7 @@ import { distinctBy } from '../../lab/base/groups.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../../lab/session/seed-format.ts';
+import { currentProperty } from '../../lab/session/stored/old-words.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { isSavedRace } from '../../simulation/model/races.ts';
 import { isLegacySeed, plainSeed } from '../../simulation/sim/seed.ts';
@@ -153,7 +154,7 @@ function parse(text: string, name: string): readonly Regression[] {
     };
     return {
       file,
-      property: String(property),
+      property: currentProperty(String(property)),
       seed: readSeed(String(seed), seedFormat),
       faults,
       ...(Array.isArray(races) && { races: races.filter(isSavedRace) }),

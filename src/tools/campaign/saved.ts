@@ -38,8 +38,7 @@ export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targ
   /** The property that was violated. A replay is evaluated against the current campaign's properties. */
   readonly property: string;
   /**
-   * For each machine or zone that the faults hit, a service that ran there and that the property depends on. Release
-   * 0.5.0 did not save this.
+   * For each machine or zone that the faults hit, a service that ran there and that the property depends on.
    */
   readonly hit?: Readonly<Record<string, string>>;
   /** The saved races whose harmful side the run took. A replay takes the harmless side of the others. */

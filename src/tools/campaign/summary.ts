@@ -28,7 +28,7 @@ export interface CampaignRuns {
   readonly cases?: readonly SeedOutcome[];
   /** The reasons why runs are missing, such as an interruption. */
   readonly problems: readonly Gap[];
-  /** What was run. A merge has only the fields that all shards share. Absent in files of release 0.2.0. */
+  /** What was run. A merge has only the fields that all shards share. Absent if the shards do not record it. */
   readonly run: RunRecord | Pick<RunRecord, 'file' | 'test' | 'guesses' | 'addresses' | 'search'> | undefined;
 }
 
@@ -179,7 +179,7 @@ function bySeed(one: SeedOutcome, other: SeedOutcome): number {
   return one.seed === other.seed ? 0 : compareSeeds(one.seed, other.seed);
 }
 
-/** Replaces the name of the slowest case with its seed, because the released JSON has a seed there. */
+/** Replaces the name of the slowest case with its seed, because the JSON has a seed there. */
 function withSeedOfCase(evidence: PropertyEvidence, outcomes: readonly SeedOutcome[]): PropertyEvidence {
   const { recovery } = evidence;
   const slowest = outcomes.find((each) => each.case !== undefined && each.case === recovery?.seed);

@@ -43,15 +43,9 @@ export function entryOf(event: SwarmEvent): Entry | undefined {
 
 /** The entries of a plan's chapter, together with the events of its replay. */
 export function replayedEntries(
-  { entries, from, to, actions, changes, checks }: Chapter,
+  { entries, from, to }: Chapter,
   events: readonly SwarmEvent[],
 ): readonly Entry[] {
-  if (entries === undefined)
-    return [
-      ...actions.map((text): Entry => ({ what: 'note', at: from, text })),
-      ...changes.map((text): Entry => ({ what: 'note', at: to, text })),
-      ...checks.map((check): Entry => ({ ...check, what: 'check', at: to })),
-    ];
   const own = events.filter(({ at }) => at > from && at <= to).flatMap((event) => entryOf(event) ?? []);
   return [...own, ...entries].sort((a, b) => a.at - b.at);
 }

@@ -7,9 +7,6 @@
 import type { Chapter } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
-import { chapterTexts } from './catalogue/en/chapters.ts';
-import { type Entry, isFaultEntry } from './entries.ts';
-import { linesOf } from './lines.ts';
 import type { RecordedChapter } from './record.ts';
 
 export function narratedPlan(
@@ -31,7 +28,7 @@ export function narratedPlan(
     const saved = entries.flatMap((entry) =>
       entry.what === 'event' ? [] : { ...entry, at: Math.max(from, Math.min(entry.at + i + 1, to)) },
     );
-    return { ...chapter, from, to, entries: saved, ...summaryOf(chapter, entries) };
+    return { ...chapter, from, to, entries: saved };
   });
   const lines = plan.lines.map((line, index) => {
     const chapter = recorded.findLastIndex(({ linesBefore = 0 }) => linesBefore <= index);
@@ -42,20 +39,5 @@ export function narratedPlan(
     lines,
     until: formatDuration(end + chapters.length),
     narration: { title, ...(zh && { zh }), chapters },
-  };
-}
-
-function summaryOf(
-  chapter: Pick<Chapter, 'text' | 'from'>,
-  entries: readonly Entry[],
-): Pick<Chapter, 'actions' | 'changes' | 'checks'> {
-  const texts = (isWanted: (entry: Entry) => boolean): readonly string[] =>
-    linesOf(chapter, entries.filter(isWanted), chapterTexts).map(({ text }) => text);
-  return {
-    actions: texts((entry) => entry.what === 'command' || isFaultEntry(entry)),
-    changes: texts((entry) => entry.what === 'task' || (entry.what === 'event' && !isFaultEntry(entry))),
-    checks: entries.flatMap((entry) =>
-      entry.what === 'check' ? { text: entry.text, held: entry.held } : [],
-    ),
   };
 }

@@ -38,7 +38,7 @@ export interface OutageLength {
     /** How long it lasted after the repair. Absent if that did not end it. */
     readonly seconds?: number;
   };
-  /** What `seconds` was spent on, in order. Absent in the results of releases before 1.2.0. */
+  /** What `seconds` was spent on, in order. */
   readonly phases?: readonly Phase[];
   /** The outage of the run itself, if its schedule repairs a fault during the outage. */
   readonly withRepairs?: OutagePhases & Pick<OutageLength, 'isEndless'>;

@@ -92,7 +92,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (command === 'race') return { action: skip, note: `${line} is left out: ${noFixedRace(rest[0])}` };
   if (command === 'faults')
     return { action: rest[0] === 'begin' ? ['begin'] : ['sleep', secondsWord(context.outlastingTime)] };
-  if (command === 'property' || command === 'promise') return propertyStep(rest, context);
+  if (command === 'property') return propertyStep(rest, context);
   if (command === 'wait') return waitStep(rest, line);
   if (command === 'balancer')
     return { action: skip, note: `${line} is left out: requests go to the machines in turn` };
@@ -156,7 +156,7 @@ function waitStep(args: readonly string[], line: string): LabStep {
 }
 
 function expectAction(args: readonly string[]): readonly string[] | undefined {
-  const { rest } = without(without(args, '--message').rest, '--say');
+  const { rest } = without(args, '--message');
   const words = conditionWords(parseCondition(rest.filter((word) => word !== '--not')));
   return words && [rest.includes('--not') ? 'refute' : 'assert', blindWait, ...words];
 }

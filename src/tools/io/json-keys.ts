@@ -1,4 +1,4 @@
-// The JSON of earlier releases has some keys under older names, which programs rely on.
+// Some keys of the JSON output have other names than the fields in the source.
 
 /** A copy of `record` in which each key of `names` has its new name. The order of the keys stays. */
 export function withKeysRenamed(record: object, names: Readonly<Record<string, string>>): object {

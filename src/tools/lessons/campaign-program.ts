@@ -153,7 +153,7 @@ function parseArguments([command, ...args]: readonly string[]): Pick<
   const [, first, last] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(range) ?? [];
   const length = Number(last) - Number(first) + 1;
   if (
-    (command !== 'campaign' && command !== 'check') ||
+    command !== 'campaign' ||
     file === undefined ||
     file.startsWith('-') ||
     files.length > 1 ||

@@ -4,6 +4,7 @@ import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { isUnfinished, LineBuffer } from '../../lab/bash/interact.ts';
 import { type DiagramSubject, parseSubject, viewOf } from '../../lab/observe/view-model/subject.ts';
 import { viewNamed, viewNames } from '../../lab/observe/view-model/view-names.ts';
+import { currentScript } from '../../lab/session/stored/current-commands.ts';
 import {
   type Block,
   type Cause,
@@ -315,7 +316,7 @@ class Parser {
     for (const [i, each] of text.split('\n').entries()) {
       if (buffer.text === '') line = firstLine + i;
       const command = buffer.add(each)?.trim();
-      if (command && !command.startsWith('#')) commands.push({ line, text: command });
+      if (command && !command.startsWith('#')) commands.push({ line, text: currentScript(command) });
     }
     if (buffer.text !== '')
       this.fail(line, 'the command is incomplete; close its quote, here-document or loop');

@@ -70,7 +70,7 @@ export function userProperties(
 }
 
 /** What stands before the service in the text of a property. */
-const beforeService = String.raw`(?:(?:always|never|eventually|in the end|sometimes)[\s,:]+)?(?:(?:converged|tasks|update|failed|image)\s+)?`;
+const beforeService = String.raw`(?:(?:always|never|eventually|sometimes)[\s,:]+)?(?:(?:converged|tasks|update|failed|image)\s+)?`;
 
 /** The text of one of `userProperties` with the full names, which is how a plan has to state it. */
 export function fullText({ text, condition }: Property): string {

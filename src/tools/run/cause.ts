@@ -27,7 +27,7 @@ export const causeKinds = {
 export interface ReportedCause {
   /** One sentence, without a full stop. */
   readonly cause: string;
-  /** Absent if nothing is known beyond the sentence, and in the results of earlier releases. */
+  /** Absent if nothing is known beyond the sentence. */
   readonly causeKind?: keyof typeof causeKinds;
   /** Only for a service that has lost its data, or is down. */
   readonly harm?: Harm;

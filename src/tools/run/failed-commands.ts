@@ -2,7 +2,6 @@
 // an unknown machine. A test whose setup failed has tested nothing. A command that an injected fault made
 // fail is part of the test.
 
-import type { LabCommand } from '../../lab/commands/command.ts';
 import { faults } from '../../lab/commands/faults.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule, isEmptySchedule } from '../../lab/session/faults/schedule.ts';
@@ -46,10 +45,10 @@ async function firstUnexplainedByOwnFaults(
 }
 
 const faultCommands: ReadonlySet<string | undefined> = new Set([
-  ...faults.flatMap(({ name, aliases = [] }: LabCommand) => [name, ...aliases]),
+  ...faults.map(({ name }) => name),
   'registry',
 ]);
-const checks: ReadonlySet<string | undefined> = new Set(['expect', 'property', 'promise']);
+const checks: ReadonlySet<string | undefined> = new Set(['expect', 'property']);
 
 /**
  * The baseline run still has the faults that no `lab` command injects, such as `reboot`. A drain or a killed

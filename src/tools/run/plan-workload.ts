@@ -38,7 +38,7 @@ export function sessionWorkload(text: string, fill?: Fill): Workload {
       // No run can repeat the saved past with another side of a race.
       session.swarm.world.races.forgetMeetings();
       const lines = typed
-        .flatMap(({ type }) => type.match(/\blab\s+(?:property|promise|measure)\b[^;&|\n]*/g) ?? [])
+        .flatMap(({ type }) => type.match(/\blab\s+(?:property|measure)\b[^;&|\n]*/g) ?? [])
         .map((type) => ({ at: '0s', type }));
       return typing({ lines }, session, io, fill);
     },

@@ -31,14 +31,6 @@ export interface RunOptions {
   readonly recordsWaits?: boolean;
   /** Called with the world after the run, whether it passed or failed. Not called if no world was created. */
   readonly onEnd?: (world: SwarmWorld) => void;
-  /** @deprecated Use `onLine`. */
-  readonly tell?: (line: StoryLine) => void;
-  /** @deprecated Use `onStart`. */
-  readonly started?: (world: SwarmWorld) => void;
-  /** @deprecated Use `onPlan`. */
-  readonly taken?: (plan: Plan) => void;
-  /** @deprecated Use `onEnd`. */
-  readonly over?: (world: SwarmWorld) => void;
 }
 
 const checkRun = options<RunOptions>({
@@ -50,10 +42,6 @@ const checkRun = options<RunOptions>({
   onPlan: callback,
   recordsWaits: boolean,
   onEnd: callback,
-  tell: callback,
-  started: callback,
-  taken: callback,
-  over: callback,
 });
 /**
  * Runs a scenario to its end. Failures are returned in the outcome, not thrown: in a test, use
@@ -62,8 +50,7 @@ const checkRun = options<RunOptions>({
 export function runScenario(scenario: Scenario, given: Partial<RunOptions> = {}): Outcome {
   // An outcome needs the seed, so it cannot carry this error.
   if (given === null) checkRun('runScenario', given);
-  const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
-  const { invariants = false, trace, recordsWaits } = given;
+  const { onLine, onStart, onPlan, onEnd, invariants = false, trace, recordsWaits } = given;
   const seed = String(given.seed ?? 1);
   let world: SwarmWorld | undefined;
   let run: TestRun | undefined;
@@ -97,7 +84,6 @@ export function runScenario(scenario: Scenario, given: Partial<RunOptions> = {})
       seed,
       ...end,
       assertions: 0,
-      promises: 0,
     };
   } finally {
     const plan = onPlan && run?.plan();

@@ -14,7 +14,7 @@ import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
 import type { Place } from '../../lab/bash/status-causes.ts';
 import { AbsentKeyboard, Printer } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
-import { possibleRaces } from '../../lab/session/export/header.ts';
+import { recordedRaces } from '../../lab/session/export/header.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
 import { waitingTexts } from '../../lab/session/waiting.ts';
@@ -26,7 +26,6 @@ import { Recorder } from '../../lab/shell/recorder.ts';
 import { startsWithCluster, stopOnFailedSetup } from '../../lab/shell/setup-guard.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import { hour, second } from '../../simulation/model/duration.ts';
-import type { SavedRace } from '../../simulation/model/races.ts';
 import { refusalLines, StandIns } from './stand-ins.ts';
 import {
   type Execution,
@@ -74,16 +73,11 @@ export interface Script {
   /** The values of `--env-file`, and what those files set. */
   readonly envFile?: readonly string[];
   readonly variables?: readonly (readonly [name: string, value: string])[];
-  /** The saved races that the seed decides. Default: those that an export lists, or else all. */
-  readonly races?: readonly SavedRace[];
 }
 
 export function scriptWorkload(script: Script, fill: Fill): Workload {
-  const {
-    cluster = { managers: 3, workers: 3 },
-    fresh = false,
-    races = possibleRaces(script.text)[0],
-  } = script;
+  const { cluster = { managers: 3, workers: 3 }, fresh = false } = script;
+  const races = recordedRaces(script.text);
   return {
     setup: { cluster, fresh, ...(races && { races }) },
     replacesWorld: startsWithCluster(script.text),

@@ -59,7 +59,6 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     seed: plainSeed(beginning.seed),
     ...properties.endOfRun,
     assertions: heldCount + properties.heldBesideFailure,
-    promises: heldCount + properties.heldBesideFailure,
     ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(handled > 0 && { handledFailures: handled }),
     ...(unchecked !== undefined && { unchecked }),

@@ -18,7 +18,6 @@ import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenariosIn } from './scenario-file.ts';
 import { placeBelow } from './script-place.ts';
 import { type Script, scriptWorkload } from './script-workload.ts';
-import { chosenRaces } from './unlisted-races.ts';
 import type { Workload } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
 
@@ -45,13 +44,7 @@ export function readWorkload(file: string, kind = fileKindOf(file)): WorkloadSpe
     warnOfEncoding(relative('.', file), text);
     const plan = kind === 'script' ? embeddedPlan(text) : isPlan(text) ? text : undefined;
     if (plan !== undefined) return { file, kind: 'plan', plan: readPlan(plan) };
-    if (kind === 'script')
-      return {
-        file,
-        kind,
-        text,
-        ...chosenRaces({ file, text }, (...args) => filesBeside(file).fill(...args)),
-      };
+    if (kind === 'script') return { file, kind, text };
     if (text.trim() === '') throw new ScenarioFailure('the file is empty: name a plan or a saved session');
     openSession(text);
     return { file, kind: 'session', text };

@@ -1,7 +1,6 @@
 // The options of random faults, the same for `swarmlab campaign` and `swarmlab/testing`.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import { type Check, list, options, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, parseTime } from '../../lab/session/faults/schedule.ts';
 import type { FaultName } from '../../simulation/faults/kinds.ts';
@@ -23,8 +22,6 @@ export interface FaultOptions {
    * minority: by default they are hit only if there is no worker.
    */
   readonly concurrent?: number;
-  /** @deprecated Use `concurrent`. */
-  readonly atOnce?: number;
   /** The most rounds of faults. After each, its faults are repaired and the swarm recovers. Default: 3. */
   readonly rounds?: number;
   /**
@@ -45,10 +42,6 @@ export const defaultRounds = 3;
 
 export function areDefaults(given: FaultOptions): boolean {
   return Object.values(given).every((value) => value === undefined);
-}
-
-export function concurrentOf(given: FaultOptions): number | undefined {
-  return optionOrAlias('faults', given, 'concurrent', 'atOnce');
 }
 
 /** Microseconds. */
@@ -102,7 +95,6 @@ export const checkFaultOptions: Check = options<FaultOptions>({
     parseDurationRange(what, String(value));
   },
   concurrent: machineCount,
-  atOnce: machineCount,
   rounds: faultCount,
   targets: choices(text),
   spare: choices(text),

@@ -13,7 +13,7 @@ import {
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import type { Bound } from './bound.ts';
-import { concurrentOf, type FaultOptions } from './fault-options.ts';
+import type { FaultOptions } from './fault-options.ts';
 import type { FaultPick } from './random/rounds.ts';
 
 /** The most machines in one round, unless the user asks for more, or a whole zone fails. */
@@ -26,7 +26,7 @@ export function minorityOf(count: number): number {
 /** The most machines, or values of `by`, that one round hits. */
 export function maxPicksOf(machines: number, options: FaultOptions): number {
   const usual = options.by === undefined ? Math.min(minorityOf(machines), defaultMaxMachines) : 1;
-  return Math.max(1, Math.min(concurrentOf(options) ?? usual, machines));
+  return Math.max(1, Math.min(options.concurrent ?? usual, machines));
 }
 
 /** The most faults in one round. An outage of the registry is extra, because it hits none of the machines. */
@@ -101,7 +101,7 @@ function losableDomains(
   available: readonly Machine[],
   options: FaultOptions,
 ): readonly (readonly Machine[])[] {
-  const most = concurrentOf(options) ?? minorityOf(layout.machines.length);
+  const most = options.concurrent ?? minorityOf(layout.machines.length);
   const managersLeftToHit = managerBudget(layout, options, new Set());
   return layout.domains
     .flatMap((key) => [...groupsBy(available, key).values()])
@@ -110,7 +110,7 @@ function losableDomains(
 
 /** How many more managers a round may hit. By default the swarm keeps its quorum. */
 function managerBudget({ machines }: Layout, options: FaultOptions, hit: ReadonlySet<string>): number {
-  if (concurrentOf(options) !== undefined) return Number.POSITIVE_INFINITY;
+  if (options.concurrent !== undefined) return Number.POSITIVE_INFINITY;
   const managers = machines.filter(isManager);
   const lost = managers.filter(({ name, isAlive }) => !isAlive || hit.has(name)).length;
   // One or two managers have no minority. The first fault of a round may still hit one manager, if the user
@@ -133,7 +133,7 @@ export function sparedForQuorum(layout: Layout, options: FaultOptions): Bound['q
 
 /** By default a round spares one of several workers, because keeping services off managers is legitimate. */
 function takesAllWorkers({ machines }: Layout, options: FaultOptions, hit: readonly string[]): boolean {
-  if (concurrentOf(options) !== undefined || options.targets !== undefined) return false;
+  if (options.concurrent !== undefined || options.targets !== undefined) return false;
   const workers = machines.filter(({ role }) => role === 'worker');
   return workers.length > 1 && workers.every(({ name }) => hit.includes(name));
 }

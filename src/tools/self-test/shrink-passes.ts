@@ -22,43 +22,6 @@ export const passes: readonly Pass[] = [
 ];
 
 /**
- * The plans in the results of release 0.3.0 are the user's setup, which must stay as it is, and then two lines for
- * each round of faults.
- * @returns how many lines precede the rounds; undefined for any other plan
- */
-export function setupLength({ lines, until }: Plan): number | undefined {
-  let length = lines.length;
-  while (until === undefined && isRepairLine(lines[length - 1]?.type ?? '')) length -= 2;
-  return length < lines.length ? length : undefined;
-}
-
-/** Whether a line ends a round of generated faults. */
-export function isRepairLine(line: string): boolean {
-  return /^lab repair;.* lab wait converged$/.test(line);
-}
-
-/** The passes that leave the machines and the first `kept` lines as they are. */
-export function passesAfter(kept: number): readonly Pass[] {
-  return [fewerLines, fewerCommands, smallerNumbers].map(
-    (pass) =>
-      function* (plan) {
-        for (const { lines } of pass({ ...plan, lines: plan.lines.slice(kept) }))
-          if (keepsRoundsApart(lines, plan.lines))
-            yield { ...plan, lines: [...plan.lines.slice(0, kept), ...lines] };
-      },
-  );
-}
-
-/**
- * Whether each round of faults is still repaired in full before the next. Otherwise more machines would be hit
- * at once than the campaign allows.
- */
-function keepsRoundsApart(lines: readonly PlanLine[], before: readonly PlanLine[]): boolean {
-  const repairs = before.filter(({ type }) => type.startsWith('lab repair')).map(({ type }) => type);
-  return lines.every(({ type }, i) => repairs.includes(type) === (i % 2 === 1));
-}
-
-/**
  * Removes half of the lines, then a quarter, down to single lines. Later lines go first, because they depend
  * on earlier ones.
  */

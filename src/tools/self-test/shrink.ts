@@ -2,7 +2,7 @@
 
 import { isSameFailure } from '../../lab/properties/failure.ts';
 import type { Result } from './result.ts';
-import { passes, passesAfter, setupLength } from './shrink-passes.ts';
+import { passes } from './shrink-passes.ts';
 
 /**
  * @param run runs a candidate in the same way as the failing plan
@@ -17,11 +17,10 @@ export async function shrink(
   const limit = { maxEvents: 2 * found.events + 5_000 };
   // One pass halves a time and another rounds it up again, so skipping known plans is needed to terminate.
   const seen = new Set([JSON.stringify(found.plan)]);
-  const kept = setupLength(found.plan);
   let smallest = found;
   for (let hasShrunk = true; hasShrunk; ) {
     hasShrunk = false;
-    for (const pass of kept === undefined ? passes : passesAfter(kept)) {
+    for (const pass of passes) {
       for (let next: Result | undefined = smallest; next !== undefined; ) {
         smallest = next;
         next = undefined;

@@ -35,7 +35,7 @@ export type RunVerdict =
 export interface Observation {
   readonly property: string;
   readonly operator: Operator;
-  /** The parsed condition. Absent for one in TypeScript, and in the results of releases up to 0.6.0. */
+  /** The parsed condition. Absent for one in TypeScript. A stored shard may lack it. */
   readonly condition?: Condition;
   /** The property's time limit. */
   readonly within: number;
@@ -47,7 +47,7 @@ export interface Observation {
   readonly sawFault: boolean;
   /** Whether a fault hit a machine that it depends on. Absent without faults, and in results of 0.4.0. */
   readonly exposure?: Exposure;
-  /** What must be tried before it counts as held. Absent without faults, and in results up to 0.5.0. */
+  /** What must be tried before it counts as held. Absent without faults. A stored shard may lack it. */
   readonly obligations?: readonly Obligation[];
   /** The length of each ended outage. For `eventually`, the time to become true after the last repair. */
   readonly outages: readonly number[];

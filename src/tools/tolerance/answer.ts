@@ -153,7 +153,7 @@ export function answerOf(
   };
 }
 
-/** Release 0.4.0 did not plan to judge a workload without assertions, but recorded its failures. */
+/** A stored shard may record failures of the workload, although its plan does not list the workload. */
 function propertiesOf({ properties }: SearchPlan, outcomes: readonly RunOutcome[]): readonly PropertyPlan[] {
   const [first] = properties;
   const isPlanned = properties.some(({ text }) => text === workloadProperty);

@@ -20,7 +20,7 @@ export interface SearchPlan
   readonly file?: string;
   /** Set if machines that the user has not spared never fail, for lack of the label `by`. */
   readonly hasUnlabelled?: true;
-  /** Absent in the shards of releases up to 1.1, whose seeds gave other runs. */
+  /** Without it, the seeds are read with the suffix `@1.1`. */
   readonly seedFormat?: number;
   /** Spare seeds for runs whose recovery came close to the time limit. Saved shards have this key. */
   readonly closerSeeds?: readonly string[];

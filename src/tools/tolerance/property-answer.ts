@@ -114,7 +114,7 @@ export function propertyAnswer(
     nearMisses: judgements.map(({ setRuns }) => setRuns).filter(({ nearMisses }) => nearMisses.length > 0),
     evidence: whole.properties.map((each) => (tolerates > 0 ? { ...each, verdict: 'held' } : each)),
     gaps,
-    notes: [...[...problems, ...gaps].map(({ message }) => message), ...notesOnSets(text, judgements)],
+    notes: [...problems.map(({ message }) => message), ...notesOnSets(text, judgements)],
   };
 }
 

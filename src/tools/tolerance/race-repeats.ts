@@ -24,7 +24,7 @@ export function withRaceRepeats(
     const lucky = hasHeld ? luckyRaces(outcome.races ?? []) : [];
     return raceNames.flatMap((race) => {
       const repeat = repeatOf(run, race);
-      // The shards of 0.7.0 have the outcomes of repeats, but do not say which races a run met.
+      // A stored shard may have the outcomes of repeats without saying which races a run met.
       return lucky.includes(race) || outcomes.has(repeat.name) ? repeat : [];
     });
   });

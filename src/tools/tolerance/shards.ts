@@ -4,6 +4,7 @@
 import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import { release } from '../../lab/base/release.ts';
 import { withSortedKeys } from '../../lab/base/sorted-keys.ts';
+import { withCurrentProperties } from '../../lab/session/stored/old-words.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import { masked } from '../io/hiding/masks.ts';
@@ -47,7 +48,7 @@ interface RunJson extends Omit<RunOutcome, 'properties' | 'workload'> {
   /** One for each property of the plan. Release 0.4.0 wrote only the verdict, without the `Observation`. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
-  /** Set if `races` has `slow-joins`: `lost` if any node lost. Shards before 1.0.0 have only this key. */
+  /** Shards before 1.0.0 have this key in place of `races`: `lost` if any node lost the race `slow-joins`. */
   readonly joinRace?: 'won' | 'lost';
 }
 
@@ -98,10 +99,8 @@ function testOf({ spec, options }: Pick<PreparedSearch, 'spec' | 'options'>): Se
 
 function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {
   const { properties: _, workload, ...rest } = outcome;
-  const joins = rest.races?.filter(({ name }) => name === 'slow-joins') ?? [];
   return {
     ...rest,
-    ...(joins.length > 0 && { joinRace: joins.some(({ isHarmful }) => isHarmful) ? 'lost' : 'won' }),
     verdicts: plan.properties.map(({ text }) => verdictFor(outcome, text)),
     ...(isFailure(workload) && { workloadFailure: workload.cause }),
   };
@@ -143,7 +142,10 @@ export const searchFormat: ShardFormat<SearchOutcome, SearchRecord> = {
 function shardIn(text: string): ShardJson | undefined {
   try {
     const data: unknown = JSON.parse(text);
-    return isRecord(data) && isShardJson(data.shard) ? data.shard : undefined;
+    // The checksum covers the words as they were stored.
+    return isRecord(data) && isShardJson(data.shard)
+      ? JSON.parse(text, withCurrentProperties).shard
+      : undefined;
   } catch {
     return undefined;
   }

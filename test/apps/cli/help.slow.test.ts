@@ -39,7 +39,7 @@ test('the commands are grouped by use, each with one line and an example, in 80 
 
 test('the help of check has only the stack check, and that of merge the flags that it takes', () => {
   const help = helpOf('check');
-  expect(help).not.toMatch(/campaign|self-test|merge <|--promise|--mended/);
+  expect(help).not.toMatch(/campaign|self-test|merge </);
   expect(flagsIn(help).join(' ')).toBe(
     '--diff --show --env-file --swarm --verbose --html --help --compose-file --name --engine --survive --property --fail-on --write-baseline --json --markdown --junit --sarif --annotations --fixed --play --playground --port --no-open',
   );
@@ -65,13 +65,12 @@ test('`run --help` has only the common flags, and names the flag that shows all'
   expect(await swarmlab('run', '--help-all')).toMatchObject({ code: 0, out: helpOf('run') });
 });
 
-test('`help COMMAND` and `check merge` still work', async () => {
+test('`help COMMAND` prints the help of a command', async () => {
   expect((await swarmlab('help', 'shell')).out).toBe(helpOf('shell'));
-  expect((await swarmlab('check', 'merge', '--help')).out).toContain('Usage: swarmlab check merge');
 });
 
-test.each(['--processes', '--workers'])('%s counts the processes of a sweep', async (flag) => {
-  const { code, err } = await swarmlab('self-test', flag, '2', '--queue', 'unused');
+test('--processes counts the processes of a sweep', async () => {
+  const { code, err } = await swarmlab('self-test', '--processes', '2', '--queue', 'unused');
   expect([code, err]).toEqual([2, expect.stringContaining("cannot be used with option '--processes")]);
-  expect((await swarmlab('worker', flag, '0')).err).toMatch(/from 1 to 256/);
+  expect((await swarmlab('worker', '--processes', '0')).err).toMatch(/from 1 to 256/);
 });

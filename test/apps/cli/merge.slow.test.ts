@@ -7,8 +7,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
-import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { seedsText } from '../../../src/tools/sweep/shard.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
@@ -27,13 +28,19 @@ function file(name: string, text: string): string {
 const web = 'docker service create --name web nginx';
 const tiny = file('tiny.sh', `lab cluster --managers 1 --workers 1 --seed 7\n${web}\n`);
 
-const check = (setup: string, flags: Partial<CheckFlags> = {}) =>
+const campaign = (setup: string, flags: Partial<CampaignFlags> = {}) =>
   captured(() =>
-    checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, verbose: true, ...withSteps(), ...flags }),
+    campaignCommand(setup, {
+      seeds: ['1', '2', '3', '4'],
+      processes: 1,
+      verbose: true,
+      ...withSteps(),
+      ...flags,
+    }),
   );
 
-const shard = async (number: number, flags: Partial<CheckFlags> = {}) =>
-  (await check(tiny, { shard: { number, of: 2 }, json: true, ...flags })).out;
+const shard = async (number: number, flags: Partial<CampaignFlags> = {}) =>
+  (await campaign(tiny, { shard: { number, of: 2 }, json: true, ...flags })).out;
 
 /** Merges a folder that has these texts as 1.json, 2.json and so on. */
 async function merge(...texts: readonly string[]) {
@@ -100,7 +107,7 @@ describe('merge', () => {
   });
 
   test('fails for shards of different campaigns', async () => {
-    const otherProperty = await merge(one, await shard(2, { property: ['in the end web.running = 1'] }));
+    const otherProperty = await merge(one, await shard(2, { property: ['eventually web.running = 1'] }));
     expect(otherProperty.code).toBe(1);
     expect(otherProperty.err).toMatch(/different campaigns \(\w+ in 1\.json; \w+ in 2\.json\)/);
     const otherSeeds = await merge(one, await shard(2, { seeds: ['1', '2'] }));
@@ -123,8 +130,8 @@ describe('merge', () => {
     });
   });
 
-  test('reads the shards of an earlier release', async () => {
-    const released = readFileSync(new URL('released-shard.jsonl', import.meta.url), 'utf8');
+  test('reads stored shards that have no ID of their campaign', async () => {
+    const released = readFileSync(new URL('stored-shard.jsonl', import.meta.url), 'utf8');
     const { code, out, err } = await merge(released);
     expect(code).toBe(1);
     expect(out).toMatch(/^seed 20: db keeps its data: .*\n12 seeds: 10 passed, 2 failed \(/ms);
@@ -137,13 +144,13 @@ describe('merge', () => {
 
 describe('a campaign', () => {
   test('reports the seeds that ran and the faults that they injected', async () => {
-    const lines = linesOf((await check(tiny, { seeds: ['3', '5'], json: true })).out);
+    const lines = linesOf((await campaign(tiny, { seeds: ['3', '5'], json: true })).out);
     const [first, second, summary] = lines.map((line) => JSON.parse(line));
     expect([first.seed, second.seed]).toEqual(['3', '5']);
     expect(Math.min(first.faults.total, second.faults.total)).toBeGreaterThan(0);
     const total = [first, second, ...summary.cases].reduce((sum, { faults }) => sum + faults.total, 0);
     expect(summary).toMatchObject({ verdict: 'held', finished: true, faults: { total } });
-    const { out } = await check(tiny, { seeds: ['3', '5'] });
+    const { out } = await campaign(tiny, { seeds: ['3', '5'] });
     expect(out).toMatch(
       new RegExp(
         `Seeds run: 3, 5\nFaults injected: ${total} \\(.+\\); the leader was hit ${summary.faults.leader} times\n`,
@@ -159,20 +166,20 @@ describe('a campaign', () => {
     );
     // A drain needs a swarm.
     const flags = { seeds: ['11'], faultKinds: ['drain'], property: ['managers 0'] };
-    const { code, out, err } = await check(setup, flags);
+    const { code, out, err } = await campaign(setup, flags);
     expect([code, err]).toEqual([1, expect.stringContaining('not tested: no fault was injected')]);
     expect(out).toMatch(/^1 seed: 0 passed, 0 failed, 1 not tested .*Faults injected: none/ms);
-    expect((await merge((await check(setup, { ...flags, json: true })).out)).code).toBe(1);
+    expect((await merge((await campaign(setup, { ...flags, json: true })).out)).code).toBe(1);
   });
 
   test('without seeds is not tested', async () => {
-    const { code, err } = await check(tiny, { shard: { number: 5, of: 5 } });
+    const { code, err } = await campaign(tiny, { shard: { number: 5, of: 5 } });
     expect([code, err]).toEqual([1, expect.stringContaining('shard 5/5 has no seeds')]);
   });
 
   test('that is interrupted fails, and so does its merge', inFullRun, async () => {
     needs('posix');
-    const args = [cli, 'check', tiny, '--seeds', '1..9999', '--json'];
+    const args = [cli, 'campaign', tiny, '--seeds', '1..9999', '--json'];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
     let out = '';
     child.stdout.on('data', (bytes) => {

@@ -91,7 +91,7 @@ test(
         tried.push([...words, option.long].join(' '));
       }
     expect(tried).toEqual(
-      expect.arrayContaining(['shell --save', 'check --mended', 'tolerance merge --html']),
+      expect.arrayContaining(['shell --save', 'check --fixed', 'tolerance merge --html']),
     );
   },
 );

@@ -53,7 +53,7 @@ describe.runIf(hasDocker)('the guard', () => {
   ])('stops the campaign at: %s service rm web', async (start, name) => {
     const { campaign, home, host, requests } = await withOtherEngine();
     const script = `echo start >> ~/log; docker node ls; ${start} service rm web; echo end >> ~/log`;
-    const result = await campaign(script, { allowExit: 'any', seeds: ['1', '2'], workers: 2 });
+    const result = await campaign(script, { allowExit: 'any', seeds: ['1', '2'], processes: 2 });
     expect(requests).toEqual([]);
     expect(result).toEqual({
       code: 1,

@@ -133,14 +133,14 @@ test('the final state is checked after a program that keeps running, too', inFul
 });
 
 test('the search tells of each way of failing once, before its end', async () => {
-  const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], workers: 2 });
+  const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], processes: 2 });
   expect(err.match(/^swarmlab: .*/gm)).toEqual([
     expect.stringMatching(/it exits with 3\) with seed 1 and the faults: /),
   ]);
 });
 
 test('the search prints a line of JSON for each run', async () => {
-  const flags = { json: true, faultKinds: ['crash'], workers: 2 };
+  const flags = { json: true, faultKinds: ['crash'], processes: 2 };
   const { code, out } = await campaign(node("await get('/tasks')"), flags);
   const lines = out
     .trim()

@@ -64,7 +64,7 @@ test.each([1, 3, 30])('rounds: %i is reached and not exceeded', (rounds) => {
 });
 
 test.each([
-  [3, 0, { atOnce: 3 }, 3],
+  [3, 0, { concurrent: 3 }, 3],
   [3, 2, { concurrent: 1 }, 1],
   [5, 15, { concurrent: 20 }, 20],
   [3, 2, { concurrent: Number.POSITIVE_INFINITY }, 5],
@@ -74,11 +74,9 @@ test.each([
   expect(longest(planRounds({ managers: [managers], workers: [workers], faults: options }).flat())).toBe(max);
 });
 
-test('the two names of an option generate the same plans', () => {
+test('the kind `cut` isolates a machine after the setup', () => {
   const setup = ['docker node ls'];
   const usual = sample(plans({ setup, faults: { kinds: ['cut'], concurrent: 4 } }), 10);
-  const released = sample(plans({ begin: setup, trouble: { kinds: ['cut'], atOnce: 4 } }), 10);
-  expect(released).toMatchObject(usual.map(({ seed, cluster, lines }) => ({ seed, cluster, lines })));
   for (const { lines } of usual)
     expect(lines.map(({ type }) => type).join('\n')).toMatch(/^docker node ls\nlab isolate /);
 });
@@ -112,11 +110,11 @@ test.each([
     '{"trouble":{"kinds":["crahs"]}}',
     /^plans\.trouble\.kinds\[0\] must be crash, .* or torn-write, not "crahs"/,
   ],
-  ['{"faults":{"atOnce":0}}', /atOnce must be .* not 0: for a plan without faults, use planOf\(\)$/],
+  ['{"faults":{"concurrent":0}}', /concurrent must be .* not 0: for a plan without faults, use planOf\(\)$/],
   ['{"faults":{"rounds":0}}', /rounds must be .* not 0: for a plan without faults, use planOf\(\)$/],
   ['{"faults":{"rounds":1.5}}', 'plans.faults.rounds must be a whole number from 1 to 10000, not 1.5'],
   ['{"faults":{"round":2}}', 'plans.faults has no option round; did you mean rounds?'],
-  ['{"faults":{"atOnce":1,"concurrent":2}}', 'concurrent and atOnce are the same option'],
+  ['{"faults":{"concurrent":1,"concurrent":2}}', 'concurrent and concurrent are the same option'],
   ['{"setup":[],"begin":[]}', 'plans: setup and begin are the same option, so give only setup'],
   ['{"setup":"docker ps"}', /^plans\.setup must be an array/],
   ['{"kinds":["crash"]}', /^plans has no option kinds/],

@@ -27,7 +27,7 @@ async function failureOf(plan: Plan, ...properties: (string | LabProperty)[]): P
 
 describe('a violated property', () => {
   test('is reported with one fault, also under fc.asyncProperty', inFullRun, async () => {
-    const swarms = plans({ begin: [web], trouble: { kinds: ['crash'] } });
+    const swarms = plans({ setup: [web], faults: { kinds: ['crash'] } });
     const details = await fc.check(fc.asyncProperty(swarms, holds('web.running >= 3')), { numRuns: 20 });
     const message = details.errorInstance instanceof Error ? details.errorInstance.message : '';
     expect(message).toMatch(/^web\.running >= 3: violated at 00:\d\d\.\d{3}: 2 of web run\n/);
@@ -43,7 +43,7 @@ describe('a violated property', () => {
       within: '2s',
     };
     expect(await failureOf(crash, allRun)).toMatch(/^three tasks of web run: violated at /);
-    expect(await failureOf(crash, { ...allRun, when: 'in the end', within: '2m' })).toBe('held');
+    expect(await failureOf(crash, { ...allRun, when: 'eventually', within: '2m' })).toBe('held');
   });
 });
 
@@ -171,6 +171,6 @@ describe('the generators', () => {
 
   test('make services that docker accepts', inBothTiers, async () => {
     const swarms = services('shop').map((line) => planOf({ managers: 1, workers: 2 }, '1', [line]));
-    await fc.assert(fc.asyncProperty(swarms, holds('in the end converged shop')), { numRuns: 10 });
+    await fc.assert(fc.asyncProperty(swarms, holds('eventually converged shop')), { numRuns: 10 });
   });
 });

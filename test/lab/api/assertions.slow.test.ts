@@ -35,7 +35,7 @@ test.each([
   [{ a: undefined }, {}],
   [0, -0],
 ])('%o and %o are equal', (found, expected) => {
-  expect(passes(one, (lab) => lab.expectEqual('it', found, expected)).outcome.promises).toBe(1);
+  expect(passes(one, (lab) => lab.expectEqual('it', found, expected)).outcome.assertions).toBe(1);
 });
 
 test('unequal objects get a diff', () => {
@@ -111,7 +111,7 @@ test.each<string | LabProperty>([
     passes(
       two,
       script((lab) => lab.endProperty(name)),
-    ).outcome.promises,
+    ).outcome.assertions,
   ).toBe(1);
 });
 

@@ -1,6 +1,7 @@
 // The lab object, method by method, through scripts.
 
 import { expect, test } from 'vitest';
+import { createLab, Rejection } from '../../../src/index.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import { failureOf, passes } from './play.ts';
 
@@ -349,7 +350,7 @@ test('passed assertions are counted and appear in the story', () => {
     lab.expect('the sky is up', true);
     lab.expectEqual('the list', [1, { a: 2 }], [1, { a: 2 }]);
   });
-  expect(outcome).toMatchObject({ assertions: 2, promises: 2 });
+  expect(outcome).toMatchObject({ assertions: 2 });
   expect(texts).toEqual(['Now.', 'the sky is up', 'the list: [1, {"a": 2}]']);
 });
 
@@ -450,4 +451,12 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
 ])('%s fails the scenario with a message', (_what, script, failure) => {
   if (typeof failure === 'string') expect(failureOf(one, script)).toBe(failure);
   else expect(failureOf(one, script)).toMatch(failure);
+});
+
+test('a failed command throws a Rejection with the name Refusal, and lab.rejection returns its message', () => {
+  const lab = createLab({ managers: 1, workers: 0 });
+  const scale = () => lab.service.scale('missing', 2);
+  expect(scale).toThrow(Rejection);
+  expect(scale).toThrow(expect.objectContaining({ name: 'Refusal' }));
+  expect(lab.rejection(scale)).toBe('Error response from daemon: service missing not found');
 });

@@ -64,7 +64,7 @@ test('a port that is closed on every machine is named', async () => {
 
 test('peers that wait for each other name what they look for', async () => {
   const why = await explainAfter(
-    `lab image --needs tasks.search:9300 --without waits search; docker network create -d overlay app
+    `lab image --needs tasks.search:9300 --if-unavailable waits search; docker network create -d overlay app
     docker service create -d --name search --replicas 3 --network app --health-cmd true search; sleep 60`,
     'search',
   );

@@ -69,8 +69,6 @@ function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanati
       if (record.draws.every((draw) => draw.seq !== seq)) faults.push(`nothing was drawn: ${sentence}`);
     } else if (root === 'image') {
       if (!/ image /.test(sentence)) faults.push(`no image is named: ${sentence}`);
-    } else if (root === 'timer') {
-      faults.push(`a timer is no root: ${sentence}`);
     } else if (root !== undefined && root !== event.kind && event.kind !== 'fault') {
       faults.push(`the root is a ${event.kind}, not a ${root}: ${sentence}`);
     }

@@ -154,7 +154,7 @@ test('methods and commands have the same effects and the same refusals', inFullR
   expect(Math.min(counts.done, counts.refused)).toBeGreaterThan(50);
 });
 
-test('a released scenario can still undo its faults by restarting and resuming every machine', () => {
+test('a scenario can undo its faults by restarting and resuming every machine', () => {
   const lab = new Lab(new CommandHarness().session);
   for (const repairs of [
     ['restart', 'resume'],
@@ -167,7 +167,7 @@ test('a released scenario can still undo its faults by restarting and resuming e
   }
 });
 
-test('a released scenario can still pick its targets at random', () => {
+test('a scenario can pick its targets at random', () => {
   const { session } = new CommandHarness();
   const lab = new Lab(session);
   lab.crash('worker1');

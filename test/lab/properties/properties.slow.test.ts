@@ -69,7 +69,7 @@ describe('always', () => {
   });
 
   test('counts time in which every machine is off', async () => {
-    const lines: Line[] = [web, blackout, ['10m', 'lab mend; lab wait converged']];
+    const lines: Line[] = [web, blackout, ['10m', 'lab repair; lab wait converged']];
     expect(await verdict('web.running >= 1 within 30s', lines)).toMatch(
       /^at 01:00\.000: .* violated: no container/,
     );
@@ -104,7 +104,7 @@ describe('always', () => {
   });
 
   test('does not see lines that `until` has cut off', async () => {
-    const lines: Line[] = [['10s', 'lab crash manager2 manager3; sleep 20; lab mend']];
+    const lines: Line[] = [['10s', 'lab crash manager2 manager3; sleep 20; lab repair']];
     expect(await verdict('has quorum', lines, { until: '15s' })).toContain('violated');
   });
 });
@@ -121,15 +121,15 @@ describe('eventually', () => {
       ['25s', 'lab clock worker3 --percent 50'],
       ['26s', 'lab link worker2 worker3 --loss 100'],
     ];
-    expect(await verdict('all back', faults, { until: '40s' })).toBe('held');
-    expect(await verdict('in the end web.running = 3 within 1s', faults, { until: '40s' })).toMatch(
+    expect(await verdict('all converged', faults, { until: '40s' })).toBe('held');
+    expect(await verdict('eventually web.running = 3 within 1s', faults, { until: '40s' })).toMatch(
       /^at 00:41\.000: /,
     );
     const drained: Line[] = [
       ['5s', create.replace('nginx', '--constraint node.hostname==worker1 nginx')],
       ['20s', 'docker node update --availability drain worker1'],
     ];
-    expect(await verdict('all back within 1m', drained)).toContain('is pending: no suitable node');
+    expect(await verdict('all converged within 1m', drained)).toContain('is pending: no suitable node');
   });
 
   test.each([
@@ -181,7 +181,11 @@ test.each([
 });
 
 test('the order of properties does not change a verdict', async () => {
-  const properties = ['all back', 'in the end web.running = 3 within 1s', 'eventually tasks web 9 within 1s'];
+  const properties = [
+    'all converged',
+    'eventually web.running = 3 within 1s',
+    'eventually tasks web 9 within 1s',
+  ];
   const lines: Line[] = [web, ['20s', 'lab crash manager1 worker1; sleep 30']];
   const forward = await verdict(properties, lines, small);
   expect(forward).toMatch(/tasks web 9 within 1s" is violated.*\n.*= 3 within 1s" is violated/);
@@ -196,7 +200,7 @@ describe('not tested', () => {
     ['tasks web 0 worker9', 'there is no machine worker9; did you mean worker1?'],
     ['node wroker1 ready', 'there is no machine wroker1; did you mean worker1?'],
     ['web is nice', '"web is nice" is not a condition'],
-    ['all back within soon', 'within DURATION, such as 30s'],
+    ['all converged within soon', 'within DURATION, such as 30s'],
   ])('%s', async (property, reason) => {
     expect(await verdict(property, [web], small)).toContain(`"${property}" was not tested: ${reason}`);
   });
@@ -240,9 +244,9 @@ describe('when the world is replaced', () => {
   });
 
   test('an undecided property is not tested, unless it is stated again', async () => {
-    expect(await verdict('all back', [['9s', replace]])).toContain('not tested: its world was replaced');
+    expect(await verdict('all converged', [['9s', replace]])).toContain('not tested: its world was replaced');
     expect(await verdict('wbe.running <= 1', [['9s', replace]])).toContain('not tested: there is no service');
-    expect(await verdict('all back', [['9s', `${replace}; lab promise all back`]])).toBe('held');
+    expect(await verdict('all converged', [['9s', `${replace}; lab property all converged`]])).toBe('held');
   });
 
   test('a violation stays', async () => {
@@ -258,8 +262,8 @@ describe('has quorum', () => {
     ['close-port manager1 2377', 'manager1 leads and reaches 1 of 3 managers, and 2 are needed'],
     ['pause manager1', 'manager1 leads and is frozen'],
   ])('is false from `lab %s` on, whatever the leader believes', async (fault, reason) => {
-    expect(await verdict('commands are taken within 2s', [['10s', `lab ${fault}`]])).toBe(
-      `at 00:12.000: the property "commands are taken within 2s" is violated: ${reason}`,
+    expect(await verdict('has quorum within 2s', [['10s', `lab ${fault}`]])).toBe(
+      `at 00:12.000: the property "has quorum within 2s" is violated: ${reason}`,
     );
   });
 
@@ -278,8 +282,8 @@ describe('responds', () => {
       ['30s', 'docker service scale -d web=0'],
       ['50s', 'docker service scale -d web=3'],
     ];
-    expect(await verdict('web answers', lines)).toMatch(/^at 00:4\d\.\d+: .* is violated: curl: \(7\)/);
-    expect(await verdict('web answers within 30s', lines)).toBe('held');
+    expect(await verdict('web responds', lines)).toMatch(/^at 00:4\d\.\d+: .* is violated: curl: \(7\)/);
+    expect(await verdict('web responds within 30s', lines)).toBe('held');
   });
 
   test('needs a published port, but no manager', async () => {

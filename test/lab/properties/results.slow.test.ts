@@ -89,7 +89,7 @@ test('a verdict does not depend on who steps the world', () => {
 describe('lab property --end', () => {
   test('counts the property as held, and stops its requests', () => {
     const harness = withWeb('web responds');
-    expect(harness.lab('property --end web answers').exitCode).toBe(0);
+    expect(harness.lab('property --end web responds').exitCode).toBe(0);
     const { swarm, properties } = harness.session;
     const inputs = swarm.world.journal.length;
     harness.lab('wait 10s');

@@ -66,7 +66,7 @@ test.each([
   'lab expect nonsense',
   refused,
   `${refused} & wait`,
-  'lab load worker1:81 --for 2s --most-failed=0',
+  'lab load worker1:81 --for 2s --max-failed=0',
   'lab load worker1:81 --max-failed many',
   // These never get to their verdict.
   'lab load worker1:81 --for 1h --max-failed 100000 &',

@@ -36,7 +36,7 @@ test('the seeds give the rotations of the order in the file', async () => {
   );
 });
 
-test('seed 1, the seeds of release 1.1 and `never` keep the order by name', async () => {
+test('seed 1, the seeds with `@1.1` and `never` keep the order by name', async () => {
   expect(await ordersOf(`${cluster}; ${three}`, ['1', '2@1.1'])).toEqual(['api db web', 'api db web']);
   expect(await ordersOf(`${cluster}; lab race deploy-order never; ${three}`, ['2'])).toEqual(['api db web']);
 });

@@ -245,7 +245,7 @@ describe('a daemon that is stopped', () => {
         start=$(date +%s); ssh worker1 systemctl stop docker; echo $(($(date +%s) - start)) | grep -c '^[23]$'; sleep 1
         for i in $(seq 10); do curl -s -m 1 manager1 > /dev/null || echo lost; done
         curl -s -m 1 worker1; echo $?; ssh worker1 curl -s manager1 | cut -d' ' -f2-
-        quiet lab mend; sleep 5; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | grep -oE '^Complete|No such container'`),
+        quiet lab repair; sleep 5; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | grep -oE '^Complete|No such container'`),
     ).toEqual(['1', '7', 'on manager1', expect.stringMatching(/^(Complete|No such container)$/)]);
   });
 

@@ -80,7 +80,7 @@ test.each([
     ${before}
     docker service update -q --constraint-rm node.hostname==worker1 --constraint-add node.hostname==worker2 db
     ${after}`;
-  const watched = await runWith(script('lab promise db keeps its data', ''));
+  const watched = await runWith(script('lab property db keeps its data', ''));
   const afterwards = await runWith(script('', 'lab expect db keeps its data'));
   expect([watched.exitCode, afterwards.exitCode], watched.all + afterwards.all).toEqual([code, code]);
 });

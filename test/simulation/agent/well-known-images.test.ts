@@ -116,11 +116,11 @@ test.each([
   ['/data -e GF_DATABASE_HOST=db grafana/grafana', undefined],
 ])('with a volume at %s, `keeps its data` misses the data in %s', async (rest, path) => {
   for (const lines of [
-    'lab promise "db keeps its data"; $update',
+    'lab property "db keeps its data"; $update',
     '$update; lab expect "db keeps its data"',
   ]) {
     const { all } = await run(`docker service create -q --name db --mount src=rows,dst=${rest}
-      update='docker service update -q --force db'; ${lines}; lab promise`);
+      update='docker service update -q --force db'; ${lines}; lab property`);
     expect(/the data that was written to ([\w/]+)/.exec(all)?.[1]).toBe(path);
   }
 });

@@ -17,7 +17,13 @@ const { folder, write } = temporaryFolder();
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => String(i + 1));
 const campaign = (file: string, seeds: number, flags: Partial<CampaignFlags> = {}) =>
   captured(() =>
-    campaignCommand(file, { seeds: upTo(seeds), workers: 1, verbose: true, ...withSteps('odds'), ...flags }),
+    campaignCommand(file, {
+      seeds: upTo(seeds),
+      processes: 1,
+      verbose: true,
+      ...withSteps('odds'),
+      ...flags,
+    }),
   );
 const summaryOf = async (
   file: string,

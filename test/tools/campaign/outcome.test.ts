@@ -37,7 +37,7 @@ test('a shard is read as it was written, and each property is reported once', ()
   expect(firstFailures(read)).toEqual([bad]);
 });
 
-test('a line has the released key of the failed property', () => {
+test('a line has the key `promise` for the failed property', () => {
   const { property, ...rest } = bad.broken ?? {};
   expect(JSON.parse(outcomeLine(bad)).broken).toEqual({ promise: property, ...rest });
 });

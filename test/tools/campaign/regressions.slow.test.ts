@@ -24,7 +24,7 @@ const campaign = (file: string, regressions: string, flags: Partial<CampaignFlag
     campaignCommand(file, {
       ...withSteps(),
       seeds: ['1'],
-      workers: 1,
+      processes: 1,
       verbose: true,
       property: [property],
       regressions,

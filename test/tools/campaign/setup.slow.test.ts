@@ -56,7 +56,7 @@ test('the default property applies only if there is no other', async () => {
   expect((await prepare('plain.sh', web)).spec.properties).toEqual(['all converged']);
   const { spec, run } = await prepare(
     'own.sh',
-    `lab promise 'has quorum'\nlab cluster --managers 3 --workers 0\n${web}`,
+    `lab property 'has quorum'\nlab cluster --managers 3 --workers 0\n${web}`,
   );
   expect(spec.properties).toEqual([]);
   expect((await run('1')).properties).toMatchObject([{ property: 'has quorum', sawFault: true }]);
@@ -70,7 +70,7 @@ test.each([
     'service.json: the command "docker service scale web=3" failed, and not because of a fault: web: Error response from daemon: service web not found',
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
-  ['property.json', plan('lab promise web'), '"web" is not a condition'],
+  ['property.json', plan('lab property web'), '"web" is not a condition'],
   ['other.json', '{ "name": "shop" }', 'this is not a saved session'],
   [
     'typo.sh',

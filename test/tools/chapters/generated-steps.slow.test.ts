@@ -59,7 +59,7 @@ function scripts(managers: number, workers: number): fc.Arbitrary<string> {
     fc
       .subarray(machines, { minLength: 1, maxLength: machines.length - 1 })
       .map((side) => `lab partition ${side} ${machines.filter((name) => !side.includes(name))}`),
-    { weight: 2, arbitrary: fc.constant('lab mend') },
+    { weight: 2, arbitrary: fc.constant('lab repair') },
   );
   const line = fc
     .tuple(action, fc.constantFrom(0, 5, 20, 40))

@@ -183,7 +183,7 @@ test('an unknown subject is refused', () => {
   ).toThrow('unknown subject `votes`');
 });
 
-const released = {
+const stored = {
   text: '',
   from: 0,
   to: 1,
@@ -192,8 +192,8 @@ const released = {
   checks: [{ text: 'c', held: true }],
 };
 
-test('a chapter of 0.9.0 keeps its lines', () => {
-  const { chapters } = readNarration({ title: '', chapters: [released] });
+test('a stored chapter with a summary in place of entries keeps its lines', () => {
+  const { chapters } = readNarration({ title: '', chapters: [stored] });
   expect(chapters.flatMap((chapter) => replayedEntries(chapter, []))).toMatchObject([
     { text: '$ a' },
     { text: 'b' },
@@ -206,7 +206,7 @@ test.each([
   { subjects: [{ kind: 'votes', name: '' }] },
   { logs: [{}] },
 ])('a chapter with %j is refused', (part) => {
-  expect(() => readNarration({ title: '', chapters: [{ ...released, ...part }] })).toThrow('plan.narration');
+  expect(() => readNarration({ title: '', chapters: [{ ...stored, ...part }] })).toThrow('plan.narration');
 });
 
 test.each([

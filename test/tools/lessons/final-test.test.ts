@@ -94,7 +94,7 @@ test('an exercise is done without its solution, and its next attempt has the nex
   });
 });
 
-test('released progress is read, damaged entries are left out, and a later version is recognized', () => {
+test('stored progress is read, damaged entries are left out, and a later version is recognized', () => {
   const lessons = '"lessons":{"a":{"step":3,"done":true},"b":{"step":"x"},"c":null}';
   for (const text of [
     `{"version":1,${lessons}}`,

@@ -118,7 +118,7 @@ test('a lesson can run a campaign, and replay its counterexample', inFullRun, as
   expect(await player.solve()).toBe(true);
   expect(session.swarm.world.now).toBe(now);
   expect(output()).toMatch(/violated[\s\S]*5 seeds: \d passed, [1-5] failed/);
-  await type('swarmlab check missing.sh');
+  await type('swarmlab campaign missing.sh');
   expect(output()).toContain('swarmlab: missing.sh: there is no such file');
   player.next();
   expect(await player.solve()).toBe(true);

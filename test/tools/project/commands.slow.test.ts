@@ -40,7 +40,7 @@ const search = { upTo: 1, seeds: [1], spare: ['managers'] };
 
 test('the check of several stacks puts a finding and its fix in the right file', inFullRun, async () => {
   const root = folderWith(site);
-  const { code, out } = await captured(() => checkCommand(root, { seeds: [], diff: true }));
+  const { code, out } = await captured(() => checkCommand([root], { diff: true }));
   expect(code).toBe(1);
   expect(out).toContain('data_db starts without its data');
   expect(out).toContain(`${join(root, 'data.yml')}:3`);
@@ -145,7 +145,13 @@ test('jobs end, and a search and a campaign print their guesses', async () => {
   );
   expect((await captured(() => runCommand(file, { strict: true }))).code).toBe(0);
   const campaign = await captured(() =>
-    campaignCommand(file, { ...withSteps(), seeds: ['1'], workers: 1, verbose: true, faultKinds: ['kill'] }),
+    campaignCommand(file, {
+      ...withSteps(),
+      seeds: ['1'],
+      processes: 1,
+      verbose: true,
+      faultKinds: ['kill'],
+    }),
   );
   for (const text of [campaign.out, toleranceText(await tolerance(file, search), { verbose: true })])
     expect(text).toMatch(/Assumed.*label web=true.*site\.conf exists only.*migrate and seed/s);

@@ -300,7 +300,7 @@ test.each([
       campaignCommand(file, {
         ...withSteps(),
         seeds: ['1'],
-        workers: 1,
+        processes: 1,
         faultKinds: ['crash'],
         spare: ['managers'],
       }),
@@ -329,7 +329,7 @@ test.each(['node.labels.certificates == true', 'node.hostname == gate'])(
 test('the table does not pass a count of tasks off as requests', inFullRun, async () => {
   const file = `${folderWith({ 'a.yml': "services: { web: { image: nginx, ports: ['80:80'] } }" })}/a.yml`;
   const rowWith = async (property: readonly string[]) => {
-    const flags = { ...withSteps(), seeds: ['1'], workers: 1, faultKinds: ['crash'], property };
+    const flags = { ...withSteps(), seeds: ['1'], processes: 1, faultKinds: ['crash'], property };
     return /^ *web:80 .*/m.exec((await captured(() => campaignCommand(file, flags))).out)?.[0];
   };
   expect(await rowWith(['web.running >= 1 within 2m'])).toMatch(/a task runs within \d+ s; no requests sent/);

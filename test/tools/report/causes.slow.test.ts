@@ -7,7 +7,7 @@ import { tolerance } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { reportWriter } from './reports.ts';
 
-const { file, check, tolerance: search } = reportWriter();
+const { file, campaign, tolerance: search } = reportWriter();
 const create = (name: string, flags: string) => `docker service create -d --name ${name} ${flags} nginx\n`;
 const on = (machine: string) => `--constraint node.hostname==${machine}`;
 const small = 'lab cluster --managers 1 --workers 2\n';
@@ -76,7 +76,7 @@ test('a campaign lists its violations by cause', async () => {
     concurrent: 1,
     json: true,
   };
-  const { text } = await check(databases, flags);
+  const { text } = await campaign(databases, flags);
   expect(text).toMatch(
     /may only run on worker1 \((?:2 seeds, first )?seed \d\) violates \{a, b\}\.running >= 1 within 1m /,
   );
@@ -84,7 +84,7 @@ test('a campaign lists its violations by cause', async () => {
 });
 
 test('a campaign calls the faults that it injected as it calls those that it did not', async () => {
-  const { out } = await check(databases, {
+  const { out } = await campaign(databases, {
     faultKinds: ['restart'],
     property: ['a.running >= 1 within 5m'],
     verbose: true,

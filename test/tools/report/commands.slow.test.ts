@@ -2,22 +2,24 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
+import { selfTestCommand } from '../../../src/apps/cli/self-test/self-test.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { withSteps } from '../../support/report-steps.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { gridsOf, pinned, reportWriter } from './reports.ts';
 
-const { file, report, check, tolerance } = reportWriter('odds');
+const { file, report, campaign, check, tolerance } = reportWriter('odds');
 const script = file('pinned.sh', pinned);
 const lostWorker = { targets: ['worker1'], faultKinds: ['crash'], faultDuration: '1m', rounds: 1 };
 
 describe('a campaign', () => {
   test('that fails shows the shrunk counterexample of the text report, with its timeline', async () => {
-    const { code, out, text, markup } = await check(script, lostWorker);
+    const { code, out, text, markup } = await campaign(script, lostWorker);
     expect(code).toBe(1);
     expect(text).toMatch(/FAILED \S+pinned.sh: 2 of 2 seeds, 1 cause 2 seeds: 0 passed, 2 failed/);
     const [run, play] = [/swarmlab run .*/, /swarmlab play .*/].map((command) => command.exec(out)?.[0]);
@@ -35,20 +37,26 @@ describe('a campaign', () => {
 
   test('that passes shows its recovery times, and prints the same JSON as without the flag', async () => {
     const flags = { ...lostWorker, faultDuration: '2s', json: true };
-    const { code, out, text, markup } = await check(script, flags);
+    const { code, out, text, markup } = await campaign(script, flags);
     expect(code).toBe(0);
     expect(text).toMatch(/PASSED .* 2 seeds: 2 passed, 0 failed/);
     expect(text).not.toContain('Findings');
     expect(markup).toMatch(/aria-label="Recovery times\. \d+s to \d+s: [1-9]/);
     const without = await captured(() =>
-      checkCommand(script, { seeds: ['1', '2'], workers: 1, verbose: true, ...withSteps('odds'), ...flags }),
+      campaignCommand(script, {
+        seeds: ['1', '2'],
+        processes: 1,
+        verbose: true,
+        ...withSteps('odds'),
+        ...flags,
+      }),
     );
     expect(out.split('\n').slice(0, 2)).toEqual(without.out.split('\n').slice(0, 2));
   });
 
   test('of merged shards has timelines while the file is unchanged, and names a missing shard', async () => {
     const copy = file('copy.sh', pinned);
-    const shard = await check(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
+    const shard = await campaign(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
     expect(shard.text).toContain('--shard 1/2');
     expect(shard.text).toContain('The faults were not shrunk.');
     const merge = () =>
@@ -60,7 +68,9 @@ describe('a campaign', () => {
   });
 
   test('on generated swarms draws the plan that failed, and no grid', async () => {
-    const { text } = await check(undefined, { seeds: ['1'], property: ['never has quorum'], json: true });
+    const { text } = await report((html) =>
+      selfTestCommand({ seeds: ['1'], property: ['never has quorum'], json: true, processes: 1, ...html }),
+    );
     expect(text).toMatch(/repeat swarmlab self-test --seeds 1 .*violated at .* leader /);
     expect(text).toContain('Not measured: the seeds share no swarm');
   });
@@ -102,7 +112,7 @@ describe('a tolerance search', () => {
 
   test('with a missing shard is not tested, and shows no pair as survived that it has not run', async () => {
     const three = file('three.sh', 'lab cluster --managers 3 --workers 0\n');
-    const flags = { property: ['has quorum'], upTo: 1, seeds: ['1', '2', '3'], workers: 1, json: true };
+    const flags = { property: ['has quorum'], upTo: 1, seeds: ['1', '2', '3'], processes: 1, json: true };
     const { out } = await captured(() =>
       toleranceCommand([three], { ...flags, shard: { number: 1, of: 9 } }),
     );
@@ -139,7 +149,7 @@ describe('a stack check', () => {
 });
 
 test.each([
-  ['a campaign', () => check(file('bad.sh', 'exit 3\n'))],
+  ['a campaign', () => campaign(file('bad.sh', 'exit 3\n'))],
   ['a stack check', () => check(file('bad.yml', 'services: 3\n'))],
   ['a tolerance search', () => tolerance([script], { require: 3 })],
 ])('%s that cannot run replaces the earlier report with its error', async (_, run) => {
@@ -154,12 +164,12 @@ test('a command that is killed leaves no earlier report behind', async () => {
 });
 
 test.each([
-  ['check', (html: string) => checkCommand(undefined, { seeds: ['1'], html })],
+  ['self-test', (html: string) => selfTestCommand({ seeds: ['1'], html })],
   [
     'check on a stack',
-    (html: string) => checkCommand(file('web.yml', 'services: {web: {image: nginx}}\n'), { seeds: [], html }),
+    (html: string) => checkCommand([file('web.yml', 'services: {web: {image: nginx}}\n')], { html }),
   ],
-  ['check merge', (html: string) => mergeCommand([script], { html })],
+  ['campaign merge', (html: string) => mergeCommand([script], { html })],
   ['tolerance', (html: string) => toleranceCommand([script], { html })],
 ])('%s refuses a path that cannot or must not be written, before it runs', async (_, run) => {
   for (const [html, message] of [

@@ -30,7 +30,7 @@ const pinned = (n: number) => [
   `lab property 'web${n}.running >= 1 within 1m'`,
 ];
 const onePinned = ['lab cluster --managers 1 --workers 2', ...pinned(1)];
-const crashes = { seeds: ['1'], faultKinds: ['crash'], rounds: 1, workers: 1, verbose: false };
+const crashes = { seeds: ['1'], faultKinds: ['crash'], rounds: 1, processes: 1, verbose: false };
 const upToOutage = /^ +fault .*\n +outage .*\n$/m;
 
 describe('a failing campaign', () => {
@@ -73,7 +73,7 @@ describe('a failing campaign', () => {
 });
 
 describe('a tolerance search', () => {
-  const flags = { seeds: [1], upTo: 1, workers: 1, spare: ['manager1'] };
+  const flags = { seeds: [1], upTo: 1, processes: 1, spare: ['manager1'] };
 
   test('prints the outage before the fix', async () => {
     const file = write('one.sh', ...onePinned);

@@ -12,7 +12,7 @@ import { captured } from '../../apps/cli/captured.ts';
 import { Visit } from '../../apps/web/worker/visit.ts';
 import { pinned, reportWriter } from './reports.ts';
 
-const { file, check, tolerance } = reportWriter();
+const { file, campaign, check, tolerance } = reportWriter();
 const playground = 'https://example.org/swarm/';
 const lostWorker = {
   seeds: ['1'],
@@ -69,7 +69,7 @@ docker stack deploy -d -c shop.yml shop
 docker service create -q --name web -e 'A=Hidden 10' --env=B=Hidden-11 --env-file db.env --constraint node.role==worker nginx
 lab property 'web.running >= 1 within 20s'
 `;
-    const report = await check(file('secrets.sh', script), { ...lostWorker, playground });
+    const report = await campaign(file('secrets.sh', script), { ...lostWorker, playground });
     const { violated, content } = await follow(report);
     expect(violated).toBe('web.running >= 1 within 20s');
     expect(content).not.toMatch(/hidden/i);
@@ -123,7 +123,7 @@ lab property 'web.running >= 1 within 20s'
 });
 
 test('the report of a pass is the same with the address of a playground', async () => {
-  const { out, markup } = await check(file('pinned.sh', pinned), {
+  const { out, markup } = await campaign(file('pinned.sh', pinned), {
     ...lostWorker,
     faultDuration: '2s',
     playground,

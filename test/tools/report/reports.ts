@@ -4,7 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check.ts';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
+import { checkCommand } from '../../../src/apps/cli/check/check.ts';
+import type { StackFlags } from '../../../src/apps/cli/check/stack.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { type ReportStep, withSteps } from '../../support/report-steps.ts';
@@ -33,16 +36,25 @@ export function reportWriter(...kept: readonly ReportStep[]) {
   return {
     file,
     report,
-    check: (path: string | undefined, flags: Partial<CheckFlags> = {}) =>
+    campaign: (path: string, flags: Partial<CampaignFlags> = {}) =>
       report((html) =>
-        checkCommand(path, { seeds: ['1', '2'], workers: 1, verbose: true, ...steps, ...html, ...flags }),
+        campaignCommand(path, {
+          seeds: ['1', '2'],
+          processes: 1,
+          verbose: true,
+          ...steps,
+          ...html,
+          ...flags,
+        }),
       ),
+    check: (path: string, flags: StackFlags = {}) =>
+      report((html) => checkCommand([path], { verbose: true, ...steps, ...html, ...flags })),
     tolerance: (paths: readonly string[], flags: ToleranceFlags = {}) =>
       report((html) =>
         toleranceCommand(paths, {
           seeds: ['1'],
           upTo: 2,
-          workers: 1,
+          processes: 1,
           verbose: true,
           ...steps,
           ...html,

@@ -152,7 +152,7 @@ test('a scenario has the list too', () => {
       title: 'unsimulated',
       cluster: { managers: 1 },
       script: (lab) => {
-        lab.refusal(() => lab.docker('search x'));
+        lab.rejection(() => lab.docker('search x'));
         lab.docker('service create --name app example/app node app.js');
       },
     },

@@ -66,12 +66,12 @@ describe('the end of a run', () => {
   });
 
   test('reports a failed assertion, after the remaining lines have run', async () => {
-    const { out, err, exitCode, promises } = await run([
+    const { out, err, exitCode, assertions } = await run([
       ['5s', 'manager1', 'lab expect leader worker1'],
       ['6s', 'manager1', 'lab expect leader manager1'],
     ]);
     expect(err).toBe('at 00:05.000: expected leader worker1, but the leader is manager1\n');
-    expect([exitCode, promises]).toEqual([1, 1]);
+    expect([exitCode, assertions]).toEqual([1, 1]);
     expect(out).toContain('00:06.000 manager1:~$');
   });
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkPlan } from '../../../src/lab/session/plan/read.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { shrink } from '../../../src/tools/self-test/shrink.ts';
-import { passes, passesAfter } from '../../../src/tools/self-test/shrink-passes.ts';
+import { passes } from '../../../src/tools/self-test/shrink-passes.ts';
 import { inFullRun } from '../../support/tiers.ts';
 
 type Line = readonly [at: string, type: string, on?: string];
@@ -20,7 +20,7 @@ function planOf(lines: readonly Line[]) {
 }
 
 const eventful = planOf([
-  ['0s', "lab promise 'web.running >= 3'"],
+  ['0s', "lab property 'web.running >= 3'"],
   ['4.3s', 'docker network create -d overlay net'],
   ['5.1s', 'docker service create -d --name web --publish 80:80 --replicas 5 --network net nginx'],
   ['7s', 'docker service create -d --name db --replicas 2 postgres', 'worker4'],
@@ -57,7 +57,7 @@ test('only the lines that violate the property remain, with round times', inFull
   const { plan, broken } = await shrink(found, runAndCheck, () => runs++ < 400);
   expect(broken).toMatchObject({ property: 'web.running >= 3' });
   expect(plan.lines.map(({ type }) => type)).toEqual([
-    "lab promise 'web.running >= 3'",
+    "lab property 'web.running >= 3'",
     expect.stringMatching(/^docker service create -d --name web --replicas \d nginx$/),
     expect.stringMatching(/^lab (?:crash|pause) \w+$/),
   ]);
@@ -67,7 +67,7 @@ test('only the lines that violate the property remain, with round times', inFull
 test('a shorter plan that would run for a day is given up early, and the search ends by itself', async () => {
   const lines = [
     'lab image app --exit 1 --after 3s',
-    "lab promise 'in the end web.running >= 2 within 5s'",
+    "lab property 'eventually web.running >= 2 within 5s'",
     'docker service create --name web app',
   ].map((type) => ({ at: '0s', type }));
   const found = await runAndCheck({
@@ -92,46 +92,4 @@ test('a shorter plan that would run for a day is given up early, and the search 
   );
   expect(stopped).not.toEqual([]);
   expect(Math.max(...stopped)).toBeLessThan(10_000);
-});
-
-test("in a result of release 0.3.0, the user's setup stays as it is, and only the faults shrink", async () => {
-  const setup = checkPlan({
-    swarmlab: 'plan',
-    seed: '1',
-    cluster: { managers: 1, workers: 2 },
-    lines: [
-      'docker network create -d overlay unused',
-      'docker service create -d --name web --replicas 3 --constraint node.role==worker nginx',
-      'lab wait converged web',
-      "lab property 'web.running >= 3'",
-    ].map((type) => ({ at: '1.5s', type })),
-  });
-  const repair = 'lab repair; lab wait converged';
-  const rounds = [
-    'lab clock worker2 --offset 30s --percent 90; sleep 7',
-    repair,
-    'lab pause worker1; sleep 3',
-    repair,
-  ];
-  const lines = [...setup.lines, ...rounds.map((type) => ({ at: '1.5s', type }))];
-  const found = await runAndCheck({ ...setup, lines });
-  const { plan } = await shrink(found, runAndCheck, () => true);
-  expect(plan.cluster).toEqual(setup.cluster);
-  expect(plan.lines).toEqual([
-    ...setup.lines,
-    { at: '1.5s', type: expect.stringMatching(/^[^;]+ worker\d$/) },
-  ]);
-});
-
-test('two rounds of faults never lose the repair between them', () => {
-  const repair = 'lab repair; lab wait converged';
-  const rounds = ['lab crash worker1; sleep 4', repair, 'lab pause worker2', repair];
-  const plan = planOf(['docker node ls', ...rounds].map((type) => ['0s', type]));
-  const scripts = passesAfter(1)
-    .flatMap((pass) => [...pass(plan)])
-    .map(({ lines }) => lines.map(({ type }) => type).join('\n'));
-  expect(scripts).toContain(`docker node ls\nlab pause worker2\n${repair}`);
-  const withBoth = scripts.filter((script) => /crash.*pause/s.test(script));
-  expect(withBoth).not.toEqual([]);
-  for (const script of withBoth) expect(script).toContain(`${repair}\nlab pause`);
 });

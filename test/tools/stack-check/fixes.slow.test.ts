@@ -115,11 +115,11 @@ test('any trial satisfies a `sometimes` property', async () => {
 
 test('a user property is checked in every trial', inFullRun, async () => {
   // In the update, all requests fail for about 5 s, so that limit would leave the verdict to chance.
-  const { findings } = await checkStack(stack, { properties: ['web answers within 3s'] });
+  const { findings } = await checkStack(stack, { properties: ['web responds within 3s'] });
   expect(findings.find(({ name }) => name === 'promise-broken')).toMatchObject({
     when: 'it gets a new image',
   });
-  const missing = checkStack(stack, { properties: ['wbe answers'] });
+  const missing = checkStack(stack, { properties: ['wbe responds'] });
   await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
 });
 

@@ -43,25 +43,23 @@ test('Markdown shows severities, and names as they are', () => {
   expect(reportMarkdown(stackReport(result, { file: 'shop.yml' }))).toContain('/srv/a\\\\x1b\\[31m\\&lt;');
 });
 
-test('JSON has the verdict, the roles and the released keys', () => {
+test('JSON has the verdict, the roles and the documented keys', () => {
   const json = JSON.parse(reportJson(result));
   expect(json).toMatchObject({ verdict: 'violated', services: { 1: { name: 'db', role: 'single writer' } } });
   expect(Object.keys(json)).toEqual(
     expect.arrayContaining(
-      'stack managers workers tried comesUp weaknesses facts held assumed made untried accepted mended'.split(
-        ' ',
-      ),
+      'stack managers workers tried comesUp weaknesses facts assumed made accepted mended'.split(' '),
     ),
   );
 });
 
-test('a finding has the released keys in JSON, also if it is accepted', () => {
+test('a finding has the documented keys in JSON, also if it is accepted', () => {
   const fix = { changes: [], commands: ['docker node promote worker1'] };
   const findings = result.findings.slice(0, 1).map((finding) => ({ ...finding, fix }));
   const accepted = findings.map((finding) => ({ finding, reason: 'known' }));
   const json = JSON.parse(reportJson({ ...result, findings, accepted }));
-  const released = { name: 'data-not-in-volume', promise: 'data', mend: fix };
-  expect(json).toMatchObject({ weaknesses: [released], accepted: [{ weakness: released, reason: 'known' }] });
+  const expected = { name: 'data-not-in-volume', promise: 'data', mend: fix };
+  expect(json).toMatchObject({ weaknesses: [expected], accepted: [{ weakness: expected, reason: 'known' }] });
 });
 
 test('JUnit tells findings, untested services and errors apart', () => {

@@ -85,7 +85,7 @@ test('a pass has its tightest property, and the table of faults only with --verb
 const scenario: Scenario = {
   title: 'searches',
   cluster: { managers: 3 },
-  script: (lab) => void lab.refusal(() => lab.docker('search x')),
+  script: (lab) => void lab.rejection(() => lab.docker('search x')),
 };
 const accept = [{ caveat: 'unsimulated-command', reason: 'known' }];
 

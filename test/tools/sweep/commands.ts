@@ -25,7 +25,7 @@ export function commandsOnScripts(...kept: readonly ReportStep[]) {
       printed(() =>
         campaignCommand(write('a.sh', ...lines), {
           seeds: ['1', '2', '3'],
-          workers: 1,
+          processes: 1,
           verbose: true,
           ...steps,
           ...flags,
@@ -36,7 +36,7 @@ export function commandsOnScripts(...kept: readonly ReportStep[]) {
         toleranceCommand([write('a.sh', ...lines)], {
           seeds: [1],
           upTo: 1,
-          workers: 1,
+          processes: 1,
           verbose: true,
           ...steps,
           ...flags,

@@ -304,7 +304,16 @@ test('the shards of a search may stand in one file', async () => {
 
 test('SIGTERM to the process group lets the seeds in progress finish', inFullRun, async () => {
   needs('posix');
-  const args = [cli, 'campaign', write('group.sh', small), '--seeds', '1..9999', '--workers', '2', '--json'];
+  const args = [
+    cli,
+    'campaign',
+    write('group.sh', small),
+    '--seeds',
+    '1..9999',
+    '--processes',
+    '2',
+    '--json',
+  ];
   const child = spawn(process.execPath, args, { detached: true });
   child.stdout.once('data', () => process.kill(-Number(child.pid), 'SIGTERM')).resume();
   const [chunks] = await Promise.all([child.stderr.toArray(), once(child, 'close')]);

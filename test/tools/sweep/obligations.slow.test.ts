@@ -267,7 +267,7 @@ describe('a saved counterexample', () => {
     );
   });
 
-  test.each(['worker2', 'worker9'])('of release 0.5.0 is stale if it hits %s instead', async (machine) => {
+  test.each(['worker2', 'worker9'])('without `hit` is stale if it hits %s instead', async (machine) => {
     const file = JSON.parse(readFileSync(await saved(`${machine}.json`), 'utf8'));
     const { hit: _, faults, ...entry } = file.counterexamples[0];
     const counterexamples = [{ ...entry, faults: faults.replace('worker1', machine) }];

@@ -144,12 +144,12 @@ const search = 'three.sh --seeds 1..2';
 describe('the answer of one process', () => {
   let whole: ToleranceReport;
   beforeAll(async () => {
-    const args = splitCommandLine(`tolerance ${search} --workers 1 --json`);
+    const args = splitCommandLine(`tolerance ${search} --processes 1 --json`);
     whole = JSON.parse((await inProcessWith('odds')(args, folder)).out);
   });
 
   test('is that of two', () => {
-    const { stdout } = shell(`swarmlab tolerance ${search} --workers 2 --json`);
+    const { stdout } = shell(`swarmlab tolerance ${search} --processes 2 --json`);
     expect(stdout).toContain('"odds"');
     expect(JSON.parse(stdout)).toEqual(whole);
   });
@@ -197,7 +197,7 @@ describe('the answer of one process', () => {
     const unsharded = await reportOf(slowJoin);
     expect(unsharded.minimalFailures).toEqual([['worker1'], ['worker2']]);
     const { out } = await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`);
-    expect(out).toContain('"joinRace":"lost"');
+    expect(out).toMatch(/"name":"slow-joins"[^}]*"isHarmful":true/);
     write('only.json', out.trimEnd());
     expect(await reportOf('merge only.json')).toEqual(unsharded);
   });

@@ -17,7 +17,7 @@ import { mayDiagnose } from '../ending.ts';
  * plan.
  */
 export interface Replayer {
-  /** Returns the command line that repeats a run, or undefined for a result of an earlier release. */
+  /** Returns the command line that repeats a run, or undefined if the shard does not record its test. */
   readonly command: (outcome: SeedOutcome) => string | undefined;
   /** Returns undefined if the run cannot be repeated in this process. */
   readonly run: (found: SeedFailure) => Run | undefined;

@@ -43,7 +43,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
       const summary = summaryOf({ outcomes, cases, problems, run });
       const failed = [...outcomes, ...cases].filter(({ passed }) => !passed);
       const isSelfTest = run?.file === undefined;
-      // A failed run of the self-test, or of an old release, has no fault schedule: its plan has the faults.
+      // If a failed run has no fault schedule, as in the self-test, its plan has the faults.
       const replaysPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
       const subject = first && !replaysPlans && failed.length > 0 ? openWorkload(first) : undefined;
       const { regressions } = flags;

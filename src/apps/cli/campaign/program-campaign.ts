@@ -130,12 +130,12 @@ function flagOf(key: string): string {
 /** The runs mostly wait for the wall clock, so `--processes` makes several at once in this process. */
 async function runAll(
   search: ClientSearch,
-  { workers = 1, json, faults, bail = false }: ProgramFlags,
+  { processes = 1, json, faults, bail = false }: ProgramFlags,
 ): Promise<SearchResult> {
   const { length: total } = search.runs();
   if (total > 1 && faults === undefined && json !== true)
     printError(
-      `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--processes).`,
+      `The run without faults has passed. ${count(total - 1, 'run')} to go, ${processes} at a time (--processes).`,
     );
   const onOutcome = (outcome: ClientOutcome) => {
     // A program can fail in several ways, so the search decides which failures are new.
@@ -146,7 +146,7 @@ async function runAll(
     return { progress: false, message } as const;
   };
   const { outcomes, hasBailed, problems } = await runSweep(search, {
-    workers,
+    processes,
     bail,
     size: () => total,
     onOutcome,

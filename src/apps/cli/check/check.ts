@@ -1,31 +1,23 @@
-// `swarmlab check`: picks the stack check, a campaign or the self-test by the type of the file.
+// `swarmlab check`: checks stack files or a real swarm, and refuses any other file.
 
-import { printError } from '../../../tools/io/output.ts';
+import { existsSync } from 'node:fs';
+import { UsageError } from '../../../lab/base/failure.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
 import { isProject } from '../../../tools/project/load/files.ts';
-import { campaignCommand } from '../campaign/campaign.ts';
-import type { CampaignFlags } from '../campaign/flags.ts';
-import { selfTestCommand } from '../self-test/self-test.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 
-export type CheckFlags = Omit<CampaignFlags, 'failOn'> & StackFlags;
-
-/** Whether the command line asks for the check of a stack or swarm, as opposed to a campaign. */
-export function isStackCheck(file: string | undefined, { swarm, composeFile }: StackFlags): boolean {
-  return file === undefined ? (swarm ?? composeFile) !== undefined : file === '-' || isProject(file);
-}
-
 /**
- * @param file a stack file, or the workload of a campaign; without one, swarms are generated
+ * @param files the arguments; empty if the stack files are given with `-c`
  * @returns the exit code
  */
-export async function checkCommand(file: string | undefined, flags: CheckFlags): Promise<number> {
-  const [first = file, ...overrides] = flags.composeFile ?? [];
-  if (first === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
-  if (first !== undefined && isStackCheck(file, flags))
-    return await stackCommand([first, ...overrides], flags);
-  const failOn = flags.failOn === 'caveat' ? flags.failOn : undefined;
-  if (failOn !== flags.failOn)
-    printError(`warning: --fail-on ${flags.failOn} applies only to stack files and is ignored`);
-  const campaignFlags = { ...flags, failOn, swarm: undefined, name: undefined, envFile: undefined };
-  return await (file === undefined ? selfTestCommand(campaignFlags) : campaignCommand(file, campaignFlags));
+export async function checkCommand(files: readonly string[], flags: StackFlags): Promise<number> {
+  const [file] = files;
+  if (file !== undefined && existsSync(file) && !isProject(file))
+    throw new UsageError(
+      `${file} is not a stack file: to test a script, scenario or plan under faults, run \`swarmlab campaign ${quoted(file)}\``,
+    );
+  const [first, ...overrides] = flags.composeFile ?? files;
+  if (first !== undefined) return await stackCommand([first, ...overrides], flags);
+  if (flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
+  throw new UsageError('give a stack file, a project folder, or --swarm');
 }

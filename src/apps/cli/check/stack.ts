@@ -306,7 +306,7 @@ function attributed(error: UnfitSetting, file: string, flags: StackFlags): Scena
   if ([...property, ...survive].includes(error.line)) return new UsageError(error.message);
   const [text, path] = settingsBeside(file);
   const locate = locator([{ text, path }]);
-  const found = ['properties', 'promises', 'survive']
+  const found = ['properties', 'survive']
     .map((key) => locate([key, error.line]))
     .find((each) => each?.isExact);
   return found === undefined ? error : new StackRejection(found.place, error.message);

@@ -164,7 +164,6 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
       events: 0,
       digest: '',
       assertions: 0,
-      promises: 0,
     },
     problems: [`${file}: ${failure}`],
     readings: [],

@@ -179,7 +179,7 @@ function printOutcome(run: FinishedRun, flags: RunFlags): void {
 }
 
 function summaryText({ request, result, wallMilliseconds, metWaits }: FinishedRun, paint: Paint): string {
-  // A reader copies the seed from the last line, so it has the suffix of an earlier release, which JSON leaves out.
+  // A reader copies the seed from the last line, so it has the suffix `@1.1`, which JSON leaves out.
   const seed = chosenSeed(result.seed, request.seed);
   const text = outcomeText(request.program.name, { ...result, seed }, wallMilliseconds, paint, metWaits);
   const { handledFailures } = result;

@@ -1,5 +1,4 @@
-// Repeats and shrinks runs whose faults are lines of their plans. These are the runs of the self-test, and
-// those of campaigns up to release 0.3.0.
+// Repeats and shrinks runs whose faults are lines of their plans, as in the self-test.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
@@ -17,7 +16,7 @@ import { shrink } from '../../../tools/self-test/shrink.ts';
 import type { Replayer } from '../campaign/counterexamples.ts';
 import { linkToPlan } from '../links.ts';
 
-/** @param test undefined for the results of a release before 0.4.0 */
+/** @param test undefined if the shards do not record it */
 export function planReplayer(test: TestRecord | undefined): Replayer {
   const flags = test?.properties.flatMap((text) => ['--property', text]);
   return {

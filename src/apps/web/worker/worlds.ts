@@ -12,6 +12,8 @@ import { readPlanList } from '../../../lab/session/plan/plan-list.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
 import { racesMember, setupOfPlan } from '../../../lab/session/races.ts';
 import { recordedSeed } from '../../../lab/session/seed-format.ts';
+import { currentLines, currentPlan } from '../../../lab/session/stored/current-commands.ts';
+import { acceptedOldWords } from '../../../lab/session/stored/old-words.ts';
 import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
@@ -45,6 +47,8 @@ export interface PageBranch {
 interface SavedPage {
   readonly swarmlab: 'page';
   readonly version: 1;
+  /** The release that has stored the page. Absent before 2.0. */
+  readonly release?: string;
   readonly shown: number;
   readonly branches: readonly (Omit<PageBranch, 'run'> & {
     readonly base: Base;
@@ -68,7 +72,8 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
         return await openToVerdict(checkPlan(source.plan));
       case 'link': {
         const { plan, digest, release: by } = await readLink(source.text);
-        const opened = await openPlan(checkPlan(plan));
+        const checked = checkPlan(plan);
+        const opened = await openPlan(acceptedOldWords(by) ? currentPlan(checked) : checked);
         const isSame = opened.branches?.[0]?.run.swarm.world.digest === digest;
         return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
       }
@@ -174,15 +179,20 @@ async function repeatNarrated(
   await run.repeat(rest, end);
 }
 
-async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {
+async function openPage({ branches, shown, release: by }: SavedPage): Promise<OpenedWorld> {
   if (branches[shown] === undefined) throw new ScenarioFailure('the stored world has no branch to show.');
   const opened: PageBranch[] = [];
   for (const { base, lines, end, ...branch } of branches) {
     const run = new Run(base);
-    await run.repeat(lines, end);
+    await run.repeat(acceptedOldWords(by) ? withCurrentWords(lines) : lines, end);
     opened.push({ ...branch, run });
   }
   return { branches: opened, shown, isRestored: true };
+}
+
+function withCurrentWords(lines: readonly TypedLine[]): readonly TypedLine[] {
+  const converted = currentLines(lines.map((line) => ({ line, on: line.machine, type: line.text })));
+  return converted.map(({ line, type }) => ({ ...line, text: type }));
 }
 
 /** The page wrote this text to the browser's storage, so checking the version is enough. */
@@ -237,6 +247,7 @@ function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
   return {
     swarmlab: 'page',
     version: 1,
+    release,
     shown,
     branches: branches.map(({ run, ...branch }) => ({
       ...branch,

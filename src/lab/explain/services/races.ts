@@ -95,7 +95,7 @@ function avoids(
   const { journal } = record.world;
   const edited = journal.with(command.position, command.edited(edit));
   const world = record.worldBefore(command.at).fork();
-  // A world that an earlier release has saved cannot be replayed from before that.
+  // A loaded world whose programs had to restart cannot be replayed from before its load.
   if (world.now > command.at) return false;
   world.races.forgetMeetings();
   world.schedule(edited.filter(({ at }) => at >= command.at && at <= harmAt));

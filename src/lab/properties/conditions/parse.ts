@@ -33,22 +33,18 @@ export const conditionHelp = `Conditions:
   failed SERVICE           a task has failed or was rejected
   image SERVICE IMAGE      all running tasks have this image`;
 
-/** Conditions without arguments, under their current spellings and those of earlier releases. */
+/** Conditions without arguments. */
 const phrases: ReadonlyMap<string, Condition> = new Map<string, Condition>([
   ['has quorum', { kind: 'has quorum' }],
-  ['commands are taken', { kind: 'has quorum' }],
   ['all converged', { kind: 'all converged' }],
-  ['all back', { kind: 'all converged' }],
   ['all settled', { kind: 'all settled' }],
   ['all settled with exemptions', { kind: 'all settled', withExemptions: true }],
-  ['all at rest', { kind: 'all settled' }],
 ]);
 
 const operators: ReadonlyMap<string, Operator> = new Map<string, Operator>([
   ['always', 'always'],
   ['never', 'never'],
   ['eventually', 'eventually'],
-  ['in the end', 'eventually'],
   ['sometimes', 'sometimes'],
 ]);
 
@@ -201,11 +197,11 @@ interface PropertyParts {
 function splitProperty(text: string): PropertyParts {
   // `always web responds within 30s` gives `always`, `web responds` and `30s`.
   const [, word = '', rest = '', within] =
-    /^(?:(always|never|eventually|in the end|sometimes)[\s,:]+)?(.*?)(?:\s+within\s+(\d+\s+[a-z]+|\S+))?$/is.exec(
+    /^(?:(always|never|eventually|sometimes)[\s,:]+)?(.*?)(?:\s+within\s+(\d+\s+[a-z]+|\S+))?$/is.exec(
       text,
     ) ?? [];
   // `never responds` is about a service named never.
-  if (/^(?:responds|answers|keeps its data)$/.test(rest))
+  if (/^(?:responds|keeps its data)$/.test(rest))
     return { operator: undefined, rest: `${word} ${rest}`.trim(), within };
   return { operator: operators.get(word.toLowerCase()), rest, within };
 }
@@ -218,14 +214,13 @@ function parseWords(words: readonly string[]): Condition {
   }
   // `https://shop.example.success = 100%` gives the URL and the predicate `.success = 100%`.
   const [, address, predicate] =
-    /^(https?:\/\/\S*?)((?: responds| answers|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
+    /^(https?:\/\/\S*?)((?: responds|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
   // Parse the rest as if it were about a service named ADDRESS, and then put the URL in its place.
   if (address !== undefined) return aboutAddress(address, parseWords(`ADDRESS${predicate}`.split(' ')));
   // `web:8080 responds via lb` has the service `web`, the port, the rest ` responds` and the route ` via lb`.
   const [, service, port, rest = '', route] =
-    /^([\w.-]+)(?::(\d+))?((?: responds| answers|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(
-      words.join(' '),
-    ) ?? [];
+    /^([\w.-]+)(?::(\d+))?((?: responds|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(words.join(' ')) ??
+    [];
   if (service === undefined || (port === undefined && route === '')) return parsePlain(words);
   const condition = parsePlain(`${service}${rest}`.split(' '));
   const [, routeKind, name = '', ...otherRoutes] = route?.split(' ') ?? [];
@@ -255,11 +250,10 @@ function parsePlain(words: readonly string[]): Condition {
   const text = words.join(' ');
   const [first = '', ...args] = words;
   const predicate = args.join(' ');
-  // `image responds` is about a service named image; `converged answers` is about a service named answers.
+  // `image responds` is about a service named image; `converged responds` is about a service named responds.
   const takesService = first === 'converged' || first === 'failed';
   if (/^[\w.-]+$/.test(first)) {
-    if (/^(?:responds|answers)$/.test(predicate) && !takesService)
-      return { kind: 'responds', service: first };
+    if (predicate === 'responds' && !takesService) return { kind: 'responds', service: first };
     if (predicate === 'keeps its data') return { kind: 'keeps its data', service: first };
   }
   const condition = phrases.get(text) ?? parseQuantity(text) ?? parseForm(first, args);

@@ -5,8 +5,11 @@ import { defaultSeed, legacySeed } from '../../../simulation/sim/seed.ts';
 import type { Plan } from '../plan/plan.ts';
 import { setupOfPlan } from '../races.ts';
 import { seedFormat } from '../seed-format.ts';
+import { currentScript } from '../stored/current-commands.ts';
 
-export const header = '#!/usr/bin/env bash\n# swarmlab run FILE runs this.';
+const exportLine = '# swarmlab run FILE runs this.';
+
+export const header = `#!/usr/bin/env bash\n${exportLine}`;
 
 /** The comment that makes a script run with the timing of a terminal. */
 export const lineByLine = '# swarmlab: line-by-line';
@@ -32,15 +35,21 @@ export function withRecordedSeed(script: string): string {
     : script.replace(first, (line) => line.replace(seedArgument, legacySeed));
 }
 
+/** Gives an exported script today's words. Any other script is the user's own program, and stays as it is. */
+export function withCurrentWords(script: string): string {
+  const isExport = script.split('\n').some((line) => [exportLine, lineByLine].includes(line.trim()));
+  return isExport ? currentScript(script) : script;
+}
+
 /**
- * The saved races that the seed of an exported script decides. Releases 1.2 and 1.3 did not list them, and wrote the
- * same text, so their scripts have two possible lists. Any other script has none.
+ * The saved races that the seed of an exported script decides; undefined for any other script. Releases 1.2 and 1.3
+ * wrote the same text without a list, and such a script gets the races of 1.3.
  */
-export function possibleRaces(script: string): readonly (readonly SavedRace[])[] {
+export function recordedRaces(script: string): readonly SavedRace[] | undefined {
   const [first = '', second = ''] = linesAfterHeader(script);
-  if (second.startsWith(racesPrefix)) return [second.split(' ').filter(isSavedRace)];
-  if (first === seedFormatLine) return [racesOf13, racesUpTo12];
-  return (seedArgument.exec(first)?.[0] ?? defaultSeed) === defaultSeed ? [] : [racesUpTo12];
+  if (second.startsWith(racesPrefix)) return second.split(' ').filter(isSavedRace);
+  if (first === seedFormatLine) return racesOf13;
+  return (seedArgument.exec(first)?.[0] ?? defaultSeed) === defaultSeed ? undefined : racesUpTo12;
 }
 
 /** Empty unless the script is an export. */

@@ -4,7 +4,7 @@
 import { formatDuration, parseDuration, second } from '../../../simulation/model/duration.ts';
 import { statesProperty } from '../../properties/lines.ts';
 import { namesOf } from '../../setup/cluster.ts';
-import { endLine, interruptLine } from '../plan/command-history.ts';
+import { endLine, interruptLine, readsLines } from '../plan/command-history.ts';
 import { isPrintable, withHeredoc, withInput } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 import { type TimedLine, timedLines } from '../plan/read.ts';
@@ -53,9 +53,6 @@ function machinesOf(plan: Plan, end = Number.POSITIVE_INFINITY): Machines | unde
   }
   return machines;
 }
-
-/** `cat > FILE` and `tee FILE`, which read what is typed up to Ctrl-D. */
-const readsLines = /^(?:cat\s*>>?\s*|tee\s+(?:-a\s+)?)[\w./-]+$/;
 
 /** Joins the lines of one machine with the input and the Ctrl-C that belong to them. */
 function commandsOf(lines: readonly TimedLine[]): readonly Command[] | undefined {

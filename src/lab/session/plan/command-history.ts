@@ -16,6 +16,9 @@ const onlyExportsPlan = /^\s*lab\s+plan\b[^;&|\n]*$/;
 export const interruptLine = '^C';
 export const endLine = '^D';
 
+/** `cat > FILE` and `tee FILE`, which read what is typed up to Ctrl-D. */
+export const readsLines = /^(?:cat\s*>>?\s*|tee\s+(?:-a\s+)?)[\w./-]+$/;
+
 /** The machine of lines that have no `on`. */
 const firstMachine = 'manager1';
 

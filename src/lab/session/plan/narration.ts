@@ -14,14 +14,10 @@ export interface Chapter extends Caption {
   /** The virtual times of its start and its end, in microseconds. */
   readonly from: number;
   readonly to: number;
-  /** In order of time. The replay adds the events of its timeline. Absent in the plans of 0.9.0. */
-  readonly entries?: readonly SavedEntry[];
+  /** In order of time. The replay adds the events of its timeline. */
+  readonly entries: readonly SavedEntry[];
   /** The nodes of `lab.raft` at its end, which are drawn in place of the swarm. */
   readonly logs?: readonly RaftLog[];
-  /** The summary that 0.9.0 wrote and reads: commands and faults, the main changes in English, and the checks. */
-  readonly actions: readonly string[];
-  readonly changes: readonly string[];
-  readonly checks: readonly ChapterCheck[];
 }
 
 export const taskChanges = [
@@ -75,7 +71,7 @@ export interface RaftLog {
   readonly commit: number;
 }
 
-interface ChapterCheck {
+export interface ChapterCheck {
   readonly text: string;
   readonly held: boolean;
 }

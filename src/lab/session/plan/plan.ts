@@ -18,7 +18,7 @@ export interface Plan {
   readonly swarmlab: 'plan';
   readonly version: 1;
   readonly seed: string;
-  /** Without it, the seed gives the run that it gave up to release 1.1. Seed 1 needs none. */
+  /** Without it, the seed is read with the suffix `@1.1`, which gives another run. Seed 1 needs none. */
   readonly seedFormat?: 2;
   readonly cluster: ClusterRequest;
   /** Start without forming a swarm. Default: false. */

@@ -4,14 +4,39 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { parseSubject } from '../../observe/view-model/subject.ts';
-import { type Narration, raftRoles, type SavedEntry, taskChanges } from './narration.ts';
+import {
+  type Chapter,
+  type ChapterCheck,
+  type Narration,
+  raftRoles,
+  type SavedEntry,
+  taskChanges,
+} from './narration.ts';
 
 /** @throws ScenarioFailure if it is malformed */
 export function readNarration(value: unknown): Narration {
-  if (isNarration(value)) return value;
+  if (isNarration(value)) return { ...value, chapters: value.chapters.map(currentChapter) };
   throw new ScenarioFailure(
-    'plan.narration must have a title, and chapters with text, from, to, actions, changes and checks, as swarmlab wrote them: correct or remove it',
+    'plan.narration must have a title, and chapters with text, from, to and entries, as swarmlab wrote them: correct or remove it',
   );
+}
+
+/** Release 0.9.0 wrote a summary in place of `entries`, and releases up to 1.4 wrote both. */
+interface StoredChapter extends Omit<Chapter, 'entries'> {
+  readonly entries?: Chapter['entries'];
+  readonly actions?: readonly string[];
+  readonly changes?: readonly string[];
+  readonly checks?: readonly ChapterCheck[];
+}
+
+function currentChapter({ actions = [], changes = [], checks = [], ...chapter }: StoredChapter): Chapter {
+  const { from, to } = chapter;
+  const entries = chapter.entries ?? [
+    ...actions.map((text): SavedEntry => ({ what: 'note', at: from, text })),
+    ...changes.map((text): SavedEntry => ({ what: 'note', at: to, text })),
+    ...checks.map((check): SavedEntry => ({ ...check, what: 'check', at: to })),
+  ];
+  return { ...chapter, entries };
 }
 
 type Test = (value: unknown) => boolean;
@@ -66,11 +91,13 @@ const chapter = record({
   logs: optional(
     list(record({ name: text, state: oneOf(raftRoles), term: integer, log: list(integer), commit: integer })),
   ),
-  actions: list(text),
-  changes: list(text),
-  checks: list(entries.check),
+  actions: optional(list(text)),
+  changes: optional(list(text)),
+  checks: optional(list(entries.check)),
 });
 
-function isNarration(value: unknown): value is Narration {
+function isNarration(
+  value: unknown,
+): value is Omit<Narration, 'chapters'> & { readonly chapters: readonly StoredChapter[] } {
   return record({ title: text, zh: optional(text), chapters: list(chapter) })(value);
 }

@@ -13,6 +13,7 @@ import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape, isCluster } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../seed-format.ts';
+import { currentPlan } from '../stored/current-commands.ts';
 import type { Plan, PlanLine } from './plan.ts';
 import { readNarration } from './read-narration.ts';
 
@@ -81,7 +82,7 @@ export function readPlan(text: string): Plan {
       'this is docker inspect output, not a plan: open it with `swarmlab shell --from FILE` or `swarmlab play FILE`',
     );
   }
-  return checkPlan(parse(text));
+  return currentPlan(checkPlan(parse(text)));
 }
 
 /**

@@ -28,7 +28,7 @@ export function homeOf({ system }: Shell, { user, host }: Login): string {
 /**
  * The directory in which `ssh HOST COMMAND` starts. This is the user's home, unless the caller is in the
  * script folder and the command names a file there but no file in the home. Then the command starts in the
- * caller's directory, and a caveat is recorded. Scripts for swarmlab 0.7.0 and earlier may rely on this.
+ * caller's directory, and a caveat is recorded.
  */
 export function startFolderOf(session: Session, shell: Shell, login: Login, command: string): string {
   const home = homeOf(shell, login);

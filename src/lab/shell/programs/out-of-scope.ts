@@ -87,10 +87,7 @@ export function whyNotInstalled(name: string): Omission | undefined {
 
 /** Whether a missing program is a `lab` command without the word `lab`. `node` is more likely Node.js. */
 export function lacksLab(program: string): boolean {
-  return (
-    program !== 'node' &&
-    labCommands.some(({ name, aliases }) => name === program || aliases?.includes(program))
-  );
+  return program !== 'node' && labCommands.some(({ name }) => name === program);
 }
 
 /** They fail where a user types. In a script they succeed, because provisioning scripts rely on that. */

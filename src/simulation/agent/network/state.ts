@@ -207,7 +207,7 @@ export interface Serving {
   readonly probe?: PortRequest['probe'];
   /** The processing timer; undefined if the program hangs or is waiting for its dependencies. */
   readonly timer: number | undefined;
-  /** When the program accepted it, by this host's clock. Absent in sessions of earlier releases. */
+  /** When the program accepted it, by this host's clock. A loaded session may lack it. */
   readonly acceptedAt?: number;
   /** When the program started calling its dependencies, by this host's clock; absent if it has none. */
   readonly askedAt?: number;

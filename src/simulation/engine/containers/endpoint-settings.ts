@@ -80,7 +80,7 @@ function settingsOf(
 /** The settings that a standalone container was connected with. */
 export function requestedEndpoint({ request, aliases }: ContainerNetwork): api.ContainerEndpoint {
   const endpoint = fromSettings(endpointSettings, request);
-  // Sessions of earlier releases have only the aliases.
+  // A loaded session may have the aliases without the request.
   return aliases.length === 0 ? endpoint : { ...endpoint, Aliases: aliases };
 }
 

@@ -32,7 +32,7 @@ export function isDirty(reader: Reader, service: Service, task: Task): boolean {
   );
 }
 
-/** A task from a session of 0.8.0 or earlier is never marked, so a drop must also show in the previous spec. */
+/** A task of a loaded session may lack the mark, so a drop must also show in the previous spec. */
 function isEndpointSpecAddedOrDropped({ spec, previousSpec }: Service, { lacksEndpointSpec }: Task): boolean {
   if (lacksEndpointSpec) return spec.endpoint !== undefined;
   return spec.endpoint === undefined && previousSpec?.endpoint !== undefined;

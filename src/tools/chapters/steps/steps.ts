@@ -38,7 +38,9 @@ export function stepsOf(
     .filter(({ length }) => length > 0);
   const parts = [...told, ...untold];
   if (chapters.length === 0) parts[0] = [single({ what: 'start', at: from }, []), ...(parts[0] ?? [])];
-  const failures = chapters.flatMap(({ checks }) => checks.flatMap(({ text, held }) => (held ? [] : text)));
+  const failures = chapters.flatMap(({ entries }) =>
+    entries.flatMap((entry) => (entry.what === 'check' && !entry.held ? entry.text : [])),
+  );
   const all = [
     ...parts.flatMap((steps, chapter) =>
       steps.map((step) => ({ ...step, chapter, subjects: existingSubjects(step, events) })),

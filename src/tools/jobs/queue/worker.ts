@@ -12,7 +12,7 @@ import { aborted, type Link, type LinkOptions, openLink, queueName } from './lin
 
 export interface WorkerFlags {
   readonly queue: string;
-  readonly workers: number;
+  readonly processes: number;
 }
 
 /** Another worker takes over a shard whose worker has been silent for this long, milliseconds. */
@@ -22,9 +22,9 @@ const stalledInterval = 5_000;
 const maxStalledCount = 3;
 
 /** @returns the exit code */
-export async function workerCommand({ queue, workers }: WorkerFlags, stop: AbortSignal): Promise<number> {
+export async function workerCommand({ queue, processes }: WorkerFlags, stop: AbortSignal): Promise<number> {
   try {
-    await runWorker(queue, { workers, stop, onReady: print, onMessage: printError });
+    await runWorker(queue, { workers: processes, stop, onReady: print, onMessage: printError });
     return exitCodes.passed;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;

@@ -2,7 +2,6 @@
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { optionOrAlias } from '../../../lab/base/option-alias.ts';
 import {
   boolean,
   type Check,
@@ -24,6 +23,7 @@ import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
 import { caveatAcceptanceOf } from './caveat-acceptance.ts';
+import { currentSettings } from './current-settings.ts';
 import { type FindingName, findingNames, type Severity } from './finding-records.ts';
 import { type KeyPath, locator } from './locate.ts';
 import { invisibleMistake, StackRejection } from './rejection.ts';
@@ -86,8 +86,6 @@ export interface Acceptance {
 
 interface ImageYaml {
   readonly responds_after?: string;
-  /** The released name of `responds_after`. */
-  readonly answers_after?: string;
   readonly memory?: string;
   readonly stops_in?: string;
   readonly stop_code?: number;
@@ -98,10 +96,7 @@ interface ImageYaml {
   readonly retries_connections?: boolean;
 }
 
-interface AcceptanceYaml extends Partial<Acceptance>, Partial<CaveatAcceptance> {
-  /** The released name of `finding`. */
-  readonly weakness?: Acceptance['finding'];
-}
+type AcceptanceYaml = Partial<Acceptance> & Partial<CaveatAcceptance>;
 
 interface SettingsYaml
   extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'cpus' | 'memory' | 'boot'> {
@@ -114,8 +109,6 @@ interface SettingsYaml
   readonly storage?: Readonly<Record<string, PathScope>>;
   readonly labels?: Readonly<Record<string, number>>;
   readonly properties?: readonly string[];
-  /** The released name of `properties`. */
-  readonly promises?: readonly string[];
   readonly zero_downtime?: readonly string[] | boolean;
   readonly accept?: readonly AcceptanceYaml[];
   readonly survive?: readonly string[];
@@ -198,7 +191,6 @@ const check = options<SettingsYaml>({
   images: mapOf(
     options<ImageYaml>({
       responds_after: time,
-      answers_after: time,
       stops_in: stops,
       stop_code: exitCode,
       memory: memorySize,
@@ -213,12 +205,10 @@ const check = options<SettingsYaml>({
   storage: mapOf(oneOf('shared', 'local')),
   labels: mapOf(machineCount),
   properties: list(property),
-  promises: list(property),
   zero_downtime: serviceChoice,
   accept: list(
     options<AcceptanceYaml>({
       finding: findingName,
-      weakness: findingName,
       caveat: text,
       subject: text,
       service: text,
@@ -256,7 +246,7 @@ export function readSettings(content: string, path: string): Settings {
   const yaml: SettingsYaml =
     document.get('accept') === undefined && document.has('accept') ? { ...written, accept: [] } : written;
   const name = path.replace(/^.*[/\\]/, '');
-  const errorIn = (value: unknown) => attemptSettings(value, name);
+  const errorIn = (value: unknown) => attemptSettings(currentSettings(value), name);
   const settings = errorIn(yaml);
   if (typeof settings !== 'string') return settings;
   const keys = culprit(yaml, (part) => errorIn(part) === settings);
@@ -296,7 +286,7 @@ function assertSettings(yaml: unknown, file: string): asserts yaml is SettingsYa
 }
 
 function settingsFrom(yaml: SettingsYaml, file: string): Settings {
-  const { images = {}, properties = [], promises = [], accept = [], survive = [], needs, ...rest } = yaml;
+  const { images = {}, properties = [], accept = [], survive = [], needs, ...rest } = yaml;
   const { roles: roleByService = {}, storage = {}, labels = {}, zero_downtime: zeroDowntime, ...size } = rest;
   const entries = accept.map((entry, i) =>
     (entry.caveat === undefined ? acceptanceOf : caveatAcceptanceOf)(`${file}.accept[${i}]`, entry),
@@ -312,10 +302,8 @@ function settingsFrom(yaml: SettingsYaml, file: string): Settings {
     roles: new Map(Object.entries(roleByService)),
     storage: new Map(Object.entries(storage)),
     labels: new Map(Object.entries(labels).map(([label, n]) => [label.replace(/\s*==?\s*/, '='), n])),
-    images: new Map(
-      Object.entries(images).map(([name, image]) => [name, imageSettingsOf(`${file}.images.${name}`, image)]),
-    ),
-    properties: [...properties, ...promises],
+    images: new Map(Object.entries(images).map(([name, image]) => [name, imageSettingsOf(image)])),
+    properties,
     accept: entries.filter((entry) => 'finding' in entry),
     acceptedCaveats: entries.filter((entry) => 'caveat' in entry),
     survive,
@@ -323,8 +311,7 @@ function settingsFrom(yaml: SettingsYaml, file: string): Settings {
 }
 
 function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
-  const finding = optionOrAlias(place, entry, 'finding', 'weakness');
-  const { service, severity, reason } = entry;
+  const { finding, service, severity, reason } = entry;
   if (finding === undefined)
     throw new ScenarioFailure(`${place} needs a finding: the name in parentheses in the report`);
   if (entry.subject !== undefined)
@@ -339,11 +326,10 @@ function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
   };
 }
 
-function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
-  const respondsAfter = optionOrAlias(place, image, 'responds_after', 'answers_after');
-  const { stops_in, data, writer, healthcheck, releases_work, retries_connections } = image;
+function imageSettingsOf(image: ImageYaml): ImageSettings {
+  const { responds_after, stops_in, data, writer, healthcheck, releases_work, retries_connections } = image;
   return {
-    ...(respondsAfter !== undefined && { respondsAfter }),
+    ...(responds_after !== undefined && { respondsAfter: responds_after }),
     ...(stops_in !== undefined && { stopsIn: stops_in }),
     ...(image.stop_code !== undefined && { stopCode: image.stop_code }),
     ...(image.memory !== undefined && { memory: image.memory }),

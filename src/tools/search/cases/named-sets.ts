@@ -29,7 +29,7 @@ export interface NamedSets {
   /** The size of the largest sets. */
   readonly upTo: number;
   readonly seeds: readonly SeedPlan[];
-  /** Extra seeds that place the tasks worse. Absent in the shard files of earlier releases. */
+  /** Extra seeds that place the tasks worse. A stored shard may lack them. */
   readonly furtherPlacements?: readonly FurtherPlacement[];
 }
 
@@ -39,7 +39,7 @@ export interface SeedPlan extends Machines {
   readonly start: number;
   /** The moments at which each candidate also fails alone. Absent unless they are tried with this seed. */
   readonly moments?: readonly Moment[];
-  /** The swarm once it is quiet. Absent in shards of earlier releases, whose sets all fail at `start`. */
+  /** The swarm once it is quiet. If a stored shard lacks it, all sets fail at `start`. */
   readonly settled?: SettledSwarm;
 }
 

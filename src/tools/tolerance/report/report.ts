@@ -38,7 +38,7 @@ import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
 import { certaintyText, memberNames, scopeText, toleratesText, unitOf } from '../text.ts';
 import type { DiagnosedRun } from './diagnosis.ts';
-import { comparison, conditionText, notesOf, recoveryText, toleranceSections } from './sections.ts';
+import { comparison, conditionText, recoveryText, toleranceSections } from './sections.ts';
 
 /** What the command knows besides the result of the search. */
 export interface SearchContext {
@@ -92,7 +92,7 @@ function fileReport(
   const { search, caveats = [], complete, tolerates, properties, needsTypeScript } = file;
   const addresses = toleranceAddresses(file);
   const causes = causesOf(file);
-  const notes = notesOf(file);
+  const { notes } = file;
   const more = notes.length > 0 && complete ? `--verbose (${count(notes.length, 'note')})` : '--verbose';
   const failures = properties
     .flatMap((each) => each.counterexamples)

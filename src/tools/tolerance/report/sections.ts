@@ -17,16 +17,11 @@ export function toleranceSections(file: FileTolerance): readonly Section[] {
   const { search, properties, caveats } = file;
   return [
     answers(file),
-    listed('Notes', [...notesOf(file), ...remarks(file)]),
+    listed('Notes', [...file.notes, ...remarks(file)]),
     ...caveatSections(caveats),
     listed('Outside this search', limitsOf(search)),
     ...properties.map((property) => propertySection(property, search)),
   ];
-}
-
-/** Returns the notes that are not caveats. The released JSON key `notes` also repeats some caveats. */
-export function notesOf({ notes, caveats }: FileTolerance): readonly string[] {
-  return notes.filter((note) => !caveats?.some(({ text }) => note === `${text}.`));
 }
 
 function propertySection(property: PropertyTolerance, search: SearchScope): Section {

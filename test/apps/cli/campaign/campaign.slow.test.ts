@@ -48,7 +48,7 @@ const campaign = [
 ];
 
 test('the replay command shows the same violation, and JUnit and merge have it too', inFullRun, async () => {
-  const { code, out } = await swarmlab('check', ...campaign, '--junit', 'report.xml');
+  const { code, out } = await swarmlab('campaign', ...campaign, '--junit', 'report.xml');
   const [, time] = /violated at (\S+): no container of db runs/.exec(out) ?? [];
   expect([code, replayOf(out)]).toEqual([
     1,
@@ -64,7 +64,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     /Run it again: (.*)"\/>/.exec(readFileSync(join(folder, 'report.xml'), 'utf8')) ?? [];
   expect(replay(`  repeat  ${again.replaceAll('&gt;', '>')}`).err).toContain('within 2m" is violated');
 
-  const json = asProcess('check', ...campaign, '--json', '--processes', '2').out;
+  const json = asProcess('campaign', ...campaign, '--json', '--processes', '2').out;
   const lines = json
     .trim()
     .split('\n')
@@ -74,9 +74,9 @@ test('the replay command shows the same violation, and JUnit and merge have it t
   expect((await swarmlab('run', file('plan.json', JSON.stringify(plan)))).err).toContain(
     `"${broken.promise}" is violated`,
   );
-  expect(replayOf((await swarmlab('check', 'merge', file('shard.json', json))).out)).toBe(replayOf(out));
+  expect(replayOf((await swarmlab('campaign', 'merge', file('shard.json', json))).out)).toBe(replayOf(out));
   const elsewhere = await swarmlab(
-    'check',
+    'campaign',
     'merge',
     file('moved.json', json.replaceAll(pinned, 'gone.sh')),
     '--verbose',
@@ -89,7 +89,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
 });
 
 test('the explanation is about the fault, not about a repair that came too late', inFullRun, async () => {
-  const { out } = await swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
+  const { out } = await swarmlab('campaign', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
   expect(out).toMatch(
     /lab restart worker1\n.*says at .*, if the run goes on.*worker1 loses power.*\[fault\]/s,
   );
@@ -106,7 +106,7 @@ test('an assertion counts with every seed', async () => {
     ).failed;
   const failed = await failedOf('run');
   expect(failed).not.toEqual([]);
-  expect(await failedOf('check')).toEqual(failed);
+  expect(await failedOf('campaign')).toEqual(failed);
 });
 
 test(
@@ -122,7 +122,7 @@ test(
 } };`,
     );
     const { out } = await swarmlab(
-      'check',
+      'campaign',
       scenario,
       '--seeds',
       '1..6',
@@ -142,7 +142,7 @@ test(
 test('`sometimes` needs one seed, and a property needs a fault', async () => {
   const reach = (...flags: string[]) =>
     swarmlab(
-      'check',
+      'campaign',
       pinned,
       '--property',
       'sometimes node worker1 down',
@@ -163,7 +163,7 @@ test('`sometimes` needs one seed, and a property needs a fault', async () => {
     'late.sh',
     "lab cluster --managers 1 --workers 1\nlab property 'has quorum'\nlab property --end all",
   );
-  expect(await swarmlab('check', late, '--seeds', '1..2')).toMatchObject({
+  expect(await swarmlab('campaign', late, '--seeds', '1..2')).toMatchObject({
     code: 1,
     err: expect.stringContaining('no fault came while it applied'),
   });
@@ -174,7 +174,7 @@ test(
   inFullRun,
   async () => {
     const [seeds, count] = ['1..20', '20 random seeds'];
-    const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', seeds);
+    const check = (name: string) => swarmlab('campaign', resolve('sim-scenarios', name), '--seeds', seeds);
     expect((await check('maintenance.sh')).out).toMatch(
       /worker1 is drained.*cause +\S+\s+line\s+19: .*\nFAILED /s,
     );
@@ -186,9 +186,8 @@ test(
 );
 
 test.each([
-  [['check', pinned, '--fault-kinds', 'crahs'], /did you mean crash\?/],
-  [['check', pinned, '--fault-duration', '20s..1s'], /give the shorter duration first/],
-  [['check', '--by', 'zone'], /generated swarms bring their own faults/],
+  [['campaign', pinned, '--fault-kinds', 'crahs'], /did you mean crash\?/],
+  [['campaign', pinned, '--fault-duration', '20s..1s'], /give the shorter duration first/],
   [['run', pinned, '--faults', 'crash'], /is not a fault/],
   [['run', pinned, '--cluster', 'big'], /--cluster must be JSON/],
 ])('%j is rejected in one line', async (args, message) => {

@@ -1,13 +1,12 @@
 // `swarmlab check`, from its command line to its exit code.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { cli } from '../../../support/built.ts';
-import { nodeFlags } from '../../../support/node-flags.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { inProcess } from '../in-process.ts';
 
@@ -18,47 +17,19 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const check = (...args: readonly string[]) => inProcess(['check', ...args]);
 
-const seedsOf = (out: string) =>
-  out
-    .split('\n')
-    .filter((line) => line.startsWith('{"seed":'))
-    .sort((a, b) => (a < b ? -1 : 1));
+test.each([[shop], [shop, '--seeds', '1..5'], ['sim-scenarios/tour.ts']])(
+  'a script or scenario is refused with the command that takes it: %s %s',
+  async (...args) => {
+    const err = expect.stringContaining(`swarmlab campaign ${args[0]}`);
+    expect(await check(...args)).toEqual({ code: 2, out: '', err });
+  },
+);
 
-test('workers and shards give the results of a single run, and merge reports them', inFullRun, async () => {
-  const args = [shop, '--property', 'web.running >= 3', '--seeds', '1..3', '--json'];
-  const whole = await check(...args);
-  expect(whole.code).toBe(1);
-  const seeds = seedsOf(whole.out);
-  expect(seeds).toHaveLength(3);
-  const withWorkers = [...nodeFlags, cli, 'check', ...args, '--workers', '2'];
-  expect(seedsOf(spawnSync(process.execPath, withWorkers, { encoding: 'utf8' }).stdout)).toEqual(seeds);
-  const part = (await check(...args, '--shard', '2/3')).out;
-  expect(seedsOf(part)).toEqual([seeds[1]]);
-  const shards = join(folder, 'shards');
-  mkdirSync(shards);
-  writeFileSync(join(shards, 'all.json'), whole.out);
-  writeFileSync(join(shards, 'again.json'), part);
-  const junit = join(folder, 'results.xml');
-  const merged = await check('merge', shards, '--junit', junit);
-  expect(merged.code).toBe(1);
-  expect(merged.out).toMatch(/web\.running >= 3: violated at /);
-  expect(merged.out).toMatch(/\nFAILED .*: \d of 3 seeds/);
-  expect(readFileSync(junit, 'utf8')).toContain('tests="3"');
-});
-
-describe('bad input gets a one-line error', () => {
-  test.each([
-    [['nowhere.json'], /^nowhere\.json: ENOENT|no such file/],
-    [[shop, '--property', 'web'], /^--property: "web" is not a condition/],
-    [[shop, '--shard', '3/2'], /Give a shard such as 3\/16\./],
-    [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
-    [['sim-scenarios/quorum-loss.ts'], /it has 4 scenarios: use a file that exports only one\n$/],
-    [['merge', shop], /there is no result of `swarmlab campaign --json`/],
-  ] as const)('%j', async (args, message) => {
-    const { code, err, out } = await check(...args);
-    expect([code, out]).toEqual([expect.any(Number), '']);
-    expect(code).toBeGreaterThan(0);
-    expect(err).toMatch(message);
+test('without a file, nothing is checked', async () => {
+  expect(await check()).toEqual({
+    code: 2,
+    out: '',
+    err: 'give a stack file, a project folder, or --swarm\n',
   });
 });
 
@@ -72,50 +43,14 @@ test('a failure to survive that does not exist is a usage error in a flag, and a
   expect(await check(stack)).toEqual({ code: 1, out: '', err });
 });
 
-test('a campaign warns about stack flags, and takes --promise mixed with --property', async () => {
-  const script = join(folder, 'tiny.sh');
-  writeFileSync(script, 'lab cluster --managers 1 --workers 1\ndocker service create --name web nginx\n');
-  const properties = ['--promise', 'web.running >= 5', '--property', 'web.running >= 0'];
-  const { code, err, out } = await check(
-    script,
-    ...properties,
-    '--seeds',
-    '1',
-    '--json',
-    '--markdown',
-    '--show',
-    '1',
-  );
-  expect(err.split('\n').filter((line) => line.startsWith('warning:'))).toEqual([
-    'warning: --show applies only to stack files and is ignored',
-    'warning: --markdown applies only to stack files and is ignored',
-  ]);
-  expect([code, seedsOf(out)]).toEqual([1, [expect.stringContaining('web.running >= 5')]]);
-});
-
 test(
-  'a stack check warns about campaign flags, takes the old flag names, and prints the new ones',
+  'a stack check writes the fixed file, and repeats its properties in its commands',
   inFullRun,
   async () => {
-    const stack = join(folder, 'one.yml');
-    const fixed = join(folder, 'fixed.yml');
+    const [stack, fixed] = [join(folder, 'one.yml'), join(folder, 'fixed.yml')];
     writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
-    const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
-    const { err, out } = await check(
-      stack,
-      ...properties,
-      '--mended',
-      fixed,
-      '--seeds',
-      '1..2',
-      '--workers',
-      '5',
-      '--verbose',
-    );
-    expect(err.match(/^warning: .*/gm)).toEqual([
-      'warning: --workers is ignored: to set the size of the swarm, write "workers: 5" in swarmlab.yml',
-      'warning: --seeds applies only to campaigns and is ignored',
-    ]);
+    const properties = ['--property', 'web.running >= 1', '--property', 'web.running >= 0'];
+    const { out } = await check(stack, ...properties, '--fixed', fixed, '--verbose');
     expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
     expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
   },

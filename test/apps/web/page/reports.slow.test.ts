@@ -61,7 +61,7 @@ describe.skipIf(!hasBrowser)('the report of', () => {
         [
           'a campaign',
           [
-            'check',
+            'campaign',
             script,
             ...'--seeds 1..2 --targets worker1 --fault-kinds crash --fault-duration 1m'.split(' '),
           ],

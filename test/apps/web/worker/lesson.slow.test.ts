@@ -197,11 +197,11 @@ test(
     await type(
       `printf '%s\\n' 'lab cluster --managers 1 --workers 0' "lab property 'managers 1 within 1h'" > a.sh`,
     );
-    const text = 'swarmlab check a.sh --seeds 1..200';
+    const text = 'swarmlab campaign a.sh --seeds 1..200';
     await playground.take({ kind: 'line', machine: 'manager1', text, clicked: false });
     expect(output()).toContain(text);
     await playground.take({ kind: 'interrupt', machine: 'manager1' });
-    await type('swarmlab check a.sh --seeds 1..11');
+    await type('swarmlab campaign a.sh --seeds 1..11');
     expect(output()).toMatch(/\^C.*10 of at most 12 runs.*11 seeds: /s);
     expect(output()).not.toContain('200 seeds');
   },

@@ -5,7 +5,7 @@ import { planOf } from '../../../../src/apps/testing/generators.ts';
 import { Tools } from '../../../../src/lab/bash/tools/tools.ts';
 import { Session } from '../../../../src/lab/session/session.ts';
 import { Terminals } from '../../../../src/lab/shell/terminals.ts';
-import { keeps } from '../../../../src/testing.ts';
+import { holds } from '../../../../src/testing.ts';
 import { runWith } from '../../shell/run.ts';
 
 const run = (script: string) => runWith(`lab cluster --managers 1 --workers 0 > /dev/null\n${script}`);
@@ -135,7 +135,7 @@ test('concurrent runs have the digests of sequential ones, and never replace a g
   const sequential = [];
   for (const script of scripts) sequential.push((await run(script)).digest);
   const plans = ['1', '2'].map((seed) =>
-    keeps('all back')(planOf({ managers: 1, workers: 0 }, seed, ['docker node ls | grep Ready'])),
+    holds('all converged')(planOf({ managers: 1, workers: 0 }, seed, ['docker node ls | grep Ready'])),
   );
   const running = scripts.map(run);
   // Looks between the steps of the runs, as the caller's own promises would.

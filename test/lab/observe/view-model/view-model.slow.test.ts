@@ -40,7 +40,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
     .map(([fault, name]): Step => [`lab ${fault} ${name}`]),
   fc
     .oneof(
-      fc.constantFrom('lab mend', 'lab crash manager1 manager2', 'lab close-port manager1 2377/tcp'),
+      fc.constantFrom('lab repair', 'lab crash manager1 manager2', 'lab close-port manager1 2377/tcp'),
       fc.subarray(machines, { minLength: 2, maxLength: 3 }).map((side) => {
         const others = machines.filter((name) => !side.includes(name));
         return `lab partition ${side.join()} ${others.join()}`;
@@ -193,7 +193,7 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
     [[`sleep ${wait}; lab isolate manager1`]],
   ]),
   // A manager that returns with a higher term deposes the leader.
-  [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
+  [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab repair']]],
   // A machine that is cut off still runs the containers of a removed service.
   [
     5,

@@ -6,21 +6,19 @@ import { runLines } from '../run.ts';
 
 describe('the parser', () => {
   test.each([
-    ['web answers', 'web responds'],
-    ['commands are taken', 'has quorum'],
-    ['all back', 'eventually all converged'],
-    ['all at rest', 'eventually all settled'],
-    ['In the end, web.running==3 within 1m', 'eventually web.running = 3 within 60s'],
+    ['all converged', 'eventually all converged'],
+    ['all settled', 'eventually all settled'],
+    ['Eventually, web.running==3 within 1m', 'eventually web.running = 3 within 60s'],
     ['always: leader', 'leader'],
     ['3scale.running>=1', 'always 3scale.running >= 1'],
-  ])('reads the released spelling %j as %j', (released, current) => {
-    expect({ ...parseProperty(released), text: current }).toEqual(parseProperty(current));
+  ])('reads %j as %j', (written, current) => {
+    expect({ ...parseProperty(written), text: current }).toEqual(parseProperty(current));
   });
 
   test('tells keywords from services of the same name', () => {
     expect(parseCondition(['image responds'])).toEqual({ kind: 'responds', service: 'image' });
     expect(parseCondition(['never responds'])).toEqual({ kind: 'responds', service: 'never' });
-    expect(parseCondition(['converged', 'answers'])).toEqual({ kind: 'converged', service: 'answers' });
+    expect(parseCondition(['converged', 'responds'])).toEqual({ kind: 'converged', service: 'responds' });
   });
 
   test.each([
@@ -67,7 +65,7 @@ docker service create -d --name db --mount source=data,target=/data example/db`;
     'web responds',
     'db keeps its data',
     'has quorum',
-    'all back',
+    'all converged',
     'all settled',
   ])('accept %j', async (condition) => {
     const script = `lab wait '${condition}'; lab expect '${condition}'; lab expect --not '${condition}'`;

@@ -86,7 +86,7 @@ describe('stays a script of ordinary commands', () => {
     ['Ctrl-C during a docker command', ['docker service create --name web nosuch:1', '^C', crash]],
     [
       'Ctrl-C during a request that hangs',
-      ['lab pause manager1', 'docker node ls', '^C', 'lab mend', create],
+      ['lab pause manager1', 'docker node ls', '^C', 'lab repair', create],
     ],
     ['a command that outlasts the plan', ['sleep 1; docker events'], { until: '9s' }],
     ['a cancelled timer at the end', [{ at: '8s', type: 'curl -s worker1:80' }], { until: '9s' }],
@@ -178,7 +178,7 @@ test('any lines', inBothTiers, async () => {
       crash,
       'lab restart worker1',
       'lab pause manager1',
-      'lab mend',
+      'lab repair',
       'docker node ls',
       'docker events',
     ],

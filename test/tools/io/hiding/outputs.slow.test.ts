@@ -118,9 +118,8 @@ describe.each(definitions.filter(({ name }) => name in argumentsOf))(
     test.each(argumentsOf[name] ?? [])('no output of %s has a planted value', async (...args) => {
       if (name === 'check') vi.stubEnv('IN_STACK', `${mark}15`);
       onTestFinished(() => void vi.unstubAllEnvs());
-      // Only a script without `--dotenv` can be exported. `check` takes `--regressions` only as an alias of `campaign`.
-      const isRefused = (flag: string) =>
-        (flag === '--export' && args[0] !== 'exported.sh') || (name === 'check' && flag === '--regressions');
+      // Only a script without `--dotenv` can be exported.
+      const isRefused = (flag: string) => flag === '--export' && args[0] !== 'exported.sh';
       const written = outputs.filter(({ flag }) => !isRefused(flag));
       const flags = written.flatMap(({ flag, kind }) => [
         flag,

@@ -275,7 +275,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     needs('posix');
     const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
     await events.waitUntilReady();
-    const args = [cli, 'check', '--seeds', '1..5000', '--queue', redis.address];
+    const args = [cli, 'self-test', '--seeds', '1..5000', '--queue', redis.address];
     const command = spawn(process.execPath, args, { stdio: 'ignore' });
     events.once('waiting', () => command.kill('SIGTERM'));
     expect(await once(command, 'exit')).toEqual([1, null]);

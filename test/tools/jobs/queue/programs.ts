@@ -79,6 +79,6 @@ export class TestRedis {
 }
 
 export async function startWorker(address: string, workers = 1): Promise<ChildProcess> {
-  const args = [...nodeFlags, cli, 'worker', '--queue', address, '--workers', String(workers)];
+  const args = [...nodeFlags, cli, 'worker', '--queue', address, '--processes', String(workers)];
   return await start(process.execPath, args, /takes shards/);
 }

@@ -29,18 +29,19 @@ accept:
   });
 });
 
-test('the released keys mean the same as the current ones', () => {
-  const released = read(`
-images: { api: { answers_after: 12s } }
-promises: [api responds within 5s]
-accept: [{ weakness: no-room, reason: x }]
+test('the old words of a stored file mean the same as the current ones', () => {
+  const stored = read(`
+images: { api: { answers_after: 12s }, promises: { memory: 1g } }
+properties: [all back]
+promises: [answers answers within 5s]
+accept: [{ weakness: no-room, service: weakness, reason: all back }, { caveat: not-exposed, subject: api answers, reason: x }]
 `);
   const current = read(`
-images: { api: { responds_after: 12s } }
-properties: [api responds within 5s]
-accept: [{ finding: no-room, reason: x }]
+images: { api: { responds_after: 12s }, promises: { memory: 1g } }
+properties: [all converged, answers responds within 5s]
+accept: [{ finding: no-room, service: weakness, reason: all back }, { caveat: not-exposed, subject: api responds, reason: x }]
 `);
-  expect(released).toEqual(current);
+  expect(stored).toEqual(current);
 });
 
 test('an empty file, or one with comments alone, has no settings', () => {
@@ -53,14 +54,9 @@ test.each([
   ['images: { shop/api: { respond_after: 12s } }', 'did you mean responds_after?'],
   ['images: { shop/api: { responds_after: soon } }', 'swarmlab.yml.images.shop/api.responds_after'],
   ['accept: [{ reason: x }]', 'swarmlab.yml.accept[0] needs a finding'],
-  [
-    'accept: [{ finding: no-room, weakness: no-room, reason: x }]',
-    'accept[0]: finding and weakness are the same',
-  ],
-  [
-    'images: { api: { responds_after: 1s, answers_after: 2s } }',
-    'images.api: responds_after and answers_after are',
-  ],
+  ['accept: [{ finding: no-room, weakness: no-room, reason: x }]', 'weakness'],
+  ['images: { api: { responds_after: 1s, answers_after: 2s } }', 'answers_after'],
+  ['workers: 2\npromises:\n  - leader\n  - web answer', 'swarmlab.yml:4: '],
   [
     'properties: [leader, node worker1 redy]',
     'swarmlab.yml.properties[1]: node NODE STATE: a state is one of',

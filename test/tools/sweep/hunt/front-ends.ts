@@ -105,7 +105,7 @@ async function campaign(project: string, { narrowing, seeds, shards }: Options):
     ...(kinds && { faultKinds: kinds }),
     ...(duration && { faultDuration: duration }),
   };
-  const flags = { ...withSteps(), ...faults, project, seeds, workers: 1, json: true };
+  const flags = { ...withSteps(), ...faults, project, seeds, processes: 1, json: true };
   const outputs = [];
   for (let number = 1; number <= shards; number++)
     outputs.push(
@@ -172,7 +172,7 @@ async function searchCommand(project: string, system: System, options: Options):
     ...withSteps(),
     ...searchOptions(project, system, options),
     require: 1,
-    workers: 1,
+    processes: 1,
     json: true,
   };
   const { code, out } = await captured(() => toleranceCommand([scriptIn(project)], flags));

@@ -21,7 +21,6 @@ const roots: Readonly<Record<Root, string>> = {
   command: '命令',
   fault: '故障',
   image: '镜像',
-  timer: '定时器',
   draw: '随机',
 };
 

@@ -1,4 +1,4 @@
-// Compares yq with the one of just-bash, which an earlier release had.
+// Compares yq with the one of just-bash.
 
 import { readFileSync } from 'node:fs';
 import { Bash } from 'just-bash';

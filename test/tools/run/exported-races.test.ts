@@ -1,11 +1,11 @@
-// Releases 1.2.0 and 1.3.0 export the same text for this stack and seed 5. In 1.2.0, the database is on worker2, and
-// in 1.3.0 it is on worker1.
+// Which races the seed of a stored script decides. For this stack and seed 5, the race `deploy-order` puts the database on
+// worker1, and its harmless side on worker2.
 
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { possibleRaces } from '../../../src/lab/session/export/header.ts';
+import { recordedRaces } from '../../../src/lab/session/export/header.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
@@ -36,30 +36,10 @@ function run(text: string, ...flags: string[]) {
   return inProcess(['run', 'kept.sh', '--quiet', ...flags], folder);
 }
 
-test.each([
-  ['1.2', 'worker2'],
-  ['1.3', 'worker1'],
-])(
-  'a failure that %s has exported still fails, and the warning leads to the other run',
-  async (release, lost) => {
-    const { code, err } = await run(exported(lost));
-    expect([code, err]).toEqual([
-      1,
-      expect.stringContaining(`kept.sh fails in swarmlab ${release} and passes`),
-    ]);
-    const [, line] = /add `(.+?)`/.exec(err) ?? [];
-    expect(await run(exported(lost, line))).toMatchObject({
-      code: 0,
-      err: expect.not.stringContaining('warning'),
-    });
-  },
-);
-
-test('a script with the same verdict in both releases gets no warning', async () => {
-  expect(await run(exported('worker3'))).toMatchObject({
-    code: 0,
-    err: expect.not.stringContaining('warning'),
-  });
+test('a script without a list of races takes those of 1.3, and `lab race` gives it the run of 1.2', async () => {
+  const codeOf = async (text: string) => (await run(text)).code;
+  expect([await codeOf(exported('worker1')), await codeOf(exported('worker2'))]).toEqual([1, 0]);
+  expect(await codeOf(exported('worker2', 'lab race deploy-order never'))).toBe(1);
 });
 
 test('a new export lists its races, and so keeps its pass', async () => {
@@ -71,6 +51,6 @@ test('a new export lists its races, and so keeps its pass', async () => {
 
 test('an export without a seed format takes the harmless side of the races of 1.3, unless its seed is 1', () => {
   const older = exported('worker1').replace('# swarmlab: seed format 2\n', '');
-  expect(possibleRaces(older)).toEqual([['extra-slot', 'short-rollback', 'leftover-tasks', 'early-updater']]);
-  expect(possibleRaces(older.replace('--seed 5', '--seed 1'))).toEqual([]);
+  expect(recordedRaces(older)).toEqual(['extra-slot', 'short-rollback', 'leftover-tasks', 'early-updater']);
+  expect(recordedRaces(older.replace('--seed 5', '--seed 1'))).toBeUndefined();
 });
