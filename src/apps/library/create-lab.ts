@@ -18,7 +18,6 @@ import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { separateValues } from '../../tools/io/hiding/masks.ts';
-import { isResultOfPredicate } from '../../tools/io/predicate-result.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { checkAccept, ownAcceptances } from '../../tools/project/load/caveat-acceptance.ts';
 import { openLab } from '../../tools/run/open-lab.ts';
@@ -140,15 +139,6 @@ export function startLab(
     clone: (cloneOptions: CloneOptions = {}) => clone(cloneOptions, created.clone),
   });
   const created: CreatedLab = withBoundary(whole, { onError, onEnd, around: withOwnValues, onInnerCall });
-  const { finish } = lab;
-  lab.finish = () => {
-    const outcome = finish();
-    if (isResultOfPredicate(created.finish))
-      throw new ScenarioFailure(
-        'the lab has passed, but fast-check treats a returned outcome as a failure: write `lab.finish();` as a statement, without `return`',
-      );
-    return outcome;
-  };
   return created;
 }
 

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { captured } from '../cli/captured.ts';
@@ -213,36 +212,6 @@ test('a long wait extends only the default time limit', () => {
   expect(() => limited.wait('24h')).toThrow('limits.time');
   expect(() => free.next('leader', '25h')).toThrow('limits.time');
   expect(() => free.wait<string>('30d')).toThrow('720h');
-});
-
-test('a predicate of fast-check that returns the outcome fails with the remedy', async () => {
-  const labs = fc.constant(1).map((managers) => createLab({ managers }));
-  const once = { numRuns: 1, endOnFailure: true };
-  const errorOf = (predicate: (lab: CreatedLab) => unknown) =>
-    // @ts-expect-error: the types of fast-check reject it too, but test runners do not check types
-    fc.check(fc.property(labs, predicate), once).errorInstance;
-  const remedy = { message: expect.stringContaining('write `lab.finish();` as a statement') };
-  expect(errorOf((lab) => lab.finish())).toMatchObject(remedy);
-  expect(errorOf(() => createLab({ managers: 1 }).finish())).toMatchObject(remedy);
-  const later = fc.asyncProperty(labs, async (lab): Promise<never> => {
-    lab.wait('1s');
-    // @ts-expect-error
-    return lab.finish();
-  });
-  expect((await fc.check(later, once)).errorInstance).toMatchObject(remedy);
-
-  const end = (lab: CreatedLab) => lab.finish();
-  const sound: readonly ((lab: CreatedLab) => unknown)[] = [
-    (lab) => lab.finish().passed,
-    (lab) => void lab.finish(),
-    (lab) => Boolean(lab.finish()),
-    (lab) => end(lab).passed,
-    () => Boolean(createLab({ managers: 1 }).finish()),
-    (lab) => {
-      lab.finish();
-    },
-  ];
-  expect(sound.map(errorOf)).toEqual(sound.map(() => null));
 });
 
 test('`say` is a callback of `forEach`, and rejects a text in place of its options', () => {
