@@ -2,17 +2,18 @@
 
 import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 
+/** The form of UTF-16 that a file's byte order mark names, if it has such a mark. */
+export function utf16Of([first, second]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : undefined;
+}
+
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark. Drops the mark, and converts CR-only line endings to LF.
  */
 export function fileText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const text =
-    first === 0xff && second === 0xfe
-      ? new TextDecoder('utf-16le').decode(bytes)
-      : first === 0xfe && second === 0xff
-        ? new TextDecoder('utf-16be').decode(bytes)
-        : textOfBytes(bytes).replace(/^\ufeff/, '');
+  const utf16 = utf16Of(bytes);
+  const text = utf16 ? new TextDecoder(utf16).decode(bytes) : textOfBytes(bytes).replace(/^\ufeff/, '');
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }
 
@@ -20,12 +21,12 @@ export function fileText(bytes: Uint8Array): string {
 export function encodeLike(original: Uint8Array, text: string): Uint8Array {
   const [first, second, third] = original;
   const lines = original.includes(0x0a) || !original.includes(0x0d) ? text : text.replaceAll('\n', '\r');
-  const isLittleEndian = first === 0xff && second === 0xfe;
-  if (!isLittleEndian && !(first === 0xfe && second === 0xff))
+  const utf16 = utf16Of(original);
+  if (utf16 === undefined)
     return bytesOfText(first === 0xef && second === 0xbb && third === 0xbf ? `\ufeff${lines}` : lines);
   const units = `\ufeff${lines}`;
   const view = new DataView(new ArrayBuffer(2 * units.length));
-  for (let i = 0; i < units.length; i++) view.setUint16(2 * i, units.charCodeAt(i), isLittleEndian);
+  for (let i = 0; i < units.length; i++) view.setUint16(2 * i, units.charCodeAt(i), utf16 === 'utf-16le');
   return new Uint8Array(view.buffer);
 }
 

@@ -1,6 +1,7 @@
 // Detects whether a file is a script, a plan or a scenario.
 
 import { closeSync, openSync, readSync } from 'node:fs';
+import { fileText } from '../../lab/base/file-text.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
 
 /** Decides by the extension or the first bytes: a shell's shebang, or JSON (a plan, session or docker output). */
@@ -16,11 +17,7 @@ function firstBytes(file: string): string {
     const bytes = Buffer.alloc(4_096);
     const length = readSync(descriptor, bytes);
     closeSync(descriptor);
-    // Some editors write UTF-16.
-    return bytes
-      .toString('utf8', 0, length)
-      .replace(/\0/g, '')
-      .replace(/^[\ufeff\ufffd]+/, '');
+    return fileText(bytes.subarray(0, length));
   } catch {
     // The runner reports the error.
     return '';
