@@ -73,3 +73,15 @@ export class AssertionFailure extends ScenarioFailure {}
 
 /** A condition, an invariant or a listener has tried to change the swarm, or to let time pass. */
 export class NotReadOnly extends ScenarioFailure {}
+
+// A scenario that imports swarmlab gets its own copy of the two exported classes from tsx. Each class therefore also
+// accepts the errors of the other copy, by their name. A subclass accepts only its own.
+for (const type of [ScenarioFailure, Rejection]) {
+  const { name } = new type();
+  Object.defineProperty(type, Symbol.hasInstance, {
+    value(this: unknown, error: unknown): boolean {
+      if (this === type && error instanceof Error && error.name === name) return true;
+      return Function.prototype[Symbol.hasInstance].call(this, error);
+    },
+  });
+}

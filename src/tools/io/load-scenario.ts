@@ -6,6 +6,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { utf16Of } from '../../lab/base/file-text.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
 import { locationIn } from './source-location.ts';
 
@@ -22,15 +23,17 @@ export function loadScenarios(file: string): readonly Scenario[] {
     throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module${remedy}`);
   }
   let module: unknown;
-  const { stackTraceLimit } = Error;
+  const { stackTraceLimit, prepareStackTrace } = Error;
   try {
     // In newer versions of Node.js, the loader's own frames push the file out of the default ten.
     Error.stackTraceLimit = Math.max(stackTraceLimit, 50);
+    // Vitest's formatter of stacks lacks the source maps of tsx.
+    Object.assign(Error, { prepareStackTrace: undefined });
     module = load(path);
   } catch (error) {
     throw new ScenarioFailure(testFileProblem(file, path) ?? loadFailure(file, path, error));
   } finally {
-    Error.stackTraceLimit = stackTraceLimit;
+    Object.assign(Error, { stackTraceLimit, prepareStackTrace });
   }
   // The export of a CommonJS module, of an ES module, or of an ES module that was compiled to CommonJS.
   const defaultExport = defaultOf(module);
@@ -49,64 +52,36 @@ function testFileProblem(file: string, path: string): string | undefined {
   return `${file}: it imports vitest, so it is a test and not a scenario: run it with \`npx vitest run ${file}\``;
 }
 
-/** Checks for a byte order mark. */
-function isUtf16(path: string): boolean {
-  const mark = readFileSync(path).toString('latin1', 0, 2);
-  return mark === '\xff\xfe' || mark === '\xfe\xff';
-}
-
-/**
- * Loads the module at `path`. JavaScript goes to Node.js first, because tsx takes longer to load than a small
- * scenario takes to run. tsx handles TypeScript, and JavaScript that Node.js rejects: files that import
- * TypeScript, mix `import` with `require`, or omit extensions.
- */
 function load(path: string): unknown {
-  if (isUtf16(path)) throw new Error('Node.js cannot read UTF-16: save the file as UTF-8');
-  const requireHere = createRequire(import.meta.url);
-  // Bun and Deno load TypeScript themselves, and lack hooks that tsx needs.
-  if ('bun' in process.versions || 'deno' in process.versions) return requireHere(path);
-  if (path.endsWith('js')) {
-    try {
-      return path.endsWith('.js') ? loadJavaScript(path, requireHere) : requireHere(path);
-    } catch (error) {
-      if (!isLoaderError(error)) throw error;
-    }
+  if (utf16Of(readFileSync(path))) throw new Error('Node.js cannot read UTF-16: save the file as UTF-8');
+  // Failures name a line of the scenario long after tsx, which would turn source maps off again, is unregistered.
+  process.setSourceMapsEnabled(true);
+  const tsxPath = createRequire(import.meta.url).resolve('tsx/cjs/api');
+  // Jest's `createRequire` ignores tsx, and `tsx.require` takes a.ts in place of the a.js beside it. For a file in
+  // node_modules, tsx never does that.
+  const importer = Object.assign(new Module(tsxPath), { filename: tsxPath });
+  const unregister = registerTsx(importer.require(tsxPath), nearestTsconfig(dirname(path)));
+  try {
+    // import() would lose the line numbers of a file outside a `"type": "module"` package.
+    return importer.require(path);
+  } finally {
+    unregister();
   }
-  const tsx: Tsx = requireHere('tsx/cjs/api');
-  // By itself, tsx takes the tsconfig.json of the current folder. That one remains the fallback.
-  const tsconfig = process.env.TSX_TSCONFIG_PATH ? undefined : nearestTsconfig(dirname(path));
-  const own = tsconfig && tsconfig !== nearestTsconfig(resolve('.')) ? loaderWith(tsx, tsconfig) : undefined;
-  let notFound: Error | undefined;
-  for (const loader of own ? [own, tsx] : [tsx]) {
-    try {
-      // import() would lose the line numbers of a file outside a `"type": "module"` package.
-      return loader.require(path, import.meta.url);
-    } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'MODULE_NOT_FOUND')) throw error;
-      notFound ??= error;
-    }
-  }
-  throw notFound;
 }
 
-type Tsx = typeof import('tsx/cjs/api');
-type Loader = { require(path: string, from: string): unknown };
-
-/** By the path of their tsconfig.json. */
-const loaders = new Map<string, Loader>();
-
-/** Undefined if the tsconfig.json is invalid, which tsx also ignores in the current folder. */
-function loaderWith(tsx: Tsx, tsconfig: string): Loader | undefined {
-  // The CommonJS API of tsx has no option for this.
-  process.env.TSX_TSCONFIG_PATH = tsconfig;
+/** @param tsconfig by default that of the current folder */
+function registerTsx(tsx: typeof import('tsx/cjs/api'), tsconfig: string | undefined): () => void {
+  const { env } = process;
+  // The CommonJS API of tsx has no option for this. A user's own value of the variable wins.
+  process.env = { TSX_TSCONFIG_PATH: tsconfig, ...env };
   try {
-    const loader = loaders.get(tsconfig) ?? tsx.register({ namespace: `swarmlab${loaders.size}` });
-    loaders.set(tsconfig, loader);
-    return loader;
+    return tsx.register();
   } catch {
-    return undefined;
+    // A scenario needs no installed package, but its tsconfig.json may extend one.
+    process.env = env;
+    return tsx.register();
   } finally {
-    delete process.env.TSX_TSCONFIG_PATH;
+    process.env = env;
   }
 }
 
@@ -114,28 +89,6 @@ function nearestTsconfig(folder: string): string | undefined {
   const path = join(folder, 'tsconfig.json');
   if (existsSync(path)) return path;
   return dirname(folder) === folder ? undefined : nearestTsconfig(dirname(folder));
-}
-
-/** Treats a file with `export` as an ES module, even if `npm init` has set `"type": "commonjs"`. */
-function loadJavaScript(path: string, requireHere: NodeJS.Require): unknown {
-  const text = readFileSync(path, 'utf8');
-  const module: Module & { _compile?(text: string, path: string, format: 'module'): void } = new Module(path);
-  if (module._compile === undefined || !/^\s*export\b/m.test(text)) return requireHere(path);
-  module._compile(text, path, 'module');
-  return module.exports;
-}
-
-/** An ES module has used a name of CommonJS. Only newer versions of Node.js add "in ES module scope". */
-const commonJsNameError = /^(?:require|module|exports|__filename|__dirname) is not defined\b/;
-
-/** Whether Node.js failed to load a module, as opposed to the module throwing when it ran. */
-function isLoaderError(error: unknown): boolean {
-  return (
-    error instanceof SyntaxError ||
-    (error instanceof Error &&
-      (commonJsNameError.test(error.message) ||
-        ('code' in error && /^(?:ERR_|MODULE_NOT_FOUND$)/.test(String(error.code)))))
-  );
 }
 
 /** A one-line message with the location. Further lines of a loader's message are dropped. */

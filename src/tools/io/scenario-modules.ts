@@ -1,4 +1,5 @@
-// The source files of a scenario, found without running it.
+// The source files of a scenario, found without running it. The `metafile` of esbuild would not do: it costs each
+// command a tenth of a second, and it lacks the files of `import type`, which the hashes in stored shards include.
 
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';

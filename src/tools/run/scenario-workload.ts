@@ -80,9 +80,11 @@ function runScript(
     // If no line was found, `locate` has returned only the name of the scenario.
     return line === locate(undefined) ? undefined : line;
   };
-  const { stackTraceLimit } = Error;
+  const { stackTraceLimit, prepareStackTrace } = Error;
   try {
     Error.stackTraceLimit = Math.max(stackTraceLimit, stackDepth);
+    // Vitest's formatter of stacks lacks the source map that tsx has made for the file of a scenario.
+    if (settings.folder !== undefined) Object.assign(Error, { prepareStackTrace: undefined });
     checkResult(scenario.script(lab));
     return undefined;
   } catch (cause) {
@@ -98,7 +100,7 @@ function runScript(
       isInPlan: expectations.record(cause),
     };
   } finally {
-    Error.stackTraceLimit = stackTraceLimit;
+    Object.assign(Error, { stackTraceLimit, prepareStackTrace });
     isRunning = false;
   }
 }

@@ -2,8 +2,9 @@
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { InvalidArgument, Rejection, ScenarioFailure, UsageError } from '../../../src/lab/base/failure.ts';
 import { loadScenarios } from '../../../src/tools/io/load-scenario.ts';
 import { folderWith } from '../project/folders.ts';
 
@@ -85,4 +86,27 @@ test.each(['main.ts', 'below/main.mjs'])('%s gets the paths of its nearest tscon
 test('an invalid tsconfig.json does not stop a scenario that needs none', () => {
   const root = folderWith({ 'tsconfig.json': '{ "extends": "./absent" }', 'main.ts': files['module.js'] });
   expect(loadScenarios(join(root, 'main.ts'))).toMatchObject([{ title: 'Loaded' }]);
+});
+
+test('`instanceof` works with the error classes that a scenario imports', () => {
+  const root = folderWith({
+    'main.mjs': `import * as classes from ${JSON.stringify(resolve('src/lab/base/failure.ts'))};
+      export default { title: '', cluster: {}, script() {}, classes };`,
+  });
+  const [scenario = {}] = loadScenarios(join(root, 'main.mjs'));
+  const own = Reflect.get(scenario, 'classes');
+  expect(new Rejection() instanceof own.Rejection).toBe(true);
+  expect(new UsageError() instanceof own.ScenarioFailure).toBe(true);
+  expect(new own.ScenarioFailure() instanceof ScenarioFailure).toBe(true);
+  expect(new ScenarioFailure() instanceof own.Rejection).toBe(false);
+  expect(new UsageError() instanceof InvalidArgument).toBe(false);
+});
+
+test('a .js scenario is loaded, and not the .ts file of the same name', () => {
+  const root = folderWith({
+    'tsconfig.json': '{ "compilerOptions": { "allowJs": true } }',
+    'main.js': files['module.js'],
+    'main.ts': files['module.js'].replace('Loaded', 'Other'),
+  });
+  expect(loadScenarios(join(root, 'main.js'))).toMatchObject([{ title: 'Loaded' }]);
 });

@@ -39,6 +39,12 @@ test.each(['utf8', 'utf16le'] as const)('a script in %s with a mark gets no warn
   expect(err).not.toContain('warning');
 });
 
+test.each(['a.js', 'a.ts'])('a failure in %s has its line, also inside Vitest', async (name) => {
+  const text =
+    "export default { title: 'a', cluster: { managers: 1 }, script(lab) {\n\n  lab.expectEqual('x', 1, 2) } };";
+  expect((await run({ [name]: text }, 'utf8')).err).toContain(`${name}:3:7: `);
+});
+
 test.each([false, true])('terminal codes are escaped, with chapters: %s', async (chapters) => {
   const text = scenario(`title: 'title\x1b[2J', script(lab) {
     lab.say('narration\x1b[2J\x9b\x07');
