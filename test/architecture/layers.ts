@@ -84,6 +84,7 @@ const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
   ['@noble/hashes/sha2.js', ['sim', 'model']],
   ['@noble/hashes/utils.js', ['sim', 'model']],
   ['fflate/browser', ['text']],
+  ['get-east-asian-width', ['text']],
   // Compose files.
   ['yaml', ['docker']],
 ]);

@@ -1,6 +1,6 @@
 // Word wrapping and columns for terminal output.
 
-import { eastAsianWidth } from 'get-east-asian-width';
+import { displayWidth } from '../../simulation/text/width.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
 const colours = /\u001b\[[\d;]*m/g;
@@ -41,10 +41,9 @@ function indentOf(line: string, columns: number): number {
   return Math.max(beginning.length, Math.min(widthOf(beginning), Math.floor(limit)));
 }
 
-/** The width of text in terminal columns. A Chinese character takes two. */
+/** The width of text in terminal columns, without its colour codes. */
 export function widthOf(text: string): number {
-  const characters = [...text.replace(colours, '').replace(/\p{Mark}/gu, '')];
-  return characters.reduce((sum, character) => sum + eastAsianWidth(character.codePointAt(0) ?? 0), 0);
+  return displayWidth(text.replace(colours, ''));
 }
 
 /** Appends spaces up to `width` terminal columns. */

@@ -1,6 +1,8 @@
 // Column alignment like Go's tabwriter: a cell ends at a tab, the last cell of a line belongs to no column,
 // and a column is as wide as its widest cell in a run of consecutive lines.
 
+import { displayWidth } from '../../text/width.ts';
+
 export interface TableStyle {
   /** The minimum column width. */
   readonly minWidth: number;
@@ -37,14 +39,4 @@ export function alignColumns(text: string, { minWidth, padding }: TableStyle): s
         .join(''),
     )
     .join('\n');
-}
-
-/** East Asian wide characters and emoji take two columns. */
-const wide =
-  /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u;
-
-export function displayWidth(text: string): number {
-  let width = 0;
-  for (const rune of text) width += wide.test(rune) ? 2 : 1;
-  return width;
 }

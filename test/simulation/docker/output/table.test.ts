@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { alignColumns, displayWidth, listStyle } from '../../../../src/simulation/docker/output/table.ts';
+import { alignColumns, listStyle } from '../../../../src/simulation/docker/output/table.ts';
 import { inBothTiers } from '../../../support/tiers.ts';
 
 test('a column is as wide as its widest cell plus three spaces, and at least ten', () => {
@@ -20,8 +20,17 @@ test('lines with fewer cells end a column', () => {
 });
 
 test('wide characters take two columns', () => {
-  expect(displayWidth('日本')).toBe(4);
   expect(alignColumns('ab\tx\n日本語日本\ty\n', listStyle)).toBe('ab           x\n日本語日本   y\n');
+});
+
+// The docker CLI measures a cell with go-runewidth.
+test.each([
+  ['日本', 4],
+  ['🚀', 2],
+  ['✅', 2],
+  ['e\u0301', 1],
+])('the cell %s has a width of %d', (text, width) => {
+  expect(alignColumns(`${text}\tx`, listStyle)).toBe(`${text}${' '.repeat(10 - width)}x`);
 });
 
 const cell = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '-'), maxLength: 15 });
