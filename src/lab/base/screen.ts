@@ -2,18 +2,7 @@
 
 import type { Translated } from './translation.ts';
 
-/** Escape codes by colour. */
-export const colourCodes = {
-  bold: 1,
-  dim: 2,
-  red: 31,
-  green: 32,
-  yellow: 33,
-  blue: 34,
-  magenta: 35,
-  cyan: 36,
-} as const;
-export type Colour = keyof typeof colourCodes;
+export type Colour = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'blue' | 'magenta' | 'cyan';
 
 /** Colours text for one output stream, or returns it unchanged. */
 export type Paint = (colour: Colour | undefined, text: string) => string;

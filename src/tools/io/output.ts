@@ -3,7 +3,7 @@
 
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { encodingProblem } from '../../lab/base/file-text.ts';
-import { colourCodes, escapeControls, type Paint } from '../../lab/base/screen.ts';
+import { escapeControls, noColour, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { count } from '../../lab/base/wording.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
@@ -12,8 +12,10 @@ import { guessNote, hasHiddenGuess, masked } from './hiding/masks.ts';
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;
   const colours = stream.isTTY === true && (NO_COLOR === undefined || NO_COLOR === '');
-  return (colour, text) =>
-    colours && colour !== undefined ? `\u001b[${colourCodes[colour]}m${text}\u001b[0m` : text;
+  if (!colours) return noColour;
+  const { styleText } = process.getBuiltinModule('node:util');
+  // Its own check would also colour a pipe, if FORCE_COLOR is set.
+  return (colour, text) => (colour === undefined ? text : styleText(colour, text, { validateStream: false }));
 }
 
 /**

@@ -196,6 +196,6 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
   ])('with NO_COLOR=%j there are colours: %j', async (NO_COLOR, expected) => {
     const terminal = new RealTerminal(small, { env: { NO_COLOR } });
     await terminal.prompt();
-    expect(terminal.drawn.includes('\u001b[36mmanager1\u001b[0m')).toBe(expected);
+    expect(terminal.drawn.includes('\u001b[36mmanager1\u001b[39m')).toBe(expected);
   });
 });

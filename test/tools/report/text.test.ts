@@ -1,8 +1,8 @@
 // The one renderer of reports.
 
-import { stripVTControlCharacters } from 'node:util';
+import { stripVTControlCharacters, styleText } from 'node:util';
 import { expect, test } from 'vitest';
-import { colourCodes, noColour, type Paint } from '../../../src/lab/base/screen.ts';
+import { noColour, type Paint } from '../../../src/lab/base/screen.ts';
 import { widthOf } from '../../../src/lab/base/wrap.ts';
 import { reportHtml } from '../../../src/tools/report/html/report.ts';
 import { reportMarkdown } from '../../../src/tools/report/markdown.ts';
@@ -42,7 +42,7 @@ test.each([50, 80, 100])('only a command is wider than %i columns, and no word i
 });
 
 test('colours do not change the layout', () => {
-  const paint: Paint = (colour, text) => (colour ? `\u001b[${colourCodes[colour]}m${text}\u001b[0m` : text);
+  const paint: Paint = (colour, text) => (colour ? styleText(colour, text, { validateStream: false }) : text);
   const text = reportText(report, { paint, columns: 100 });
   expect(text).toContain(paint('red', 'FAILED'));
   expect(stripVTControlCharacters(text)).toBe(reportText(report));

@@ -206,7 +206,7 @@ describe.concurrent('swarmlab run', () => {
     // script(1) gives a command a terminal.
     const inside = `${commandLine} run '${file}'`;
     const onTerminal = await start('script', ['-qec', inside, '/dev/null']);
-    expect(onTerminal.out).toContain('\u001b[32mpassed\u001b[0m');
+    expect(onTerminal.out).toContain('\u001b[32mpassed\u001b[39m');
     const plain = await start('script', ['-qec', inside, '/dev/null'], { NO_COLOR: '1' });
     expect(plain.out).toContain('passed');
     expect(plain.out).not.toContain('\u001b[');
