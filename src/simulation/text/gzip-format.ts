@@ -1,9 +1,8 @@
 // The gzip format, on strings of bytes. The zlib of Node.js is not in browsers, and theirs is asynchronous.
 
 import { Gunzip, gzipSync } from 'fflate/browser';
-import { textOfCodes } from '../model/encoding/bytes.ts';
+import { arrayOfBytes, textOfCodes } from '../model/encoding/bytes.ts';
 import { ToolFailure } from './failure.ts';
-import { arrayOfBytes } from './text.ts';
 
 const header = '\x1f\x8b\x08\0\0\0\0\0\0\x03';
 /** The CRC-32 and the length. */

@@ -10,7 +10,7 @@ export function checkItems(count: number, what: string): void {
   if (count > maxItems) throw unsupported(`holding more than ${maxItems} ${what}`);
 }
 
-import { bytesOfText, textOfBytes, textOfCodes } from '../model/encoding/bytes.ts';
+import { arrayOfBytes, bytesOfText, textOfBytes, textOfCodes } from '../model/encoding/bytes.ts';
 
 /** Lines without their separators. */
 export function splitLines(text: string, separator = '\n'): string[] {
@@ -48,13 +48,6 @@ export function toBytes(text: string): string {
 export function fromBytes(bytes: string): string {
   if (!nonAscii.test(bytes)) return bytes;
   return textOfBytes(arrayOfBytes(bytes));
-}
-
-/** @param bytes one character for each byte */
-export function arrayOfBytes(bytes: string): Uint8Array {
-  const array = new Uint8Array(bytes.length);
-  for (let at = 0; at < array.length; at++) array[at] = bytes.charCodeAt(at);
-  return array;
 }
 
 export function compare<T extends string | number | bigint>(a: T, b: T): number {

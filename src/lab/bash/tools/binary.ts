@@ -3,13 +3,13 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOfText } from '../../../simulation/model/encoding/bytes.ts';
+import { arrayOfBytes, bytesOfText } from '../../../simulation/model/encoding/bytes.ts';
 import { controlEscapes } from '../../../simulation/model/encoding/quote.ts';
 import { decodeAll, encodePart } from '../../../simulation/text/base64.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { splitFromStart } from '../../../simulation/text/head-tail.ts';
 import { parseSize } from '../../../simulation/text/options.ts';
-import { arrayOfBytes, joinLines, splitLines, toBytes } from '../../../simulation/text/text.ts';
+import { joinLines, splitLines, toBytes } from '../../../simulation/text/text.ts';
 import { forEachChunk, forEachLine } from './line-reader.ts';
 import { type Tool, tool } from './tool.ts';
 

@@ -2,11 +2,11 @@
 // it, and only a simulated engine can load that.
 
 import { findImage, imageIdOf, storedReference } from '../../agent/local-images.ts';
+import { arrayOfBytes } from '../../model/encoding/bytes.ts';
 import { sha256 } from '../../model/encoding/sha256.ts';
 import { tryParseImage } from '../../model/images/image.ts';
 import { type ImageConfig, imageConfig } from '../../model/images/image-config.ts';
 import { packTar, type TarMember } from '../../text/tar-format.ts';
-import { arrayOfBytes } from '../../text/text.ts';
 import { queryValues } from '../encoding/query.ts';
 import { NotSimulatedRequest } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';

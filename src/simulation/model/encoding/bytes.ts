@@ -42,6 +42,13 @@ export function textOfCodes(codes: Uint8Array | Uint16Array): string {
   return text;
 }
 
+/** @param bytes one character for each byte */
+export function arrayOfBytes(bytes: string): Uint8Array {
+  const array = new Uint8Array(bytes.length);
+  for (let at = 0; at < array.length; at++) array[at] = bytes.charCodeAt(at);
+  return array;
+}
+
 /** Decodes the valid UTF-8 sequences and escapes the bytes between them. */
 function decodeWithEscapes(bytes: Uint8Array): string {
   const codes = new Uint16Array(bytes.length);

@@ -14,6 +14,14 @@ it('matches standard Base64 and round-trips (property)', inBothTiers, () => {
   );
 });
 
-it('rejects invalid Base64', () => {
-  expect(() => decodeBase64('a-b=')).toThrow(ParseFailure);
+it.each(['a-b=', 'YW Jj', 'YQ==YQ=='])('rejects %s', (encoded) => {
+  expect(() => decodeBase64(encoded)).toThrow(ParseFailure);
+});
+
+it.each([
+  ['YWJjZ', 'abc'],
+  ['YWJjZA', 'abcd'],
+  ['YWJjZA=', 'abcd'],
+])('decodes the whole bytes of the truncated %s', (encoded, text) => {
+  expect(decodeBase64(encoded)).toBe(text);
 });
