@@ -48,7 +48,7 @@ const browserSafe: Plugin = {
   name: 'browser-safe',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /^[\w:]+$/ },
+    filter: { id: /^[\w:/]+$/ },
     handler(id, _importer, { kind }) {
       // The build of yaml for Node.js reads `process.env` while it parses.
       if (id === 'yaml') {

@@ -1,9 +1,8 @@
 // `swarmlab play`: serves the playground on localhost and opens it in a browser, or writes it as one file.
 
-import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { basename } from 'node:path';
-import process from 'node:process';
+import openInBrowser from 'open';
 import { UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
@@ -115,22 +114,10 @@ export async function servePlayground(
   const address = `http://127.0.0.1:${boundPort}/`;
   deferSignals();
   print(`The playground is at ${address}\nPress Ctrl-C to stop.`);
-  if (open) showInBrowser(address);
+  // A failure is ignored, because the address has been printed.
+  if (open) openInBrowser(address).catch(() => {});
   await untilStopped();
   server.closeAllConnections();
   server.close();
   return 0;
-}
-
-/** Opens the default browser. A failure is ignored, because the address has been printed. */
-function showInBrowser(address: string): void {
-  const [program, ...args]: readonly [string, ...string[]] =
-    process.platform === 'darwin'
-      ? ['open', address]
-      : process.platform === 'win32'
-        ? ['cmd', '/c', 'start', '', address]
-        : ['xdg-open', address];
-  const browser = spawn(program, args, { stdio: 'ignore', detached: true });
-  browser.on('error', () => {});
-  browser.unref();
 }

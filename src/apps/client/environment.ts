@@ -9,12 +9,12 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
+import which from 'which';
 import { guardScript } from './docker-guard.ts';
 import type { Surroundings } from './host-process.ts';
 import { UntestableClient } from './untestable.ts';
@@ -67,16 +67,17 @@ export function pathFolders(): readonly string[] {
   return process.env.PATH?.split(delimiter).map((folder) => resolve(folder)) ?? [];
 }
 
+/** The absolute path of a program on the PATH. */
 export function findProgram(name: string): string | undefined {
-  return pathFolders()
-    .map((folder) => join(folder, name))
-    .find(isExecutable);
+  const path = which.sync(name, { nothrow: true });
+  return path === null ? undefined : resolve(path);
 }
 
+/** Unlike the mode of the file, this also shows a file system that is mounted with `noexec`. */
 function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
+    return true;
   } catch {
     return false;
   }

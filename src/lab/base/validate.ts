@@ -1,6 +1,7 @@
 // Runtime validation of the options that a script passes to the lab. A `Shape` describes each options object.
 // Unknown keys are rejected with a suggestion, so that a typo is never mistaken for an omitted option.
 
+import damerauLevenshtein from 'damerau-levenshtein';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -207,19 +208,9 @@ export function meantCommand(typed: string, known: readonly string[]): string | 
 
 /** The edit distance, in which swapping two neighbouring letters counts as one edit. */
 export function editDistance(from: string, to: string): number {
-  let before: readonly number[] = [];
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let i = 0; i < from.length; i++) {
-    const next = [i + 1];
-    for (let j = 0; j < to.length; j++) {
-      const replaced = (row[j] ?? 0) + (from[i] === to[j] ? 0 : 1);
-      const isSwap = from[i] === to[j - 1] && from[i - 1] === to[j];
-      const swapped = isSwap ? (before[j - 1] ?? 0) + 1 : replaced;
-      next.push(Math.min(replaced, swapped, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
-    }
-    [before, row] = [row, next];
-  }
-  return row.at(-1) ?? 0;
+  // The library needs memory for the square of the longer text, and a user may paste anything in place of a name.
+  const maxLength = 256;
+  return damerauLevenshtein(from.slice(0, maxLength), to.slice(0, maxLength)).steps;
 }
 
 /** Whether a string is a non-negative integer that a number holds exactly. */

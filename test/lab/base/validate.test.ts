@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/api/lab.ts';
+import { nearestWord } from '../../../src/lab/base/validate.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 
 /** Runs a scenario without type checking, as a JavaScript caller would. */
@@ -119,4 +120,9 @@ test.each<[string, (lab: Lab) => unknown]>([
 test('`runScenario` without options runs seed 1', () => {
   const scenario = { title: 'test', cluster: { managers: 1 }, script() {} };
   expect(runScenario(scenario)).toEqual({ ...runScenario(scenario, { seed: 1 }), failure: undefined });
+});
+
+test('swapped letters are one edit, and a pasted text gets no suggestion', () => {
+  expect(nearestWord('wiat', ['wipe', 'wait'])).toBe('wait');
+  expect(nearestWord('x'.repeat(100_000), ['wipe', 'wait'])).toBeUndefined();
 });
