@@ -12,7 +12,6 @@ import { isSmall, sized } from './size.ts';
 
 const cli = 'dist/cli.js';
 const swarm3k = 'sim-scenarios/large/swarm3k.ts';
-/** The compiled scenario, which loads without tsx. */
 const compiled = new URL('../../sim-scenarios/large/swarm3k.js', import.meta.url);
 
 const rounds = sized(3, 1);
