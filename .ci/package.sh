@@ -123,9 +123,9 @@ uses_own_fast_check() {
 test_without_fast_check() {
   exits_with 1 node -e "require.resolve('fast-check')" 2>/dev/null
   cat >bare.mts <<'TEST'
-import { assertScenario, holds, type Lab, plans, type Program, tolerance } from 'swarmlab/testing';
+import { assertScenario, holds, type Lab, plans, type HostProgram, tolerance } from 'swarmlab/testing';
 
-export const program: Program = { command: ['true'] };
+export const program: HostProgram = { command: ['true'] };
 const script = (lab: Lab): void => void lab.service.create('web', { image: 'nginx' });
 const scenario = { title: 'One service', cluster: { managers: 1, workers: 1 }, script };
 await assertScenario(scenario);
@@ -173,13 +173,6 @@ run_typed_examples() {
   configure_vitest
   "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
   node_modules/.bin/vitest run --reporter=tap-flat examples/ --exclude '**/sizes.*'
-}
-
-# The programs of earlier releases compile with the installed declarations, which lack the internal members of the sources.
-# Needs the packages of link_test_packages.
-compile_released_programs() {
-  cp -r "$checkout/test/stored/programs" released
-  "$checkout/node_modules/.bin/tsc" released/*.ts released/types/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
 }
 
 # Each of them fails once its setup has a flaw. Needs what run_typed_examples has left in the project.

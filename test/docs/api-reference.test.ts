@@ -1,9 +1,20 @@
 // `.ci/full site` compares the whole API reference with the types. That needs TypeDoc, so this test compares only names.
 
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { apiPagePath, entryPoints, supportingTypesPath } from '../../site/contents.ts';
-import { declaredExports } from '../stored/names.ts';
+
+function declaredExports(file: string): string[] {
+  const entries = parseSync(file, readFileSync(file, 'utf8')).module.staticExports.flatMap(
+    ({ entries }) => entries,
+  );
+  return entries.flatMap(
+    ({ exportName, moduleRequest }) =>
+      exportName.name ?? declaredExports(join(dirname(file), moduleRequest?.value ?? '')),
+  );
+}
 
 test.each([...entryPoints])('the API reference has exactly the exports of %s', (source, name) => {
   const headings = readFileSync(apiPagePath(name), 'utf8').match(/(?<=^### ).*/gm) ?? [];

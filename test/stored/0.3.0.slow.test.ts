@@ -51,9 +51,9 @@ test('a lesson passes its check', inFullRun, async () => {
 
 test('a shard is read, but not merged with a shard of this version', async () => {
   const second = join(folder, 'shard-2-of-2.jsonl');
-  const options = ['--seeds', '1..4', '--shard', '2/2', '--json', '--workers', '1'];
-  writeFileSync(second, (await swarmlab('check', 'web.sh', ...options)).out);
-  const { code, out, err } = await swarmlab('check', 'merge', 'shard-1-of-2.jsonl', second);
+  const options = ['--seeds', '1..4', '--shard', '2/2', '--json', '--processes', '1'];
+  writeFileSync(second, (await swarmlab('campaign', 'web.sh', ...options)).out);
+  const { code, out, err } = await swarmlab('campaign', 'merge', 'shard-1-of-2.jsonl', second);
   expect(out).toContain('4 seeds: 4 passed');
   expect(out + err).toMatch(/from different campaigns .* version of swarmlab/);
   expect(code).toBe(1);

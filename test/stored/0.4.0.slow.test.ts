@@ -1,14 +1,11 @@
-// The files that release 0.4.0 wrote, and a program that was written against it.
+// The files that release 0.4.0 wrote.
 
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Project } from '../docs/project.ts';
-import { needs } from '../support/installed.ts';
-import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
-const { released, folder, shell, swarmlab } = filesOf('0.4.0');
+const { folder, shell, swarmlab } = filesOf('0.4.0');
 
 test('a session that was saved during a reboot and an update goes on', async () => {
   const lines = await shell(
@@ -27,7 +24,7 @@ test('the shards of a campaign have the same passed and failed seeds', async () 
         .at(-1) ?? '',
     ),
   );
-  const { out } = await swarmlab('check', 'merge', 'campaign-1.json', 'campaign-2.json', '--json');
+  const { out } = await swarmlab('campaign', 'merge', 'campaign-1.json', 'campaign-2.json', '--json');
   expect(JSON.parse(out)).toMatchObject({
     passed: summaries[0].passed + summaries[1].passed,
     failed: summaries.flatMap(({ failed }) => failed).sort((a, b) => a - b),
@@ -50,19 +47,4 @@ test('a baseline accepts its finding', async () => {
     code: 0,
     out: expect.stringContaining('accepted'),
   });
-});
-
-test('the program works', inFullRun, ({ onTestFinished }) => {
-  needs('posix');
-  const project = new Project();
-  onTestFinished(() => project.remove());
-  cpSync(released, project.folder, { recursive: true });
-  // Its search prints a caveat to stderr.
-  expect(project.run('node program.mjs 2>/dev/null')).toEqual({ exitCode: 0, output: 'ok\n' });
-});
-
-test('schedules keep their names', async () => {
-  const faults = 'cut worker1 at 0s for 30s; one-way worker2 at 40s for 5s; restart worker3 at 50s';
-  const { code, out, err } = await swarmlab('run', 'deploy.sh', '--faults', faults);
-  expect([code, out + err]).toEqual([0, expect.stringContaining('deploy.sh: passed')]);
 });

@@ -1,9 +1,9 @@
 // The files that release 0.5.0 wrote.
 
-import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { needs } from '../support/installed.ts';
-import { inFullRun } from '../support/tiers.ts';
+import { confirm, Folder, verdictsIn } from '../tools/export/harness.ts';
 import { filesOf } from './files.ts';
 
 const { folder, shell, swarmlab } = filesOf('0.5.0');
@@ -35,10 +35,14 @@ test('the shards of a search say that any one reboot is tolerated', async () => 
   ]);
 });
 
-test('a run with a schedule is exported as a bash script', inFullRun, async () => {
-  needs('posix');
-  const faults = 'reboot worker2 at 0s; daemon-restart manager2 at 60s';
-  const { code, out, err } = await swarmlab('run', 'deploy.sh', '--faults', faults, '--export', 'confirm.sh');
-  expect([code, out + err]).toEqual([0, expect.stringContaining('deploy.sh: passed')]);
-  expect(spawnSync('bash', ['-n', 'confirm.sh'], { cwd: folder }).status).toBe(0);
+test('an exported test runs with a swarm file', async () => {
+  const staging = new Folder();
+  staging.write('swarm.bash', readFileSync(join(folder, 'swarm.bash'), 'utf8'));
+  const cluster = 'lab cluster --managers 1 --workers 2';
+  const property = 'web.running >= 1 within 2m';
+  const workload = `${cluster}\ndocker service create -q --name web --mode global nginx\nlab property '${property}'`;
+  const faults = 'crash worker1 at 0s for 20s; isolate worker2 at 30s for 20s; reboot worker1 at 60s';
+  await staging.export('web.sh', workload, { faults });
+  const { exitCode, output } = await staging.simulate(`${cluster}\n${confirm}`);
+  expect([exitCode, verdictsIn(output)], output).toMatchObject([0, { [property]: 'held' }]);
 });

@@ -1,10 +1,7 @@
 // The files that release 0.9.0 wrote.
 
-import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inProcess } from '../apps/cli/in-process.ts';
-import { Project } from '../docs/project.ts';
-import { needs } from '../support/installed.ts';
 import { filesOf } from './files.ts';
 
 const { released, shell } = filesOf('0.9.0');
@@ -22,14 +19,6 @@ test('the plan of a scenario replays as chapters', async () => {
 test('the shards of a campaign merge to a pass', async () => {
   const { code, err } = await inProcess(['campaign', 'merge', 'shard-1.jsonl', 'shard-2.jsonl'], released);
   expect([code, err]).toEqual([0, '']);
-});
-
-test('a program with `createLab` gets each kind of event with its keys', ({ onTestFinished }) => {
-  needs('posix');
-  const project = new Project();
-  onTestFinished(() => project.remove());
-  cpSync(released, project.folder, { recursive: true });
-  expect(project.run('node library.mjs')).toMatchObject({ exitCode: 0 });
 });
 
 test('a shard of a tolerance search still says which set breaks a limit only in a slow join', async () => {

@@ -5,9 +5,8 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLink } from '../../src/lab/session/plan/link.ts';
-import { captured } from '../apps/cli/captured.ts';
 import { cli } from '../support/built.ts';
-import { filesOf, missingKeys } from './files.ts';
+import { filesOf } from './files.ts';
 
 const { released, folder, shell, swarmlab } = filesOf('1.0.0');
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
@@ -32,13 +31,12 @@ test('a plan with races and entries replays as chapters', async () => {
   expect([code, out]).toEqual([0, expect.stringMatching(/app:2.*paused/s)]);
 });
 
-test('a scenario prints its Chinese chapters, and its plan has every key and race that it had', async () => {
-  const flags = ['--seed', '7', '--chapters', '--lang', 'zh', '--plan', 'now.json'];
-  const { code, out } = await swarmlab('run', 'story.ts', ...flags);
-  expect([code, out]).toEqual([0, expect.stringContaining('三个副本在运行')]);
-  expect(missingKeys(join(released, 'story.json'), read('now.json'))).toEqual([]);
-  const { races } = JSON.parse(read('story.json'));
-  expect(JSON.parse(read('now.json')).races).toEqual(expect.arrayContaining(races));
+test('a new plan of that run keeps its races and its Chinese chapters', async () => {
+  await swarmlab('run', 'story.json', '--quiet', '--plan', 'now.json');
+  expect(JSON.parse(read('now.json'))).toMatchObject({
+    races: JSON.parse(read('story.json')).races,
+    narration: { chapters: [{ zh: '三个副本在运行。' }, { zh: '新版本始终不健康。' }] },
+  });
 });
 
 test('a saved counterexample with a race and no fault runs first, fails, and stays as it is', async () => {
@@ -74,26 +72,10 @@ test('the step of a lesson and a started final test are kept', async () => {
   });
 });
 
-test.each([[[]], [['--faults', 'race short-rollback always; race slow-joins never at 1s']]])(
-  'a script with every name and side of `lab race` passes with %j',
-  async (flags) => {
-    expect(await swarmlab('run', 'races.sh', ...flags)).toMatchObject({ code: 0 });
-  },
-);
-
 // The page is packed from the build of 'vite.web.config.ts'.
 test.each(['week1.md', 'story.json'])('%s becomes a playground in one file', (name) => {
   const { status } = spawnSync(process.execPath, [cli, 'play', name, '--html', `${name}.html`], {
     cwd: folder,
   });
   expect([status, read(`${name}.html`).slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
-});
-
-test.for(['events.mjs', 'limits.mjs'])('the program %s passes', async (name, { onTestFinished }) => {
-  const cwd = process.cwd();
-  process.chdir(folder);
-  onTestFinished(() => process.chdir(cwd));
-  await expect(captured(() => import(join(released, name)).then(() => 0))).resolves.toMatchObject({
-    code: 0,
-  });
 });

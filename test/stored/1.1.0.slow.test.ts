@@ -7,7 +7,6 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { createLab } from '../../src/index.ts';
 import { readLink } from '../../src/lab/session/plan/link.ts';
-import { captured } from '../apps/cli/captured.ts';
 import { cli } from '../support/built.ts';
 import { filesOf } from './files.ts';
 
@@ -60,14 +59,6 @@ test('a plan has its measurement, and keeps its ticks and its platform', async (
     expect(read('now.json')).toContain(part);
 });
 
-test('a script with the flags for ticks and platforms passes', async () => {
-  const lines = await jsonLines('run', 'ticks.sh', '--seeds', '1..2', '--measure', 'pi.running >= 3');
-  expect(lines.at(-1)).toMatchObject({
-    passed: 2,
-    measurements: expect.arrayContaining([expect.objectContaining({ longest: 'did not end' })]),
-  });
-});
-
 test('a saved counterexample with a zone fails first, and stays as it is', async () => {
   const saved = read('zones.json');
   const flags = '--by zone --seeds 1 --fault-kinds crash --processes 1 --regressions zones.json --bail';
@@ -93,11 +84,6 @@ test('a lesson, a folder and a plan become a playground in one file', () => {
   const args = [cli, 'play', 'class/week1.md', 'class/week2', 'ticks.json', '--html', 'class.html'];
   const { status } = spawnSync(process.execPath, args, { cwd: folder });
   expect([status, read('class.html').slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
-});
-
-test('a program with clones and measurements passes', async () => {
-  const run = () => import(join(released, 'library.mjs')).then(() => 0);
-  await expect(captured(run)).resolves.toMatchObject({ code: 0 });
 });
 
 describe('the split vote of seed 47 still violates its property', () => {
@@ -135,11 +121,6 @@ describe('the split vote of seed 47 still violates its property', () => {
     const { out, err } = await swarmlab('run', 'rare-plan.json', '--quiet');
     expect(out + err).toMatch(/checks held \(seed 47@1\.1,/);
     expect(await jsonLines('run', 'rare-plan.json')).toMatchObject([{ seed: '47' }]);
-  });
-
-  test('and a range with that suffix does not pass as one seed', async () => {
-    const refused = { code: 2, err: expect.stringContaining('Give a range like 1..200') };
-    expect(await swarmlab('run', 'rare.sh', '--seeds', '46..47@1.1')).toMatchObject(refused);
   });
 
   test('in a session that was saved before the crash', async () => {

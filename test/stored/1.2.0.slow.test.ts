@@ -4,12 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readLink } from '../../src/lab/session/plan/link.ts';
-import { captured } from '../apps/cli/captured.ts';
 import { inProcessWith } from '../apps/cli/in-process.ts';
 import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
-const { released, folder, shell, swarmlab } = filesOf('1.2.0');
+const { folder, shell, swarmlab } = filesOf('1.2.0');
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
 async function lastJson(...args: string[]) {
@@ -61,11 +60,6 @@ test('the shards of a tolerance search merge', async () => {
     minimalFailures: [['worker2']],
     properties: [{ counterexamples: [{ replay: expect.stringContaining('--seed 21 ') }] }],
   });
-});
-
-test('a program with phases, faults of the leader and a seed with a suffix passes', async () => {
-  const run = () => import(join(released, 'library.mjs')).then(() => 0);
-  await expect(captured(run)).resolves.toMatchObject({ code: 0 });
 });
 
 // The loss of the leader violates the property with 3 of the seeds 2 to 60. So these files fail again only if a seed

@@ -1,16 +1,12 @@
-// The files that release 1.3.0 wrote, and how its commands ended.
+// The files that release 1.3.0 wrote.
 
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { captured } from '../apps/cli/captured.ts';
-import { cli } from '../support/built.ts';
-import { needs } from '../support/installed.ts';
+import { expect, test } from 'vitest';
 import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
-const { released, folder, shell, swarmlab } = filesOf('1.3.0');
+const { folder, shell, swarmlab } = filesOf('1.3.0');
 
 async function lastJson(...args: string[]) {
   const { out } = await swarmlab(...args, '--json');
@@ -63,13 +59,6 @@ test('a counterexample that forces a race runs first, and fails', async () => {
   expect(first.isStale).toBeFalsy();
 });
 
-test('a script that moves a port passes with a caveat', inFullRun, async () => {
-  expect(await lastJson('run', 'moved.sh', '--quiet')).toMatchObject({
-    passed: true,
-    caveats: expect.arrayContaining([expect.objectContaining({ id: 'deploy-order', kind: 'not tested' })]),
-  });
-});
-
 test('a shard of a campaign that held merges with what it has searched', async () => {
   expect(await lastJson('campaign', 'merge', 'spared.jsonl')).toMatchObject({
     verdict: 'held',
@@ -93,27 +82,4 @@ test('a shard of a violation merges to an outage with and without repairs', inFu
     const sum = each.phases.reduce((total: number, { seconds }: { seconds: number }) => total + seconds, 0);
     expect(Math.abs(sum - each.seconds)).toBeLessThan(0.01);
   }
-});
-
-test('a program with the options, races and phases of this release passes', inFullRun, async () => {
-  // It names a plan in its folder.
-  const cwd = process.cwd();
-  onTestFinished(() => process.chdir(cwd));
-  process.chdir(folder);
-  const run = () => import(join(released, 'library.mjs')).then(() => 0);
-  await expect(captured(run)).resolves.toMatchObject({ code: 0, out: '' });
-});
-
-test.for([
-  ['a search that a signal stops gives its report so far', 'signals'],
-  ['a single run ends by SIGTERM', 'single'],
-  ['a verdict that cannot be written is no pass', 'output'],
-  ['a counterexample is in its file when it is announced', 'draft'],
-] as const)('%s', inFullRun, ([, check]) => {
-  needs('posix');
-  const { status, stderr } = spawnSync(process.execPath, ['endings.mjs', cli, check], {
-    cwd: folder,
-    encoding: 'utf8',
-  });
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });

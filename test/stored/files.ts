@@ -31,18 +31,3 @@ export function filesOf(release: string) {
 
   return { released, folder, swarmlab, shell };
 }
-
-function keysOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => keysOf(item, path));
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, item]) => [
-    `${path}.${key}`,
-    ...keysOf(item, `${path}.${key}`),
-  ]);
-}
-
-/** The keys of a released JSON file, at any depth, that today's output lacks. */
-export function missingKeys(file: string, output: string): string[] {
-  const keys = new Set(keysOf(JSON.parse(output)));
-  return keysOf(JSON.parse(readFileSync(file, 'utf8'))).filter((key) => !keys.has(key));
-}

@@ -1,5 +1,5 @@
 // A Vite plugin that removes the time limits of the manual's examples when they are loaded. Those limits suit an idle
-// computer, and the files of the manual's examples must not change. The limit of the configuration then applies.
+// computer. The limit of the configuration then applies.
 
 import type { Plugin } from 'vite';
 

@@ -33,6 +33,7 @@ const violation = "lab.crash('worker1'); lab.wait('30s')";
 
 const inputs = {
   'bad.mjs': scenario(violation),
+  'endless.mjs': looping('true'),
   'loops.mjs': looping(isDeferring),
   'loops-in-child.mjs': looping('process.send'),
   'loops-later.mjs': looping('(globalThis.runs = (globalThis.runs ?? 0) + 1) > 1', violation),
@@ -263,6 +264,12 @@ test('the processes of a campaign that is killed end their long runs', inFullRun
     inLongRun,
   );
   expect([signal, err]).toEqual(['SIGKILL', expect.not.stringContaining('Error')]);
+});
+
+test('SIGTERM ends a single run that has not failed at once', async () => {
+  const { code, signal } = await ended('run endless.mjs', 'SIGTERM', inLongRun);
+  // A shell reports both as 143.
+  expect([143, 'SIGTERM']).toContain(code ?? signal);
 });
 
 test('a shell writes its plan after SIGTERM', async () => {

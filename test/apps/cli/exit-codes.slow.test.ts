@@ -25,6 +25,13 @@ test.each([
   expect(ended.err).toMatch(complaint);
 });
 
+test('a range of seeds with a suffix does not pass as one seed', async () => {
+  expect(await inProcess(['run', 'sim-scenarios/by-hand.sh', '--seeds', '46..47@1.1'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('Give a range like 1..200'),
+  });
+});
+
 test('only a single number after --seeds gets the note about a range', async () => {
   const notes = async (seeds: string) => (await inProcess(['run', 'missing.sh', '--seeds', seeds])).err;
   expect(await notes('2')).toContain('write --seeds 1..2');

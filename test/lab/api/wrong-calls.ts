@@ -6,7 +6,7 @@ const typeOf = (value: unknown): string =>
   value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
 
 /** The valid values of each parameter. */
-export const choicesOf = (parameters: readonly unknown[]): readonly (readonly unknown[])[] =>
+const choicesOf = (parameters: readonly unknown[]): readonly (readonly unknown[])[] =>
   parameters.map((each) => (each instanceof Either ? each.values : [each]));
 
 /** The valid arguments, with one of them replaced by each wrong value. */
