@@ -34,7 +34,7 @@ export interface Ending {
 }
 
 /** Ends a process that hangs. In milliseconds. */
-const timeout = 20 * 60_000;
+export const timeout = 20 * 60_000;
 
 /** @throws Error if a signal ends the process */
 export async function node(cwd: string, args: readonly string[], input = ''): Promise<Ending> {

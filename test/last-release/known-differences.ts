@@ -1,20 +1,19 @@
 // The last release, and the differences from it that are intended. After a release, name its commit and empty the tables.
 
-export const lastRelease = '6b0fa4c6';
+export const lastRelease = 'd07a6720';
+
+/** The removed names that its examples use, with their replacements from the table in docs/upgrading.md. */
+export const renames: Readonly<Record<string, string>> = { '.refusal(': '.rejection(' };
 
 export interface KnownDifference {
   /** Matches the text of a difference, followed by its input. Do not match a seed, because FIRST_SEED moves the sample. */
   readonly pattern: RegExp;
-  readonly reason: string;
+  /** What a user must do, quoted from docs/upgrading.md. */
+  readonly step: string;
 }
 
-/** The input is what the new build has printed on stderr, and the plan of the workload. The reason names the correction, as docs/upgrading.md lists it. */
-export const changedVerdicts: readonly KnownDifference[] = [
-  {
-    pattern: /fails in swarmlab 1\.2 and passes in 1\.3, and does not say which has exported it/,
-    reason: 'both releases export this text, and a failure that 1.2.0 has exported must not pass',
-  },
-];
+/** The input is what the new build has printed on stderr, and the plan of the workload. */
+export const changedVerdicts: readonly KnownDifference[] = [];
 
-/** The reason says which wrong result the call gave, or that docs/upgrading.md lists the call. */
-export const refusedCalls: readonly KnownDifference[] = [];
+/** The text starts with the page or scenario and the command. The input is what that command has printed. */
+export const changedExamples: readonly KnownDifference[] = [];

@@ -1,19 +1,20 @@
-// `npm run last-release -- [--old COMMIT] [--new COMMIT] [PART...]`: compares the build of the checkout with the last
-// release, or two commits with each other. FIRST_SEED moves the sample of workloads, and CASES sets its size.
+// `npm run last-release -- [--old COMMIT] [--new COMMIT] [--example NAME]... [PART...]`: compares the build of the
+// checkout with the last release, or two commits with each other. FIRST_SEED moves the sample of workloads, and CASES
+// sets its size.
 
 import { execFileSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildOfCommit } from '../bench/base-release.ts';
-import { compareCalls } from './calls.ts';
 import { compareCosts } from './costs.ts';
-import { changedVerdicts, lastRelease, refusedCalls } from './known-differences.ts';
+import { compareExamples } from './examples.ts';
+import { changedExamples, changedVerdicts, lastRelease } from './known-differences.ts';
 import { compareVerdicts } from './verdicts.ts';
 
 const parts = [
   { name: 'verdicts', compare: compareVerdicts, known: changedVerdicts },
-  { name: 'calls', compare: compareCalls, known: refusedCalls },
+  { name: 'examples', compare: compareExamples, known: changedExamples },
   { name: 'costs', compare: compareCosts, known: [] },
 ];
 
@@ -21,11 +22,19 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function buildOf(revision: string): string {
   const args = ['rev-parse', '--verify', '--short=8', `${revision}^{commit}`];
-  return buildOfCommit(execFileSync('git', args, { encoding: 'utf8' }).trim());
+  const cwd = buildOfCommit(execFileSync('git', args, { encoding: 'utf8' }).trim());
+  // The examples are compiled with the declarations, which that build leaves out.
+  if (!existsSync(join(cwd, 'dist/index.d.ts')))
+    execFileSync('node_modules/.bin/tsx', ['bundling/declarations.ts'], { cwd });
+  return cwd;
 }
 
 const { values, positionals } = parseArgs({
-  options: { old: { type: 'string' }, new: { type: 'string' } },
+  options: {
+    old: { type: 'string' },
+    new: { type: 'string' },
+    example: { type: 'string', multiple: true, default: [] },
+  },
   allowPositionals: true,
 });
 const names = parts.map(({ name }) => name);
@@ -41,13 +50,14 @@ for (const { name, compare, known } of parts) {
   // The files stay, so that a difference can be repeated.
   const folder = resolve('build/last-release', name);
   rmSync(folder, { recursive: true, force: true });
-  const { summary, differences } = await compare(builds, folder);
+  const { summary, differences } = await compare(builds, folder, values.example);
   print(`\n${name}, in ${folder}:`);
   for (const line of summary) print(`  ${line}`);
   for (const { text, input = '' } of differences) {
-    const reason = known.find(({ pattern }) => pattern.test(`${text}\n${input}`))?.reason;
-    print(reason === undefined ? `  FAILED ${text}` : `  known: ${text} (${reason})`);
-    if (reason === undefined) process.exitCode = 1;
+    const step = known.find(({ pattern }) => pattern.test(`${text}\n${input}`))?.step;
+    print(step === undefined ? `  FAILED ${text}` : `  known: ${text}\n    upgrade step: ${step}`);
+    if (step === undefined) process.exitCode = 1;
   }
 }
-if (process.exitCode === 1) print('\nList an intended difference in test/last-release/known-differences.ts.');
+if (process.exitCode === 1)
+  print('\nList an intended difference, with its upgrade step, in test/last-release/known-differences.ts.');

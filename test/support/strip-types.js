@@ -24,7 +24,7 @@ if (isMainThread) {
 const thisFile = fileURLToPath(import.meta.url);
 const root = resolve(thisFile, '../../..');
 const cache = join(root, 'node_modules/.cache/strip-types');
-const folders = ['../../src/', '../'].map((path) => new URL(path, import.meta.url).href);
+const folders = ['../../src/', '../../site/', '../'].map((path) => new URL(path, import.meta.url).href);
 
 const hash = (...texts) => createHash('sha256').update(texts.join('\0')).digest('hex');
 
