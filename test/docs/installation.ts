@@ -6,6 +6,7 @@ import process from 'node:process';
 import { quoted } from '../../src/lab/base/shell-words.ts';
 import { root } from '../support/builds.ts';
 import { nodeFlags } from '../support/node-flags.ts';
+import { firstSeed } from '../support/tiers.ts';
 
 /** Returns the file's path. */
 export function writeIn(folder: string, name: string, text: string, mode = 0o644): string {
@@ -37,8 +38,9 @@ export function install(folder: string, cli: string): void {
     'vitest.config.js',
     `import { withoutTimeLimits } from './without-time-limits.ts';
       const server = { deps: { external: [/\\.js$/], inline: [/@oxc-project/] } };
-      export default { plugins: [withoutTimeLimits], test: { server, testTimeout: 0 } };`,
+      export default { plugins: [withoutTimeLimits], test: { server, setupFiles: ['./seed.js'], testTimeout: 0 } };`,
   );
+  writeIn(folder, 'seed.js', `import * as fc from 'fast-check'; fc.configureGlobal({ seed: ${firstSeed} });`);
   writeIn(folder, 'package.json', '{ "type": "module", "scripts": { "start": "swarmlab" } }\n');
 }
 

@@ -12,14 +12,16 @@ export type Step =
   /** Commands in one simulated swarm. The manual does not say which of them fail. */
   | { readonly kind: 'session'; readonly lines: readonly string[] };
 
-/** The steps share a folder, which has a copy of `sim-scenarios`. */
+/** The steps share a folder, which has the release's `sim-scenarios`. */
 export interface Example {
   readonly name: string;
   readonly steps: readonly Step[];
 }
 
-/** A test checks that the Chinese README has the examples of the English one. */
 const pageFolders = ['getting-started', 'guides', 'concepts', 'reference'];
+
+/** A much larger case of the README's test. It is only compiled. */
+const longTest = 'test/apps/testing/examples/sizes.slow.test.ts';
 
 const compiler =
   'tsc --ignoreConfig --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck';
@@ -35,6 +37,7 @@ function stepsOfBlock(block: CodeBlock, id: string): readonly Step[] {
     file(name, text),
     command(`${runner} ${name}`),
   ];
+  if (source === longTest) return [file(basename(source))];
   if (source !== undefined) return saved(name ?? basename(source), 'vitest run');
   if (name !== undefined) return [file(name)];
   // A block with `test` needs what only that test provides, such as a browser or a Docker client.
@@ -68,6 +71,7 @@ export function examplesOf(release: string): readonly Example[] {
     readdirSync(join(release, folder))
       .filter((name) => pattern.test(name))
       .map((name) => `${folder}/${name}`);
+  // The Chinese README has the same examples as the English one.
   const pages = ['README.md', ...pageFolders.flatMap((folder) => filesIn(`docs/${folder}`, /\.md$/))];
   // The scenarios in `large` take minutes, so they are only compiled.
   const allScenarios = 'sim-scenarios/*.ts sim-scenarios/large/*.ts';

@@ -3,7 +3,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { environmentIn, install, writeIn } from '../docs/installation.ts';
@@ -71,11 +71,14 @@ async function outcomesOf(step: Step, folder: string, edit: typeof renamed): Pro
   }
 }
 
-function copyScenarios(release: string, folder: string, edit: typeof renamed): void {
+/** The folder gets only a link, because swarmlab would take the stack files of a copy for those of the example. */
+function installScenarios(release: string, folder: string, edit: typeof renamed): void {
+  const installed = join(folder, 'node_modules/swarmlab');
   for (const entry of readdirSync(join(release, 'sim-scenarios'), { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
-    if (entry.isFile()) writeIn(folder, relative(release, path), edit(readFileSync(path, 'utf8')));
+    if (entry.isFile()) writeIn(installed, relative(release, path), edit(readFileSync(path, 'utf8')));
   }
+  symlinkSync(join(installed, 'sim-scenarios'), join(folder, 'sim-scenarios'), 'junction');
 }
 
 /** @param only parts of the names of the examples to run; all run if it is empty */
@@ -95,7 +98,7 @@ export async function compareExamples(
     install(folder, join(builds[side], 'dist/cli.js'));
     // Otherwise tsx would find that of the checkout, in which `swarmlab` stands for the sources.
     writeIn(folder, 'tsconfig.json', '{}');
-    copyScenarios(builds.old, folder, edit);
+    installScenarios(builds.old, folder, edit);
     const outcomes: Outcome[] = [];
     for (const step of steps) outcomes.push(...(await outcomesOf(step, folder, edit)));
     return outcomes;
