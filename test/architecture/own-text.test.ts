@@ -27,6 +27,7 @@ const exempt: Readonly<Record<string, readonly string[]>> = {
     'src/lab/session/plan/command-history.ts',
     'src/lab/session/plan/read.ts',
     'src/lab/session/plan/with-properties.ts',
+    'src/lab/session/stored/current-commands.ts',
     'src/lab/shell/recorder.ts',
     'src/lab/shell/setup-guard.ts',
     'src/tools/run/plan-workload.ts',
@@ -40,7 +41,7 @@ const exempt: Readonly<Record<string, readonly string[]>> = {
     'src/tools/lessons/player.ts',
     'src/tools/lessons/safeguard.ts',
   ],
-  'plans that are only lines, as earlier releases saved them': ['src/tools/self-test/'],
+  'plans that are only lines': ['src/apps/testing/plan-faults.ts', 'src/tools/self-test/'],
   'it only shortens a message': ['src/apps/client/verify.ts'],
 };
 

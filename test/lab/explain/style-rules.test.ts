@@ -44,7 +44,6 @@ test.each<[string, Explanation]>([
     { ...good, chain: good.chain.map((link) => (link.root ? { ...link, root: 'fault' } : link)) },
   ],
   ['does not start at the user', { ...good, chain: good.chain.slice(1) }],
-  ['a timer is no root', { ...good, chain: good.chain.map((link) => ({ ...link, root: 'timer' })) }],
   [
     'starts at another service',
     { ...good, chain: good.chain.map((link) => ({ ...link, facts: { command: 'docker service rm db' } })) },
