@@ -64,14 +64,16 @@ export function reconcilePorts(
 }
 
 /**
- * Whether the allocated ports are those that the spec asks for. Of host-mode ports only the number is
- * compared (R-A34).
+ * Whether the allocated ports are those that the spec asks for. Of host-mode ports only the count and the
+ * targets are compared (R-A34).
  */
 export function portsMatch(service: Service): boolean {
   const wanted = service.spec.endpoint;
   const { endpoint } = service;
   if (wanted === undefined || endpoint === undefined) return wanted === endpoint;
   if (wanted.ports.length !== endpoint.ports.length) return false;
+  const hostTargets = endpoint.ports.filter(isHost).map(({ targetPort }) => targetPort);
+  if (wanted.ports.some((port) => isHost(port) && !hostTargets.includes(port.targetPort))) return false;
   const remembered = endpoint.ports.filter(isIngress);
   const ingress = wanted.ports.filter(isIngress);
   const fixedFirst = [

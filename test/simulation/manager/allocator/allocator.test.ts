@@ -418,6 +418,18 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(portsOf(stage, 'web')).toEqual([30_000, 9000]);
   });
 
+  test.each(['host', 'ingress'] as const)(
+    'a port in mode %s is replaced by an automatic host port with another target (R-A34)',
+    (publishMode) => {
+      const stage = start();
+      stage.write((tx) => addService(tx, { id: 'web', endpoint: publish({ targetPort: 80, publishMode }) }));
+      stage.write((tx) => setSpec(tx, { endpoint: publish({ targetPort: 443, publishMode: 'host' }) }));
+      expect(stage.store.get('service', 'web')?.endpoint?.ports).toMatchObject([
+        { publishMode: 'host', publishedPort: 0, targetPort: 443 },
+      ]);
+    },
+  );
+
   test('a new leader allocates nothing that is in use (R-A7)', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     const web = { task: on('net'), endpoint: publish({ targetPort: 80 }) };
