@@ -23,7 +23,7 @@ export const changedIn = {
   staleAliases: '29.5.0',
   /** The health test `["CMD"]` no longer makes the daemon panic (moby commit 14efa29c44). */
   emptyHealthTest: '29.5.0',
-  /** Finished job tasks no longer evict running ones (swarmkit 3237). */
+  /** The constraint enforcer no longer counts or rejects finished job tasks (swarmkit 3237). */
   jobEviction: '29.6.0',
   /** Two bulk syncs with one peer no longer overwrite each other (R-N27, moby commit 07c6062e1f). */
   syncCollision: '29.6.0',

@@ -80,12 +80,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     node --availability active worker1; node --availability pause worker3; docker service scale -d web={12|9}; sleep 5`,
   ],
   [
-    'finished job tasks',
-    `${cluster('--managers 1 --workers 0 --memory manager1=1g')}
-    docker service create -q --name job --mode replicated-job --replicas 8 --max-concurrent 1 --reserve-memory {500m|1m} alpine true
-    ${create} --replicas 4 --reserve-memory 200m nginx; docker node update --label-add a=b manager1; sleep 1`,
-  ],
-  [
     'is consistent although Docker runs',
     `${one}{:|systemctl stop docker}; tar czf backup.tgz /var/lib/docker/swarm`,
   ],

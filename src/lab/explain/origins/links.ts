@@ -15,6 +15,7 @@ import type { ChainLink } from '../draft.ts';
 import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
+import { finishedJobRemark } from '../tasks/finished-jobs.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { describeCommand, injectedClause, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
@@ -268,8 +269,11 @@ function taskText(
     case TaskState.Failed:
     case TaskState.Rejected: {
       const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
-      if (enforcer !== undefined)
-        return [enforcer, msg('taskRejectedBy', msg('actor', enforcer), name, quote(err))];
+      if (enforcer !== undefined) {
+        const rejected = msg('taskRejectedBy', msg('actor', enforcer), name, quote(err));
+        const remark = reactor === 'enforcer' ? finishedJobRemark(record, before, change) : [];
+        return [enforcer, remark.length === 0 ? rejected : msg('sentences', [rejected, ...remark])];
+      }
       // No agent has the task, so the scheduler marks it as shut down (R-O9).
       if (node === '') return ['scheduler', msg('unassignedTaskShutDown', name)];
       const reported = msg(

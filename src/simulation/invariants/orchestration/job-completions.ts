@@ -111,6 +111,9 @@ function findViolation(
   ).length;
   const wanted = Math.min(mode.maxConcurrent, mode.totalCompletions - complete);
   // The slot of a task that has failed permanently stays empty until another task ends (R-O63).
-  const isCorrect = current.every(isMeantToRun) ? active === wanted : active <= wanted;
+  // Completed tasks that the enforcer rejects are all restarted at once, whatever the concurrency limit (O-E59).
+  const wasEvicted = current.some(({ status }) => status.message.endsWith(' by constraint enforcer'));
+  const limit = wasEvicted ? mode.totalCompletions - complete : wanted;
+  const isCorrect = current.every(isMeantToRun) ? active === wanted : active <= limit;
   return isCorrect ? undefined : `runs ${active} tasks, not ${wanted}`;
 }

@@ -1,10 +1,11 @@
 // Outside of updates, a task is evicted only if its node is down, drained or removed (R-O37), or is
 // active but no longer meets the service's constraints or has room for the task (R-O117).
 
+import { hasChange } from '../../model/engine-versions.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Task } from '../../model/objects.ts';
 import type { GenericResource } from '../../model/spec.ts';
-import { isTerminal } from '../../model/state.ts';
+import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Invariant } from '../harness/invariant.ts';
 import { meetsConstraints } from '../scheduling/placement-blockers.ts';
@@ -15,7 +16,7 @@ export const taskEviction: Invariant = {
   id: 'orchestration/task-eviction',
   name: 'a task is evicted only if its node is lost or no longer fits',
   watch: (assert) => ({
-    leadership({ state, fullyObserved }) {
+    leadership({ state, manager, fullyObserved }) {
       /** Nodes that were lost at some point since the leader was last idle. */
       const wereLost = new Set<string>();
       const constraintsOf = (task: Task) =>
@@ -37,11 +38,16 @@ export const taskEviction: Invariant = {
             }
           }
           if (reactor !== 'enforcer' || !isWholeJob) return;
+          const engine = state.get('node', manager.self.nodeId)?.description?.engineVersion;
+          const sparesEnded = engine !== undefined && hasChange(engine, 'jobEviction');
+          const isCounted = ({ status, desiredState }: Task): boolean =>
+            !isTerminal(status.state) || (!sparesEnded && desiredState <= TaskState.Complete);
           for (const { before: task } of updatedTasks(actions)) {
             const node = state.get('node', task.nodeId);
             assert(
               node?.spec.availability === 'active' &&
-                (isOvercommitted(state, node) || !meetsConstraints(node, constraintsOf(task))),
+                isCounted(task) &&
+                (isOvercommitted(state, node, isCounted) || !meetsConstraints(node, constraintsOf(task))),
               () => `task ${task.id} is rejected, but is allowed to stay on node ${task.nodeId}`,
             );
           }
@@ -53,11 +59,16 @@ export const taskEviction: Invariant = {
 };
 
 /** Whether the tasks of a node hold more than it has, or a named resource that it no longer has. */
-function isOvercommitted(state: Reader, { id, description }: Node): boolean {
+function isOvercommitted(
+  state: Reader,
+  { id, description }: Node,
+  isCounted: (task: Task) => boolean,
+): boolean {
   if (description === undefined) return true;
   const { resources } = description;
-  // The enforcer also counts the tasks that are pending on the node (R-O117).
-  const tasks = state.tasksOfNode(id).filter(({ status }) => !isTerminal(status.state));
+  // The enforcer also counts the tasks that are pending on the node (R-O117), and before Docker 29.6 those
+  // that have ended (O-E59).
+  const tasks = state.tasksOfNode(id).filter(isCounted);
   const exceeds = (resource: 'nanoCpus' | 'memoryBytes'): boolean =>
     tasks.reduce((sum, { spec }) => sum + spec.reservations[resource], 0) > resources[resource];
   const held = tasks.flatMap(({ assignedGenericResources }) => assignedGenericResources);

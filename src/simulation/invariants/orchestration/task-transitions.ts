@@ -80,7 +80,9 @@ function isManagerTransition(before: Task, after: Task, nodeExists: boolean): bo
     case TaskState.Shutdown:
       return from === TaskState.Pending;
     case TaskState.Rejected:
-      return from < TaskState.Complete && / by (constraint|volume) enforcer$/.test(message);
+      // Before Docker 29.6, the constraint enforcer also rejects tasks that have ended (O-E59).
+      if (message.endsWith(' by constraint enforcer')) return from <= TaskState.Rejected;
+      return from < TaskState.Complete && message.endsWith(' by volume enforcer');
     case TaskState.Orphaned:
       if (nodeExists) {
         return from >= TaskState.Assigned && from <= TaskState.Running && message === before.status.message;

@@ -1,7 +1,7 @@
 // The constraint enforcer: when a node has changed, it rejects the tasks that would no longer be placed there
 // (R-O117). It checks a node whenever the node is updated; changed services are handled by the updater.
 
-import { changedIn } from '../../model/engine-versions.ts';
+import { defaultEngine, hasChange } from '../../model/engine-versions.ts';
 import type { Node, Task } from '../../model/objects.ts';
 import type { GenericResource } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
@@ -43,6 +43,8 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
   timer() {},
 
   write(context, state, _job, tx) {
+    const engine = tx.get('node', context.nodeId)?.description?.engineVersion ?? defaultEngine;
+    const isCounted = hasChange(engine, 'jobEviction') ? isUnfinished : isWanted;
     for (;;) {
       while (state.evictions.length > 0) {
         if (tx.full) return 'again';
@@ -52,17 +54,7 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
       const [nodeId] = state.nodes;
       if (nodeId === undefined) break;
       state.nodes.delete(nodeId);
-      const found = violators(tx, nodeId, isEnforced);
-      for (const taskId of found) state.evictions.push(taskId);
-      if (wouldEvictMore(tx, nodeId, found))
-        context.simplified(
-          {
-            id: 'job-eviction-bug',
-            what: 'finished job tasks reserve nothing, but Docker Engine 28.2.2 counts them and would evict a running task',
-            remedy: `remove a job when it has completed, or use ${changedIn.jobEviction} or later`,
-          },
-          'jobEviction',
-        );
+      for (const taskId of violators(tx, nodeId, isCounted)) state.evictions.push(taskId);
     }
     state.inspecting = false;
     return 'done';
@@ -99,23 +91,14 @@ function violators(reader: Reader, nodeId: string, isCounted: (task: Task) => bo
   return found;
 }
 
-/** Whether a task that is left alone would not fit if finished job tasks kept their reservations (O-E59). */
-function wouldEvictMore(reader: Reader, nodeId: string, found: readonly string[]): boolean {
-  const tasks = reader.tasksOfNode(nodeId);
-  if (!tasks.some((task) => isWanted(task) && !isEnforced(task))) return false;
-  const evicted = violators(reader, nodeId, isWanted);
-  return tasks.some((task) => isEnforced(task) && evicted.includes(task.id) && !found.includes(task.id));
-}
-
 const noResources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
-/**
- * Whether a task is checked: finished tasks reserve nothing, and those about to stop need not be rejected.
- */
-function isEnforced(task: Task): boolean {
+/** The tasks that Docker checks since 29.6 (O-E59). */
+function isUnfinished(task: Task): boolean {
   return isWanted(task) && task.status.state < TaskState.Complete;
 }
 
+/** Whether a task is not about to stop. That includes the completed tasks of a job, which older engines check too. */
 function isWanted({ desiredState }: Task): boolean {
   return desiredState >= TaskState.Assigned && desiredState <= TaskState.Complete;
 }
@@ -142,6 +125,7 @@ function offers(offered: readonly GenericResource[], held: GenericResource): boo
 function evict(tx: Transaction, taskId: string): void {
   const task = tx.get('task', taskId);
   if (task === undefined || task.desiredState > TaskState.Complete) return;
+  if (task.status.state > TaskState.Rejected) return;
   tx.update('task', taskId, ({ status }) => {
     status.state = TaskState.Rejected;
     status.message = 'task rejected by constraint enforcer';

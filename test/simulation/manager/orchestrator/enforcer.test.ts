@@ -67,12 +67,19 @@ describe('a node whose resources shrink', () => {
     expect(scene.tasks(3).map(show)).toEqual(['v1 shutdown/rejected', 'v1 ready/pending']);
   });
 
-  it('does not count tasks that have finished or are to stop (O-E59)', () => {
+  it.each([
+    ['28.2.2', ['3', '4']],
+    ['29.6.0', ['4']],
+  ])('counts no task that is to stop, and completed tasks before 29.6: %s (O-E59)', (engineVersion, ids) => {
     const service = makeService({ id: 'web', reservations: { nanoCpus: 3e9 } });
     const { Complete, Shutdown } = TaskState;
     const stage = createReactorHarness({ enforcer: enforcerReactor }, (tx) => {
       tx.create('service', service);
       tx.create('node', makeNode({ id: 'n1' }));
+      const leader = tx.create('node', makeNode({ id: 'leader'.padEnd(25, '0') }));
+      tx.update('node', leader.id, ({ description }) => {
+        if (description !== undefined) description.engineVersion = engineVersion;
+      });
       const nodeId = 'n1';
       tx.create('task', makeTask({ id: '1', service, nodeId, desiredState: Complete, state: Complete }));
       tx.create('task', makeTask({ id: '2', service, nodeId, desiredState: Shutdown }));
@@ -80,7 +87,7 @@ describe('a node whose resources shrink', () => {
       tx.create('task', makeTask({ id: '4', service, nodeId }));
     });
     const rejected = stage.store.list('task').filter(({ status }) => status.state === TaskState.Rejected);
-    expect(rejected.map(({ id }) => id)).toEqual(['4']);
+    expect(rejected.map(({ id }) => id)).toEqual(ids);
   });
 
   it('evicts the holders of a removed generic resource one at a time', () => {

@@ -71,6 +71,10 @@ export const causes = {
   taskRuns: (node: string, task: string) => `The agent of ${node} runs ${task}.`,
   taskRejectedBy: (component: string, task: string, error: string) =>
     `The ${component} rejects ${task}: ${error}.`,
+  completedTaskRejected: (version: string) =>
+    `The task had completed, but Docker before ${version} checks completed tasks too.`,
+  completedTasksReserve: (jobs: string, version: string) =>
+    `The task would fit, but Docker before ${version} counts the reservations of the completed tasks of ${jobs}.`,
   unassignedTaskShutDown: (task: string) =>
     `The scheduler shuts down ${task}: it should stop and has no node.`,
   taskReported: (node: string, task: string, state: string, error: string) =>

@@ -73,6 +73,9 @@ export const causes: typeof english = {
   taskAssigned: (task, node) => zh`调度器把 ${task} 放到 ${node} 上。`,
   taskRuns: (node, task) => zh`${node} 的 agent 运行 ${task}。`,
   taskRejectedBy: (component, task, error) => zh`${component} 拒绝 ${task}：${error}。`,
+  completedTaskRejected: (version) => zh`该任务已经完成，但 ${version} 之前的 Docker 也会检查已完成的任务。`,
+  completedTasksReserve: (jobs, version) =>
+    zh`该任务本来放得下，但 ${version} 之前的 Docker 会计入 ${jobs} 已完成任务的预留资源。`,
   unassignedTaskShutDown: (task) => zh`调度器关闭 ${task}：它应当停止，而且没有节点。`,
   taskReported: (node, task, state, error) =>
     zh`${node} 的 agent 报告 ${task} 的状态为${state}${error && `：${error}`}。`,
