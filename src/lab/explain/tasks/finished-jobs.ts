@@ -22,11 +22,11 @@ export function finishedJobRemark(record: RunRecord, task: Task, rejection: Chan
   const tasks = wantedTasks(record, node.id, rejection.seq);
   const unfinished = tasks.filter(({ status }) => !isTerminal(status.state));
   const completed = tasks.filter(({ status }) => status.state === TaskState.Complete);
-  const fit = (some: readonly Task[]): boolean =>
+  const haveRoom = (some: readonly Task[]): boolean =>
     (['nanoCpus', 'memoryBytes'] as const).every(
       (key) => some.reduce((sum, { spec }) => sum + spec.reservations[key], 0) <= resources[key],
     );
-  if (!fit(unfinished) || fit([...unfinished, ...completed])) return [];
+  if (!haveRoom(unfinished) || haveRoom([...unfinished, ...completed])) return [];
   const jobs = completed
     .filter(({ spec: { reservations } }) => reservations.nanoCpus + reservations.memoryBytes > 0)
     .map(({ serviceAnnotations }) => serviceAnnotations.name);
