@@ -1,11 +1,13 @@
 // Diagnostics for waits: why a condition cannot become true without another command or fault, and what was
 // missing at a timeout. Each function returns a reason, or undefined if it finds none.
 
-import { managersPort } from '../../simulation/cluster/ports.ts';
+import { listensAt } from '../../simulation/cluster/membership/listen.ts';
+import { managerPortOf } from '../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmState } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Member } from '../../simulation/model/calls.ts';
+import { portOfAddress } from '../../simulation/model/networking/manager-port.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { NodeState, UpdateState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
@@ -39,7 +41,9 @@ export function areLinked(world: SwarmWorld, one: string, other: string): boolea
 
 /** Whether a machine can connect to the manager on another. */
 export function reachesManager({ world }: SwarmState, from: string, to: string): boolean {
-  return from === to || (!world.isCut(from, to) && !world.isClosed(to, managersPort, from));
+  return (
+    from === to || (!world.isCut(from, to) && !world.isClosed(to, managerPortOf(world.stateOf(to)), from))
+  );
 }
 
 /** How many members of a manager's Raft group, itself included, run and can exchange messages with it. */
@@ -61,9 +65,14 @@ export function machineOfMember(swarm: SwarmState, { host, raftId }: Member): st
   return swarm.managers().find(([, { raft }]) => raft.id === raftId)?.[0] ?? host;
 }
 
-/** Whether the address that Raft has for a member leads to its machine. */
+/** Whether the address that Raft has for a member leads to its machine, and to the socket of its manager. */
 export function isAtItsAddress(swarm: SwarmState, member: Member): boolean {
-  return swarm.world.addresses.reach(member) === machineOfMember(swarm, member);
+  const host = machineOfMember(swarm, member);
+  const { addresses } = swarm.world;
+  if (addresses.reach(member) !== host) return false;
+  const { identity, joining } = swarm.memoryOf(host) ?? {};
+  const node = identity ?? joining;
+  return node === undefined || listensAt(addresses, host, node, portOfAddress(member.addr));
 }
 
 /** Whether two members can connect to each other. */

@@ -61,7 +61,7 @@ export function filesOfState(
     .flatMap(([, [first]]) => (first?.kind === 'managers' ? first.managers : []))
     .map(({ nodeId, host }) => ({ node_id: nodeId, addr: advertisedAddress({ addr: addressOf(host) }, {}) }));
   const settings = {
-    ListenAddr: '0.0.0.0:2377',
+    ListenAddr: identity.listen ?? '0.0.0.0:2377',
     AdvertiseAddr: identity.advertised ?? '',
     JoinInProgress: false,
   };

@@ -158,6 +158,8 @@ export interface AgentContext {
   description(): NodeDescription;
   /** Whether this host runs a manager. If so, its agent opens its sessions with that one (R-R187). */
   runsManager(): boolean;
+  /** The port on which that manager listens. */
+  managerPort(): number;
   /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
   isManagerStarting(): boolean;
   /** Undefined unless this node runs a manager that follows another one. */

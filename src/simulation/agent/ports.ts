@@ -1,7 +1,7 @@
 // The ports of a machine that containers publish, and their conflicts (moby: libnetwork/portallocator and
 // libnetwork/drivers/bridge/port_mapping_linux.go).
 
-import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
+import { defaultDataPathPort } from '../model/defaults.ts';
 import { hexOf } from '../model/encoding/hex.ts';
 import { isLoopback } from '../model/networking/ip.ts';
 import type { Task } from '../model/objects.ts';
@@ -71,6 +71,12 @@ export function hostPortsOfTask(state: AgentState, task: Task): readonly PortCon
   });
 }
 
+/** Whether a container has bound a TCP port of the machine. @param hostIp undefined for all addresses */
+export function isPortBound(state: AgentState, hostIp: string | undefined, publishedPort: number): boolean {
+  const wanted = { protocol: 'tcp', publishedPort, ...(hostIp !== undefined && { hostIp }) } as const;
+  return heldPorts(state.containers.values()).some((held) => collides(held, wanted));
+}
+
 /** The ports of those containers that are up. */
 function heldPorts(containers: Iterable<Container>): readonly PortBinding[] {
   return [...containers].flatMap((container) => (isUp(container) ? container.ports : []));
@@ -94,7 +100,7 @@ function bindError(
     : undefined;
 }
 
-function collides(a: PortBinding, b: PortBinding): boolean {
+function collides(a: PortBinding, b: Pick<PortBinding, 'hostIp' | 'protocol' | 'publishedPort'>): boolean {
   const sameAddress = a.hostIp === undefined || b.hostIp === undefined || a.hostIp === b.hostIp;
   return a.protocol === b.protocol && a.publishedPort === b.publishedPort && sameAddress;
 }
@@ -120,7 +126,7 @@ function daemonPorts(
     `${gossipPort}/tcp`,
     `${gossipPort}/udp`,
     `${network.dataPathPort ?? defaultDataPathPort}/udp`,
-    ...(context.runsManager() ? [`${defaultListenPort}/tcp`] : []),
+    ...(context.runsManager() ? [`${context.managerPort()}/tcp`] : []),
     ...ingress.map(({ publishedPort, protocol }) => `${publishedPort}/${protocol}`),
   ];
 }

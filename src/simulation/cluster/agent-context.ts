@@ -12,6 +12,7 @@ import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/ima
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
 import { callFrom, type DispatcherCall, type PullMessage } from '../model/messages.ts';
+import { dialling, portOfAddress } from '../model/networking/manager-port.ts';
 import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
@@ -22,6 +23,7 @@ import type { Race } from '../sim/races.ts';
 import { reader } from '../store/store.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
+import { listenPort } from './membership/listen.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
@@ -113,6 +115,10 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.manager !== undefined && !this.#memory.manager.expelled;
   }
 
+  managerPort(): number {
+    return listenPort(this.#memory.identity);
+  }
+
   isManagerStarting(): boolean {
     return this.#memory.managerStarting === true;
   }
@@ -143,8 +149,9 @@ export class HostAgentContext implements AgentContext {
   /** A connection to another machine breaks when either end gives up its address. */
   #sendCall(manager: string, call: ManagerCall): void {
     const message = callFrom(this.host, call);
-    const { connection } = this.#memory.daemon;
-    if (connection?.peer.host !== manager) this.#context.send(manager, message);
+    const { connection, remotes } = this.#memory.daemon;
+    if (connection?.peer.host !== manager)
+      this.#context.send(manager, dialling(message, portOfAddress(remotes.get(manager)?.peer.addr)));
     else if (connection.source === this.addr) sendToAddress(this.#context, connection.peer, message);
   }
 

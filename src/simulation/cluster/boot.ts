@@ -21,7 +21,9 @@ import {
   resumeAgent,
   resumeDaemon,
 } from './membership/identity.ts';
+import { listenError } from './membership/listen.ts';
 import { readLock } from './membership/lock.ts';
+import { failSwarmNode } from './membership/restart.ts';
 import { becomeManager } from './membership/role.ts';
 import type { KeptNode, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
@@ -89,7 +91,8 @@ export function resume(context: NodeContext, config: NodeConfig, memory: NodeMem
   if (checkExpiry(context, memory)) return;
   const saved = readStorage((file) => context.read(file).records.filter(isManagerRecord));
   const addr = advertisedAddress(config, identity);
-  if (saved !== undefined) {
+  const error = saved && listenError(config, memory, identity);
+  if (saved !== undefined && error === undefined) {
     const stored = { ...saved, member: { ...saved.member, addr } };
     const options = managerOptions(config, memory);
     memory.manager =
@@ -100,6 +103,10 @@ export function resume(context: NodeContext, config: NodeConfig, memory: NodeMem
   }
   resumeAgent(context, config, memory, identity, kept?.containers ?? []);
   if (kept === undefined) memory.daemon.network.newName = {};
+  if (error !== undefined) {
+    memory.awaitsFirstManager = true;
+    failSwarmNode(context, config, memory, error);
+  }
   // The node went down while it joined or left the Raft group.
   if (saved !== undefined || identity.role !== 'manager') return;
   if (kept === undefined) memory.awaitsFirstManager = true;

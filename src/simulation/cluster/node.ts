@@ -82,9 +82,7 @@ export function handleNode(
       return;
     case 'call':
       if (memory.manager === undefined) refuseConnection(context, config, body);
-      else if (body.call.method === 'swarm.root' && body.call.port !== undefined) {
-        refuseConnection(context, config, body);
-      } else if (memory.agent?.ownSocket === 'join address' && context.from === context.host) {
+      else if (memory.agent?.ownSocket === 'join address' && context.from === context.host) {
         callManager(context, memory.manager, { ...body, isFirstSession: true });
       } else callManager(context, memory.manager, withPresentedCertificate(memory, body));
       return;

@@ -16,7 +16,7 @@ import type { ManagerState } from '../manager/state.ts';
 import { NONE } from '../raft/index.ts';
 import { readClock } from '../sim/clock.ts';
 import type { PhaseContext, TimerMove } from '../sim/context.ts';
-import { managersPort } from './ports.ts';
+import { managerPortOf } from './ports.ts';
 import type { NodeMemory, SwarmTypes } from './types.ts';
 
 type Context = PhaseContext<SwarmTypes>;
@@ -61,7 +61,11 @@ function draw(context: Context, host: string, bound: number): number {
 /** Whether the calls of the first host reach the second, and its replies return. */
 function reaches({ world }: Context, from: string, to: string): boolean {
   if (from === to) return true;
-  return !world.isCut(from, to) && !world.isCut(to, from) && !world.isClosed(to, managersPort, from);
+  return (
+    !world.isCut(from, to) &&
+    !world.isCut(to, from) &&
+    !world.isClosed(to, managerPortOf(world.stateOf(to)), from)
+  );
 }
 
 /** Draws the ticks since the leader's last heartbeat and quorum check, and counts its followers' ticks since then. */

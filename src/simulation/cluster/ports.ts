@@ -1,13 +1,13 @@
 // The port and packet size of each message, for firewall and MTU faults.
 
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
+import { portOfAddress } from '../model/networking/manager-port.ts';
 import { vxlanOverhead } from '../model/networking/traffic.ts';
-import type { SwarmTypes } from './types.ts';
+import type { NodeContext } from './membership/identity.ts';
+import { listenPort, listensAt } from './membership/listen.ts';
+import type { Identity, Joining, NodeMemory, SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
-
-/** The port on which managers listen for each other, for agents and for joining nodes. */
-export const managersPort = `${defaultListenPort}/tcp`;
 
 export const defaultOverlayPort = `${defaultDataPathPort}/udp`;
 
@@ -32,15 +32,47 @@ export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state'] | un
     case 'gossip.ask':
     case 'gossip.alive':
       return `${gossipPort}/udp`;
+    default: {
+      const port = dialledPort(body);
+      if (port === undefined) return '';
+      // NAT translates the advertised port before the machine's firewall sees it.
+      return port === portOfAddress(membershipOf(state)?.advertised) ? managerPortOf(state) : `${port}/tcp`;
+    }
+  }
+}
+
+/** The port to which a message for a manager was sent; undefined for any other message. */
+function dialledPort(body: SwarmTypes['body']): number | undefined {
+  switch (body.kind) {
     case 'raft':
     case 'raft.check':
     case 'raft.probe':
     case 'raft.resolve':
     case 'call':
-      return managersPort;
+      return body.port ?? defaultListenPort;
     default:
-      return '';
+      return undefined;
   }
+}
+
+/** Whether another machine has sent a message for a manager to an address at which the node does not listen. */
+export function missesSocket(
+  delivery: Pick<NodeContext, 'host' | 'from' | 'addresses'>,
+  memory: NodeMemory,
+  body: SwarmTypes['body'],
+): boolean {
+  const port = dialledPort(body);
+  if (port === undefined || delivery.from === delivery.host) return false;
+  return !listensAt(delivery.addresses, delivery.host, membershipOf(memory), port);
+}
+
+/** The port on which a machine's manager listens for other managers, agents and joining nodes. */
+export function managerPortOf(state: SwarmTypes['state'] | undefined): string {
+  return `${listenPort(membershipOf(state))}/tcp`;
+}
+
+function membershipOf(state: SwarmTypes['state'] | undefined): Identity | Joining | undefined {
+  return state?.role === 'node' ? (state.identity ?? state.joining) : undefined;
 }
 
 /** The port at which a machine receives VXLAN packets. */

@@ -22,7 +22,7 @@ import { advertisedBy, type NodeContext } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
 import { handleNode } from './node.ts';
 import { drawPhases } from './phases.ts';
-import { bypassesFirewall, packetOf, portOf } from './ports.ts';
+import { bypassesFirewall, missesSocket, packetOf, portOf } from './ports.ts';
 import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
 import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
 import type { ClientConfig, NodeConfig, NodeMemory, RegistryConfig, SwarmTypes } from './types.ts';
@@ -49,7 +49,8 @@ export const swarmProgram: Program<SwarmTypes> = {
     switch (config.role) {
       case 'node':
         assert(state.role === 'node', 'a node has node state');
-        handleOnNode(context, config, state, body);
+        if (missesSocket(context, state, body)) refuseMessage(context, config, body);
+        else handleOnNode(context, config, state, body);
         return;
       case 'registry':
         handleRegistry(context, config, body);

@@ -86,6 +86,8 @@ export interface Identity {
   readonly role: NodeRole;
   /** The advertise address, `ip:port`. Absent: the machine's own address. */
   readonly advertised?: string;
+  /** Where its manager listens, `ip:port`. Absent: on all addresses, at the port that it advertises. */
+  readonly listen?: string | undefined;
   /** The validity of the node's certificate. Absent in sessions of earlier releases: it never expires. */
   readonly validity?: Validity;
 }
@@ -103,12 +105,12 @@ export interface Joining {
   readonly manager: string;
   /** The address at which `manager` is dialled. Default: its first. */
   readonly managerAddr?: string | undefined;
-  /** The port of `manager`, if it is not the managers' listen port. */
-  readonly port: number | undefined;
   readonly token: string;
   readonly availability: Availability;
   /** The advertise address, `ip:port`; undefined for the machine's own address. */
   readonly advertised: string | undefined;
+  /** As in `Identity`. */
+  readonly listen?: string | undefined;
   /** Set once it is issued. A manager then still has to join the Raft group. */
   certificate: Certificate | undefined;
   /** The current phase, and the number of attempts in it. */
@@ -244,16 +246,18 @@ export type NodeCommand =
       readonly forceNewCluster: boolean;
       readonly seed?: ClusterSeed;
       readonly advertised?: string;
+      readonly listen?: string;
     }
   | {
       readonly kind: 'node.join';
       readonly command: number;
       readonly manager: string;
-      /** The port of `manager`, if it is not the managers' listen port. */
+      /** The port of `manager`, if it is not 2377. */
       readonly port?: number;
       readonly token: string;
       readonly availability: Availability;
       readonly advertised?: string;
+      readonly listen?: string;
     }
   | { readonly kind: 'node.leave'; readonly command: number; readonly force: boolean }
   | { readonly kind: 'node.unlock'; readonly command: number; readonly key: string }

@@ -2,7 +2,8 @@
 // and only eth0's counts as a system address, so the choice is never ambiguous.
 
 import { defaultListenPort } from '../model/defaults.ts';
-import { isLoopback, parseIp } from '../model/networking/ip.ts';
+import { parseIp } from '../model/networking/ip.ts';
+import { portOfAddress } from '../model/networking/manager-port.ts';
 import { invalid, NotSimulatedRequest } from './failure.ts';
 
 /**
@@ -32,19 +33,31 @@ export function sanitizeAddress(what: string, address: string): string {
   return /:[0-9]*$/.test(plain) ? plain : `${plain}:${defaultListenPort}`;
 }
 
-/** @throws RequestFailure 400 if the machine whose IP is `own` cannot listen on the address */
-export function checkListenAddress(address: string, own: string): void {
+/**
+ * The `ip:port` at which a manager would listen on the machine whose IP is `own`. Only the manager finds out
+ * whether the machine has that address.
+ * @throws RequestFailure 400
+ */
+export function resolveListenAddress(address: string, own: string): string {
   const host = hostOf(address);
   if (host === undefined) throw invalid(`could not parse listen address ${address}`);
   // A socket on the IPv6 wildcard also accepts IPv4.
-  if (host === '[::]' || interfaceAddress(host, own) !== undefined) return;
-  rejectIpv6(host);
-  if (parseIp(host) === undefined) {
+  const ip = host === '[::]' ? '0.0.0.0' : (interfaceAddress(host, own) ?? host);
+  rejectIpv6(ip);
+  if (parseIp(ip) === undefined) {
     throw invalid('listen address must be an IP address or network interface (with optional port number)');
   }
-  // A socket cannot be bound to another machine's address.
-  if (host !== '0.0.0.0' && host !== own && !isLoopback(host))
-    throw invalid(`listen tcp ${address}: bind: cannot assign requested address`);
+  return `${ip}:${portOf(address)}`;
+}
+
+/** The addresses of a command for the node. Without a listen address, it would listen on the advertised port. */
+export function addressesOf(
+  advertised: string | undefined,
+  listen: string,
+): { readonly advertised?: string; readonly listen?: string } {
+  const isDefault =
+    listen === `0.0.0.0:${defaultListenPort}` && portOfAddress(advertised) === defaultListenPort;
+  return { ...(advertised !== undefined && { advertised }), ...(!isDefault && { listen }) };
 }
 
 /**

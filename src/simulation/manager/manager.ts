@@ -4,6 +4,7 @@
 import type { ManagerCall, Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import type { CallMessage } from '../model/messages.ts';
+import { dialling, portOfAddress } from '../model/networking/manager-port.ts';
 import { defaultTicks } from '../model/raft-ticks.ts';
 import { awaitElection, type DurableState, restart, SWARM_CONFIG, tick } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
@@ -259,11 +260,15 @@ export function handleManager(
     case 'raft.resolve': {
       const member = manager.members.get(body.message.to);
       const host = member && context.addresses.reach(member);
-      if (host !== undefined) context.send(from, { ...body, kind: 'raft.resolved', host });
+      if (host !== undefined)
+        context.send(
+          from,
+          dialling<PeerMessage>({ ...body, kind: 'raft.resolved', host }, portOfAddress(member?.addr)),
+        );
       break;
     }
     case 'raft.resolved':
-      context.send(body.host, { kind: 'raft', message: body.message });
+      context.send(body.host, dialling<PeerMessage>({ kind: 'raft', message: body.message }, body.port));
       break;
     case 'raft.removed':
       if (body.raftId === manager.self.raftId && !body.blacklist?.includes(manager.self.nodeId))

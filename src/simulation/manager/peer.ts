@@ -2,6 +2,7 @@
 // snapshots, and disk records. Plain data only.
 
 import type { Member } from '../model/calls.ts';
+import type { Dialled } from '../model/networking/manager-port.ts';
 import type { Entry, HardState, Message, Snapshot } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { StoreSnapshot } from '../store/store.ts';
@@ -35,41 +36,43 @@ export interface SnapshotData {
 export type RaftMessage = Message<EntryData, SnapshotData>;
 
 /** The messages between managers. */
-export type PeerMessage =
-  | { readonly kind: 'raft'; readonly message: RaftMessage }
-  /**
-   * The response to a message from a removed member (R-R42). Messages carry no certificate, so the member checks
-   * whether the responder would have refused its own (R-R244).
-   */
-  | { readonly kind: 'raft.removed'; readonly raftId: number; readonly blacklist?: readonly string[] }
-  /**
-   * TCP's acknowledgement, where no Raft message stands in for it: of a message that reached a manager with another
-   * Raft ID, or of a forwarded call.
-   */
-  | { readonly kind: 'raft.delivered'; readonly raftId: number }
-  /**
-   * Asks a peer for the host of a message's recipient, which the sender does not know yet (R-R45); and the
-   * response.
-   */
-  | { readonly kind: 'raft.resolve'; readonly message: RaftMessage }
-  | { readonly kind: 'raft.resolved'; readonly message: RaftMessage; readonly host: string }
-  /**
-   * A TCP retransmission or a connection attempt to a member (R-R232, R-R234), and the answer of the machine
-   * at its address: whether a manager listens there.
-   */
-  | { readonly kind: 'raft.probe'; readonly raftId: number }
-  | { readonly kind: 'raft.probed'; readonly raftId: number; readonly listening: boolean }
-  /** The manager with that Raft ID has stopped, and its machine closes the connections to it (R-R238). */
-  | { readonly kind: 'raft.closed'; readonly raftId: number }
-  /** A health check of a node that requests a vote or wants to join (R-R43, R-R121), and its response. */
-  | { readonly kind: 'raft.check'; readonly purpose: 'vote' | 'join'; readonly check: number }
-  /** `refused`: no manager listens at the address that a joining node advertises. */
-  | {
-      readonly kind: 'raft.healthy';
-      readonly purpose: 'vote' | 'join';
-      readonly check: number;
-      readonly refused?: true;
-    };
+export type PeerMessage = Dialled &
+  (
+    | { readonly kind: 'raft'; readonly message: RaftMessage }
+    /**
+     * The response to a message from a removed member (R-R42). Messages carry no certificate, so the member checks
+     * whether the responder would have refused its own (R-R244).
+     */
+    | { readonly kind: 'raft.removed'; readonly raftId: number; readonly blacklist?: readonly string[] }
+    /**
+     * TCP's acknowledgement, where no Raft message stands in for it: of a message that reached a manager with another
+     * Raft ID, or of a forwarded call.
+     */
+    | { readonly kind: 'raft.delivered'; readonly raftId: number }
+    /**
+     * Asks a peer for the host of a message's recipient, which the sender does not know yet (R-R45); and the
+     * response.
+     */
+    | { readonly kind: 'raft.resolve'; readonly message: RaftMessage }
+    | { readonly kind: 'raft.resolved'; readonly message: RaftMessage; readonly host: string }
+    /**
+     * A TCP retransmission or a connection attempt to a member (R-R232, R-R234), and the answer of the machine
+     * at its address: whether a manager listens there.
+     */
+    | { readonly kind: 'raft.probe'; readonly raftId: number }
+    | { readonly kind: 'raft.probed'; readonly raftId: number; readonly listening: boolean }
+    /** The manager with that Raft ID has stopped, and its machine closes the connections to it (R-R238). */
+    | { readonly kind: 'raft.closed'; readonly raftId: number }
+    /** A health check of a node that requests a vote or wants to join (R-R43, R-R121), and its response. */
+    | { readonly kind: 'raft.check'; readonly purpose: 'vote' | 'join'; readonly check: number }
+    /** `refused`: no manager listens at the address that a joining node advertises. */
+    | {
+        readonly kind: 'raft.healthy';
+        readonly purpose: 'vote' | 'join';
+        readonly check: number;
+        readonly refused?: true;
+      }
+  );
 
 /** A manager's timers and finished disk writes, each with the `life` of the manager that set it. */
 export type ManagerTimer = { readonly life: number } & (

@@ -2,8 +2,10 @@
 // message that expects a response starts a timeout of 2 s for its peer; any message from the peer cancels it.
 // Messages go out only while the connection to the peer is usable (connection.ts).
 
-import type { Member } from '../model/calls.ts';
+import type { ManagerCall, Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
+import type { CallMessage } from '../model/messages.ts';
+import { dialling, portOfAddress } from '../model/networking/manager-port.ts';
 import { NONE, reportSnapshot, reportUnreachable } from '../raft/index.ts';
 import type { RecordedPeer } from '../sim/addresses.ts';
 import {
@@ -16,7 +18,7 @@ import {
   unused,
 } from './connection.ts';
 import type { ManagerContext } from './context.ts';
-import type { RaftMessage } from './peer.ts';
+import type { PeerMessage, RaftMessage } from './peer.ts';
 import type { ManagerState } from './state.ts';
 
 /** How long a peer may take to respond (R-R38). */
@@ -70,12 +72,12 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
   sendToMember(context, manager, member, { kind: 'raft', message });
 }
 
-type Outgoing = Parameters<ManagerContext['send']>[1];
+type Outgoing = PeerMessage | CallMessage<ManagerCall>;
 
 /** Sends to the machine that has the recorded address now, if there is one (R-R242). */
 export function sendToAddress(context: ManagerContext, peer: RecordedPeer, body: Outgoing): void {
   const host = context.addresses.reach(peer);
-  if (host !== undefined) context.send(host, body);
+  if (host !== undefined) context.send(host, dialling(body, portOfAddress(peer.addr)));
 }
 
 /** Sends over the connection to a member. It carries nothing once this machine has given up its own address. */

@@ -105,12 +105,10 @@ export type ControlQuery = WithCallId &
     | { readonly method: 'list'; readonly kind: Kind; readonly also?: readonly Kind[] }
     /**
      * A joining node asks for the root certificate, whose digest it compares with its token's (R-R116).
-     * `port` is the port that the caller dialled, if it is not the managers' listen port. `presented` is added by
-     * the manager that was dialled: the validity of its own certificate.
+     * `presented` is added by the manager that was dialled: the validity of its own certificate.
      */
     | {
         readonly method: 'swarm.root';
-        readonly port?: number;
         readonly presented?: { readonly from: number; readonly until: number };
       }
   );

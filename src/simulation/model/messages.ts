@@ -3,6 +3,7 @@
 
 import { second } from './duration.ts';
 import type { ImageOrigin } from './images/image-config.ts';
+import type { Dialled } from './networking/manager-port.ts';
 import type { Network, Node, NodeDescription, Task, TaskStatus } from './objects.ts';
 import type { FileSpec, Labels, Platform, VolumeSpec } from './spec.ts';
 
@@ -11,7 +12,7 @@ import type { FileSpec, Labels, Platform, VolumeSpec } from './spec.ts';
  * R-R188). `route` lists the hosts that the call has passed, starting with the caller, so that the reply
  * takes the same path back.
  */
-export interface CallMessage<C> {
+export interface CallMessage<C> extends Dialled {
   readonly kind: 'call';
   readonly route: readonly string[];
   /** Whether a manager has forwarded it. A call may be forwarded only once (R-R31). */

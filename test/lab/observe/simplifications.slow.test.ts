@@ -55,11 +55,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     ssh worker1 "$(docker swarm join-token worker | grep 'swarm join') --advertise-addr {10.9.9.9|eth0}"`,
   ],
   [
-    'listens on 3377/tcp',
-    `${one}docker swarm leave -f; docker swarm init --advertise-addr eth0:3377 --listen-addr 0.0.0.0:3377
-    ufw allow {2377|3377}/tcp; ufw --force enable; sleep 1`,
-  ],
-  [
     'needs that subpath',
     `${one}docker run --rm -v files:/files alpine mkdir /files/{other|logs}
     ${create} --mount src=files,dst=/logs,volume-subpath=logs nginx`,

@@ -184,6 +184,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     random,
     description: () => worker.description,
     runsManager: () => worker.runsManager,
+    managerPort: () => 2377,
     isManagerStarting: () => false,
     remoteLeader: () => undefined,
     holdsCallsTo: () => false,

@@ -1,6 +1,7 @@
 // The steps that fixes are made of, each a command line or a sentence. trial.ts tests them.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
@@ -53,7 +54,10 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): reado
     const body = cause?.event.body;
     return body?.kind === 'close' || body?.kind === 'firewall' ? [body.host] : [];
   });
-  const closedPorts = [...new Set(firewalledHosts)].map((host) => ({ host, port: managersPort }));
+  const closedPorts = [...new Set(firewalledHosts)].map((host) => ({
+    host,
+    port: managerPortOf(record.world.stateOf(host)),
+  }));
   const hasCutLinks = cut.length > firewalledHosts.length;
   return [
     ...(off.length > 0
@@ -108,7 +112,7 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
   const leave = record.swarm.memoryOf(host)?.identity === undefined ? '' : 'docker swarm leave && ';
   return {
     text: msg('joinAgain'),
-    command: `${leave}docker swarm join --token ${token} ${manager}:2377`,
+    command: `${leave}docker swarm join --token ${token} ${manager}:${listenPort(record.swarm.memoryOf(manager)?.identity)}`,
     host,
   };
 }

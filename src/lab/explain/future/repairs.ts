@@ -1,6 +1,6 @@
 // Suggests undoing the faults that are in force.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -51,7 +51,9 @@ function repairOf(record: RunRecord, fault: Fault): readonly Advice[] {
     return restoreHosts(record, [fault.host]);
   const [, undo] = recordOf(fault).repair?.(fault) ?? [];
   const opening =
-    fault.kind === 'firewall' ? ({ kind: 'open', host: fault.host, port: managersPort } as const) : undo;
+    fault.kind === 'firewall'
+      ? ({ kind: 'open', host: fault.host, port: managerPortOf(record.world.stateOf(fault.host)) } as const)
+      : undo;
   if (opening?.kind === 'open') return [repair(msg('openPort', opening.port, opening.host), [opening])];
   if (undo === undefined) return [];
   if (undo.kind === 'heal') return [repair(msg('repairNetwork'), [undo])];

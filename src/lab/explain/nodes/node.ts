@@ -31,6 +31,7 @@ import { isIdOf } from '../tasks/task.ts';
 import { explainUnknown } from '../unknown-subject.ts';
 import { explainExpiredCertificate } from './certificate.ts';
 import { explainLeak } from './leaked-dispatcher.ts';
+import { explainListenFailure } from './listen-address.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
@@ -55,6 +56,7 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const blocked =
     (record.state() && explainUnknown(record, 'node', id, host)) ??
     explainLeft(record, host, id) ??
+    explainListenFailure(record, host, id) ??
     explainWrongAddress(record, host, id) ??
     explainLocked(record, host) ??
     explainExpiredCertificate(record, host);

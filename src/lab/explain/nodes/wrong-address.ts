@@ -1,5 +1,6 @@
 // Explains a node that has lost the swarm because a manager is not at its recorded address (R-R242).
 
+import { listenAddress } from '../../../simulation/cluster/membership/listen.ts';
 import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
 import { knownMembers } from '../../observe/cause/votes.ts';
 import { msg } from '../catalogue/message.ts';
@@ -27,9 +28,13 @@ export function explainWrongAddress(record: RunRecord, host: string, nodeId: str
       leaderOf(world) !== undefined &&
       isReady(world, nodeId),
   });
+  const { addresses } = record.world;
+  const isOnMachine = addresses.reach(member) === member.host;
   return {
     subject: host,
-    line: msg('notAtAddress', member.host, member.addr, record.world.addresses.current(member.host)),
+    line: isOnMachine
+      ? msg('notListeningAt', member.host, member.addr, listenAddress(swarm.memoryOf(member.host)?.identity))
+      : msg('notAtAddress', member.host, member.addr, addresses.current(member.host)),
     chain: originsOf(record, [{ kind: 'misaddressed', host: member.host, nodeId: member.nodeId }]),
     rule: sourceRule('R-R242', msg('ruleRecordedAddress')),
     ...(youCan && { youCan }),

@@ -1,6 +1,7 @@
 // Determines whether a machine is actually available to the swarm right now. The managers notice an outage
 // only later.
 
+import { hasFailedToListen, listenAddress } from '../../../simulation/cluster/membership/listen.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { machineOutage } from '../../observe/cause/outages.ts';
@@ -50,6 +51,11 @@ export function currentOutage(record: RunRecord, host: string): Unavailability |
     };
   }
   if (state === 'failing') {
+    const memory = record.swarm.memoryOf(host);
+    if (memory !== undefined && hasFailedToListen(memory)) {
+      const text = msg('managerCannotListen', listenAddress(memory.identity));
+      return { state, text, textWithDuration: text, cause: undefined };
+    }
     const text = msg('managerFails');
     const cause = lastDisruption(record, host, record.last.seq, faultKinds['cut off']);
     return { state, text, textWithDuration: text, cause };

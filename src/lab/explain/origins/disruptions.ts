@@ -1,7 +1,7 @@
 // Finds the last external input that made a machine unreachable or restored it: a fault, `docker swarm
 // leave`, or a forced new cluster on another manager.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -95,7 +95,7 @@ function findDisruption(
 /** The last fault up to event `seq` that restored `host`. */
 export function lastRecovery(record: RunRecord, host: string, seq: number): Disruption | undefined {
   const manager = managerBefore(record, host, seq);
-  const nameOf = (event: Event) => recoveryName(event, host, manager);
+  const nameOf = (event: Event) => recoveryName(record, event, host, manager);
   return toDisruption(
     record,
     record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isNoOpFault(event)),
@@ -161,7 +161,7 @@ function disruptionName(
         ? msg('theAddressChange')
         : undefined;
     case 'close':
-      return fault.host === manager && fault.port === managersPort ? msg('theClosing') : undefined;
+      return fault.host === manager && isManagerPort(record, fault) ? msg('theClosing') : undefined;
     case 'firewall':
       return fault.host === manager && blocksManagers(record, fault, host) ? msg('theClosing') : undefined;
     default:
@@ -191,10 +191,27 @@ function blocksManagers(
   fault: Extract<Fault, { readonly kind: 'firewall' }>,
   host: string,
 ): boolean {
-  return !world.admits(fault.firewall, fault.host, managersPort, host === fault.host ? undefined : host);
+  return !world.admits(
+    fault.firewall,
+    fault.host,
+    managerPortOf(world.stateOf(fault.host)),
+    host === fault.host ? undefined : host,
+  );
 }
 
-function recoveryName(event: Event, host: string, manager: string | undefined): Message | undefined {
+function isManagerPort(
+  { world }: RunRecord,
+  { host, port }: { readonly host: string; readonly port: string },
+): boolean {
+  return port === managerPortOf(world.stateOf(host));
+}
+
+function recoveryName(
+  record: RunRecord,
+  event: Event,
+  host: string,
+  manager: string | undefined,
+): Message | undefined {
   if (event.kind !== 'fault') return undefined;
   const { body: fault } = event;
   switch (fault.kind) {
@@ -207,7 +224,7 @@ function recoveryName(event: Event, host: string, manager: string | undefined): 
     case 'heal':
       return msg('theRepair');
     case 'open':
-      return fault.host === manager && fault.port === managersPort ? msg('theOpening') : undefined;
+      return fault.host === manager && isManagerPort(record, fault) ? msg('theOpening') : undefined;
     default:
       return undefined;
   }
@@ -241,12 +258,12 @@ function isUndone(record: RunRecord, disruption: Event, host: string, seq: numbe
   const cut = linksOf(disruption.body, host);
   const restored = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
   return (
-    since.some((event) => undoes(event, disruption, host)) ||
+    since.some((event) => undoes(record, event, disruption, host)) ||
     (cut.length > 0 && cut.every((link) => restored.has(link)))
   );
 }
 
-function undoes(event: Event, disruption: Event, host: string): boolean {
+function undoes(record: RunRecord, event: Event, disruption: Event, host: string): boolean {
   if (disruption.body.kind === 'node.leave') {
     return event.kind === 'command' && event.to === host && event.body.kind === 'node.join';
   }
@@ -271,7 +288,7 @@ function undoes(event: Event, disruption: Event, host: string): boolean {
     case 'firewall':
       if (fault.kind === 'firewall')
         return disruption.body.kind === 'firewall' && fault.host === disruption.body.host;
-      return fault.kind === 'open' && fault.host === disruption.body.host && fault.port === managersPort;
+      return fault.kind === 'open' && fault.host === disruption.body.host && isManagerPort(record, fault);
     default:
       return false;
   }

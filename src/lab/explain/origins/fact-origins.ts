@@ -23,6 +23,7 @@ import { currentOutage } from './availability.ts';
 import { causesOf } from './causes.ts';
 import { lastDisruption } from './disruptions.ts';
 import { linkAt, rootLink } from './links.ts';
+import { listenFailureOrigins } from './listen-origins.ts';
 import { faultAround } from './origins.ts';
 import { changeThatMade, commandedChanges, specChange } from './spec-origins.ts';
 
@@ -94,6 +95,8 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
       return endOrigins(record, fact.task);
     case 'unavailable': {
       const isMachine = record.world.hasHost(fact.host);
+      const unbound = isMachine ? listenFailureOrigins(record, fact.host, fact.nodeId) : [];
+      if (unbound.length > 0) return unbound.map((link) => ({ link }));
       const disruption = isMachine
         ? (currentOutage(record, fact.host)?.cause ?? lastDisruption(record, fact.host, record.last.seq))
         : undefined;

@@ -1,7 +1,7 @@
 // Adds to an explanation the faults that are still in force on its machines, and that its chain of causes has
 // left out. The `focus` is the object that the user asked about, such as a service or the leader.
 
-import { managersPort, overlayPortOf } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf, overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
@@ -108,9 +108,12 @@ function isInForce(fault: Fault, world: SwarmWorld): boolean {
     case 'partition':
       return fault.groups.some((one) => fault.groups.some((other) => one !== other && hasCut(one, other)));
     case 'firewall':
-      return [managersPort, '7946/tcp', '7946/udp', overlayPortOf(world.stateOf(fault.host))].some((port) =>
-        world.isClosed(fault.host, port),
-      );
+      return [
+        managerPortOf(world.stateOf(fault.host)),
+        '7946/tcp',
+        '7946/udp',
+        overlayPortOf(world.stateOf(fault.host)),
+      ].some((port) => world.isClosed(fault.host, port));
     default:
       return recordOf(fault).setting?.disturbs(fault, world) === true;
   }

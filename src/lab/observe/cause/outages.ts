@@ -2,7 +2,7 @@
 // It reads the state of the simulated machines and links, because the managers notice an outage only later.
 
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
@@ -53,7 +53,9 @@ function recordedOutage({ status, spec }: Node): Outage['state'] | undefined {
 export function areLinked(world: SwarmWorld, host: string, manager: string): boolean {
   if (host === manager) return true;
   return (
-    !world.isCut(host, manager) && !world.isCut(manager, host) && !world.isClosed(manager, managersPort, host)
+    !world.isCut(host, manager) &&
+    !world.isCut(manager, host) &&
+    !world.isClosed(manager, managerPortOf(world.stateOf(manager)), host)
   );
 }
 

@@ -1,6 +1,6 @@
 // Determines which Raft members can vote together, and why each of the others cannot.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
@@ -43,7 +43,9 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
   const { world } = swarm;
   const running = members.filter((member) => isAbleToVote(swarm, member));
   const isFirewalled = ({ host }: Member): boolean =>
-    running.some((other) => other.host !== host && world.isClosed(host, managersPort, other.host));
+    running.some(
+      (other) => other.host !== host && world.isClosed(host, managerPortOf(world.stateOf(host)), other.host),
+    );
   // Among groups of equal size, prefer one that can be dialled, so that the closed port or the wrong address
   // gets the blame.
   const [group = []] = running

@@ -1,12 +1,13 @@
 // Which managers form one swarm. A world can hold several: after `docker swarm leave` and `init`, or when
 // `--force-new-cluster` splits one.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
+import { isAtItsAddress } from '../blockers.ts';
 
 export interface RaftGroup {
   /** The leader, or else the manager with the newest state. */
@@ -76,9 +77,9 @@ export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerSt
   });
   if (!able.some((member) => member.host === host)) return 0;
   const hasMoved = (name: string): boolean =>
-    able.some((member) => member.host === name && world.addresses.reach(member) !== name);
+    able.some((member) => member.host === name && !isAtItsAddress(swarm, member));
   const reaches = (from: string, to: string): boolean =>
-    !world.isCut(from, to) && !world.isClosed(to, managersPort, from) && !hasMoved(to);
+    !world.isCut(from, to) && !world.isClosed(to, managerPortOf(world.stateOf(to)), from) && !hasMoved(to);
   return able.filter(({ host: other }) => other === host || (reaches(host, other) && reaches(other, host)))
     .length;
 }

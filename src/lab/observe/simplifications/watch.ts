@@ -1,9 +1,9 @@
 // Notices when a run reaches a simplification that can turn a violation into a pass (docs/fidelity.md). What only a
 // program of the world can see, it reports itself, with a note.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { NodeMemory, SwarmTypes } from '../../../simulation/cluster/types.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { maxReconnectDelay } from '../../../simulation/manager/connection.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
@@ -72,7 +72,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
       for (const { name: host } of this.#swarm.machines) {
         const memory = this.#swarm.memoryOf(host);
         if (memory === undefined) continue;
-        this.#report(this.#filteredListenPort(host, memory));
         for (const container of memory.daemon.containers.values()) {
           if (container.phase !== 'running') continue;
           for (const check of networkChecks)
@@ -102,19 +101,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     };
   }
 
-  #filteredListenPort(host: string, { manager }: NodeMemory): Simplification | undefined {
-    const { world } = this.#swarm;
-    const port = `${manager?.self.addr.split(':').at(-1)}/tcp`;
-    if (manager === undefined || !world.isClosed(host, port) || world.isClosed(host, managersPort))
-      return undefined;
-    return {
-      id: 'filtered-listen-port',
-      subject: host,
-      what: `${host} is reached on ${managersPort}, but a real manager listens on ${port}, which its firewall closes`,
-      remedy: 'allow that port',
-    };
-  }
-
   /** Up to `maxReconnectDelay`, TCP retransmits at the same times with and without ARP (R-R232). */
   #filteredManager(): Simplification | undefined {
     const { world } = this.#swarm;
@@ -122,7 +108,11 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     let longest = 0;
     for (const host of managers) {
       const since = this.#filteredSince.get(host) ?? world.now;
-      if (managers.some((other) => other !== host && world.isClosed(host, managersPort, other))) {
+      if (
+        managers.some(
+          (other) => other !== host && world.isClosed(host, managerPortOf(world.stateOf(host)), other),
+        )
+      ) {
         this.#filteredSince.set(host, since);
       } else {
         this.#filteredSince.delete(host);

@@ -2,6 +2,7 @@
 // network, so a partition stops them.
 
 import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
+import { listenPort, listensAt } from '../../../simulation/cluster/membership/listen.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
@@ -106,10 +107,14 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly Tool
   };
 
   /** Whether the machine or its daemon listens on one of their own ports; undefined for any other port. */
-  const listens = (host: string, port: string): boolean | undefined => {
+  const listens = (host: string, port: string, from: string): boolean | undefined => {
     if (port === '22') return true;
     if (port === '7946') return session.swarm.world.isUp(host);
-    return port === '2377' ? session.swarm.managerOf(host) !== undefined : undefined;
+    const { world } = session.swarm;
+    const identity = session.swarm.managerOf(host) && session.swarm.memoryOf(host)?.identity;
+    if (identity === undefined || Number(port) !== listenPort(identity))
+      return port === '2377' ? false : undefined;
+    return host === from || listensAt(world.addresses, host, identity, Number(port));
   };
 
   function* connect(
@@ -121,7 +126,7 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly Tool
   ): Fiber<Connection> {
     const from = call.shell.host;
     if (!isPoweredOn(session, host)) return 'off';
-    const isListening = listens(host, port);
+    const isListening = listens(host, port, from);
     if (isListening === undefined) {
       const args = ['-s', '-o', '/dev/null', '-m', `${seconds}`, `telnet://${host}:${port}`];
       const curl = call.shell.system.program('curl');

@@ -20,6 +20,7 @@ import {
   stopSwarmComponents,
   withAgent,
 } from './identity.ts';
+import { listenError } from './listen.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
 import { awaitsRestart } from './restart.ts';
 
@@ -44,7 +45,9 @@ export function handleInit(
 ): void {
   const isInSwarm =
     memory.identity !== undefined || memory.joining !== undefined || memory.locked !== undefined;
-  if (isInSwarm && command.forceNewCluster) forceNewCluster(context, config, memory, command);
+  const message = isInSwarm && !command.forceNewCluster ? undefined : listenError(config, memory, command);
+  if (message !== undefined) answerError(context, command.command, { code: 'Unknown', message });
+  else if (isInSwarm && command.forceNewCluster) forceNewCluster(context, config, memory, command);
   else if (isInSwarm) answerError(context, command.command, alreadyInSwarm);
   else if (isStoppedLocked(memory)) {
     answerError(context, command.command, lockedError);
@@ -57,7 +60,7 @@ function initSwarm(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  { command, seed, advertised }: InitCommand,
+  { command, seed, advertised, listen }: InitCommand,
 ): void {
   const nodeId = formatId((bound) => context.random('ids', bound));
   // The first certificate is issued before the swarm has its `--cert-expiry`.
@@ -68,6 +71,7 @@ function initSwarm(
     validity,
     // Unlike a join, an init stores the address even if the user has given none.
     advertised: advertisedAddress(config, { advertised }),
+    ...(listen !== undefined && { listen }),
   };
   const member = { nodeId, host: context.host, addr: advertisedAddress(config, identity) };
   const options = managerOptions(config, memory);
@@ -86,7 +90,7 @@ function forceNewCluster(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  { command, advertised }: InitCommand,
+  { command, advertised, listen }: InitCommand,
 ): void {
   const { manager, identity } = memory;
   if (manager === undefined || identity === undefined) {
@@ -100,7 +104,8 @@ function forceNewCluster(
     withAgent(context, config, memory, (agentContext, agent) => dropTasks(agentContext, agent));
     const addr = advertisedAddress(config, { advertised });
     const hasMoved = addr !== advertisedAddress(config, identity);
-    if (hasMoved) setIdentity(context, memory, { ...identity, advertised: addr });
+    if (hasMoved || listen !== identity.listen)
+      setIdentity(context, memory, { ...identity, advertised: addr, listen });
     memory.joinedThrough = undefined;
     memory.manager = restartAsNewCluster(context, manager, addr, managerOptions(config, memory));
     // Only a new session brings the address into the node's record.

@@ -10,6 +10,7 @@ import { defaultListenPort } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
 import { digestInHex, parseJoinToken } from '../../model/ids.ts';
 import { type CallError, type CallMessage, callFrom } from '../../model/messages.ts';
+import { portOfAddress } from '../../model/networking/manager-port.ts';
 import { races } from '../../model/races.ts';
 import { defaultTicks, raftRequestTimeout } from '../../model/raft-ticks.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
@@ -24,6 +25,7 @@ import {
   type NodeContext,
   nextCallId,
 } from './identity.ts';
+import { listenError } from './listen.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
 import { clearFailure, failSwarmNode } from './restart.ts';
 
@@ -52,6 +54,7 @@ export function beginJoin(
     token,
     availability,
     advertised,
+    listen,
   }: Extract<NodeCommand, { readonly kind: 'node.join' }>,
 ): void {
   if (memory.identity !== undefined || memory.joining !== undefined) {
@@ -72,11 +75,11 @@ export function beginJoin(
   begin(context, config, memory, {
     command,
     manager,
-    managerAddr: `${context.addresses.current(manager)}:${defaultListenPort}`,
-    port,
+    managerAddr: `${context.addresses.current(manager)}:${port ?? defaultListenPort}`,
     token,
     availability,
     advertised,
+    listen,
     certificate: undefined,
   });
 }
@@ -97,10 +100,10 @@ export function joinManagers(
     command: undefined,
     manager,
     managerAddr,
-    port: undefined,
     token: '',
     availability: 'active',
     advertised: memory.identity?.advertised,
+    listen: memory.identity?.listen,
     certificate,
   });
 }
@@ -115,6 +118,12 @@ function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, sta
 }
 
 function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
+  // A manager opens its socket before it asks to join the Raft group.
+  const message = joining.phase === 'membership' ? listenError(config, memory, joining) : undefined;
+  if (message !== undefined) {
+    failManager(context, config, memory, joining, { code: 'Unknown', message }, message);
+    return;
+  }
   joining.call = nextCallId(memory);
   joining.tries += 1;
   joining.refusal = undefined;
@@ -138,8 +147,8 @@ function transmit(context: NodeContext, config: NodeConfig, joining: Joining, ti
 }
 
 function request(context: NodeContext, config: NodeConfig, joining: Joining, id: number): ManagerCall {
-  const { port, token, availability, certificate } = joining;
-  if (joining.phase === 'root') return { method: 'swarm.root', id, ...(port !== undefined && { port }) };
+  const { token, availability, certificate } = joining;
+  if (joining.phase === 'root') return { method: 'swarm.root', id };
   if (certificate === undefined) {
     const { hostname } = config.description;
     return { method: 'swarm.join', id, token, hostname, addr: config.addr, availability };
@@ -283,6 +292,18 @@ function handleRejection(
     return;
   }
   const message = `manager stopped: can't initialize raft node: rpc error: code = ${error.code} desc = ${error.message}`;
+  failManager(context, config, memory, joining, error, message);
+}
+
+/** @param message the error of the swarm node, which `error` has caused */
+function failManager(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  joining: Joining,
+  error: CallError,
+  message: string,
+): void {
   failJoin(context, memory, joining, { code: 'Unknown', message });
   if (joining.command === undefined) failSwarmNode(context, config, memory, message);
   else registerBriefly(context, config, memory, joining, error);
@@ -317,19 +338,25 @@ function joined(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  { command, advertised, manager, managerAddr }: Joining,
+  { command, advertised, listen, manager, managerAddr }: Joining,
   { managers, ...certificate }: Certificate,
 ): void {
   memory.joining = undefined;
   clearFailure(memory);
   // A promoted node is in the swarm already and has an agent.
   if (command === undefined) return;
-  const identity: Identity = { ...certificate, ...(advertised !== undefined && { advertised }) };
+  const identity: Identity = {
+    ...certificate,
+    ...(advertised !== undefined && { advertised }),
+    ...(listen !== undefined && { listen }),
+  };
   const dialled = { host: manager, ...(managerAddr !== undefined && { addr: managerAddr }) };
   memory.joinedThrough = dialled;
   // The certificate names machines. Until the first session lists their addresses, only unchanged ones are known.
   const isUnchanged =
-    managers.includes(manager) && managers.every((host) => context.addresses.reach({ host }) === host);
+    portOfAddress(managerAddr) === defaultListenPort &&
+    managers.includes(manager) &&
+    managers.every((host) => context.addresses.reach({ host }) === host);
   enterSwarm(context, config, memory, identity, isUnchanged ? managers.map((host) => ({ host })) : [dialled]);
   context.note({ kind: 'answer', command, joined: identity });
 }
@@ -345,8 +372,7 @@ export function refuseConnection(
 ): void {
   const { call } = message;
   if (!['swarm.root', 'swarm.join', 'raft.join', 'dispatcher.session'].includes(call.method)) return;
-  const port = (call.method === 'swarm.root' && call.port) || defaultListenPort;
-  reject(context, message, connectionRefused(`${addr}:${port}`));
+  reject(context, message, connectionRefused(`${addr}:${message.port ?? defaultListenPort}`));
 }
 
 /** Reports the timeout to the client. The join continues. */

@@ -12,6 +12,7 @@ import { closeSession, connect, watchDescription } from '../../agent/session.ts'
 import { millisecond, second } from '../../model/duration.ts';
 import type { NodeConfig, NodeMemory } from '../types.ts';
 import { type NodeContext, withAgent } from './identity.ts';
+import { listenError } from './listen.ts';
 
 /** The failures of a swarm node. The engine remembers them until it restarts or the node leaves the swarm. */
 export interface NodeFailure {
@@ -46,9 +47,18 @@ export function failSwarmNode(
   memory.renewal = undefined;
 }
 
-/** Starts the agent again. Returns false if the node has meanwhile begun to leave or to shut down. */
+/**
+ * Starts the agent again. Returns false if the node has meanwhile begun to leave or to shut down, or if its manager
+ * cannot listen. That failure comes before the agent has registered.
+ */
 export function restartAgent(context: NodeContext, config: NodeConfig, memory: NodeMemory): boolean {
   if (memory.failure === undefined || (memory.leaving ?? memory.shutdown) !== undefined) return false;
+  const error =
+    memory.identity?.role === 'manager' ? listenError(config, memory, memory.identity) : undefined;
+  if (error !== undefined) {
+    failSwarmNode(context, config, memory, error);
+    return false;
+  }
   memory.failure.timer = undefined;
   withAgent(context, config, memory, (agentContext, agent) => {
     watchDescription(agentContext, agent);

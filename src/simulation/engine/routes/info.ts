@@ -1,6 +1,7 @@
 // The routes `/_ping`, `/version` and `/info`: the engine's properties and its role in the swarm (R-R217).
 
 import { advertisedIp } from '../../cluster/membership/address.ts';
+import { listenIp } from '../../cluster/membership/listen.ts';
 import { awaitsRestart } from '../../cluster/membership/restart.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
 import { defaultListenPort } from '../../model/defaults.ts';
@@ -42,7 +43,7 @@ function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
   const summary = manager ? yield* clusterInfo(engine) : undefined;
   return {
     NodeID: inSwarm ? (memory.identity?.nodeId ?? '') : '',
-    NodeAddr: inSwarm ? advertisedIp(configOf(engine), memory.identity) : '',
+    NodeAddr: inSwarm || memory.failure !== undefined ? nodeAddress(engine, memory.identity) : '',
     LocalNodeState: state,
     ControlAvailable: manager,
     Error: summary?.error ?? startError(memory, engine.view),
@@ -52,6 +53,11 @@ function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
     Cluster: summary?.cluster,
     Warnings: summary?.managers === 2 && state !== 'error' ? [twoManagersWarning] : undefined,
   };
+}
+
+/** A node that advertises no address reports the one that it listens on (moby: `GetAdvertiseAddress`). */
+function nodeAddress(engine: Engine, identity: NodeMemory['identity']): string {
+  return advertisedIp({ addr: listenIp(identity) ?? configOf(engine).addr }, identity);
 }
 
 interface ClusterSummary {

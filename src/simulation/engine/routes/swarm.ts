@@ -20,11 +20,12 @@ import { isLoopback, parseCidr } from '../../model/networking/ip.ts';
 import type { Cluster } from '../../model/objects.ts';
 import type { Availability } from '../../model/state.ts';
 import {
+  addressesOf,
   advertisedAddress,
   checkDataPathAddress,
-  checkListenAddress,
   hostOf,
   rejectIpv6,
+  resolveListenAddress,
   sanitizeAddress,
 } from '../address.ts';
 import { swarm, swarmInitRequest, swarmJoinRequest, swarmSpec, unlockRequest } from '../api/swarm.ts';
@@ -84,7 +85,7 @@ function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
   const own = configOf(engine).addr;
   const listen = sanitizeAddress('ListenAddr', body.ListenAddr);
   checkSpecName(body.Spec);
-  checkListenAddress(listen, own);
+  const socket = resolveListenAddress(listen, own);
   const advertised = advertisedAddress(body.AdvertiseAddr, listen, own);
   checkDataPathAddress(body.DataPathAddr, own);
   checkAddressPools(body.DefaultAddrPool, body.SubnetSize);
@@ -93,7 +94,7 @@ function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
     kind: 'node.init',
     forceNewCluster: body.ForceNewCluster,
     seed: seedOf(body, port),
-    ...(advertised !== undefined && { advertised }),
+    ...addressesOf(advertised, socket),
   });
   if ('error' in answer) throw engineFailure(answer.error);
   yield* waitFor(engine, () => swarmState(volatileStateOf(engine)).state === 'active');
@@ -165,7 +166,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   if (remote === undefined) throw invalid('at least 1 RemoteAddr is required to join');
   const [manager = ''] = [remote, ...others].map((address) => sanitizeAddress('remoteAddr', address));
   rejectIpv6(hostOf(manager) ?? manager);
-  checkListenAddress(listen, own);
+  const socket = resolveListenAddress(listen, own);
   // The advertise address is optional for a join, so an invalid one is ignored.
   const advertised = attempt(
     RequestFailure,
@@ -182,7 +183,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
     ...machineAt(engine, manager),
     token: body.JoinToken,
     availability,
-    ...(advertised !== undefined && { advertised }),
+    ...addressesOf(advertised, socket),
   });
   if ('error' in answer) throw joinFailure(answer.error);
   const isReady = (): boolean => swarmState(volatileStateOf(engine)).state === 'active';
@@ -194,20 +195,14 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
 /**
  * Resolves a join address to a machine by IP, hostname or advertised address. If there is none, nothing
  * responds and the join times out.
- * @returns the machine, plus the port if no manager listens on it
+ * @returns the machine, plus the port unless it is 2377
  */
 function machineAt(engine: Engine, address: string): { readonly manager: string; readonly port?: number } {
   const host = hostOf(address) ?? address;
   const port = Number(address.slice(host.length + 1));
   const found = isLoopback(host) ? engine.host : machineNamed(engine.swarm.world, host);
   if (found === undefined) return { manager: address };
-  const isOpen = port === defaultListenPort || advertisedAt(engine, found) === address;
-  return { manager: found, ...(!isOpen && { port }) };
-}
-
-function advertisedAt({ swarm }: Engine, host: string): string | undefined {
-  const state = swarm.world.stateOf(host);
-  return state?.role === 'node' ? state.identity?.advertised : undefined;
+  return { manager: found, ...(port !== defaultListenPort && { port }) };
 }
 
 /** Errors from the swarm keep their gRPC code. Errors raised by this node have no status (500), or 503. */

@@ -2,6 +2,7 @@
 // checks, so detecting that must be very cheap.
 
 import { isKilled } from '../../cluster/daemon/shutdown.ts';
+import { missesSocket } from '../../cluster/ports.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
 import { isFault, recordOf } from '../../faults/records.ts';
@@ -203,6 +204,7 @@ class Watch implements Watcher<SwarmTypes> {
 
   #onDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
     const { body, to: host } = event;
+    if (missesSocket({ host, from: event.from, addresses: this.#swarm.world.addresses }, node, body)) return;
     const watched = this.#receiving;
     if (
       watched !== undefined &&

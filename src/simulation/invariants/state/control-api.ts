@@ -106,7 +106,7 @@ function isJustified({ code, message }: CallError, call: Call, manager: ManagerS
   const { raft, store, leadership, peers } = manager;
   if (call.method === 'get') return !store.tables[call.kind].has(call.recordId);
   if (call.method === 'list') return false;
-  if (leadership === undefined || (call.method === 'swarm.root' && call.port !== undefined)) return true;
+  if (leadership === undefined) return true;
   if (isQuery(call) || message === lostLeadership) return false;
   if (message === proposalDropped) return raft.transferTarget !== 0 || !manager.members.has(raft.id);
   if (message.endsWith('loss of quorum'))

@@ -110,6 +110,14 @@ export const nodes = {
     `${id} is an old entry of ${host}, and is ${state ? `listed as ${state}` : 'no longer listed'}.`,
   notAtAddress: (manager: string, recorded: string, actual: string) =>
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
+  notListeningAt: (manager: string, recorded: string, listen: string) =>
+    `Other nodes dial ${manager} at ${recorded}, but it listens on ${listen}.`,
+  listensOnlyAt: (manager: string, listen: string) => `The manager on ${manager} listens only on ${listen}.`,
+  cannotListen: (host: string, listen: string) =>
+    `The manager on ${host} cannot listen on ${listen}: that stops its swarm node, agent included.`,
+  managerCannotListen: (listen: string) => `cannot listen on ${listen} as a manager`,
+  swarmNodeStops: (host: string, error: string) => `The swarm node of ${host} stops: ${error}.`,
+  ruleListenAddress: () => 'Only a manager opens its listen address, so a wrong one shows at a promotion.',
   ruleRecordedAddress: () =>
     'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
   leftWithoutQuorum: (host: string, available: number, members: number) =>

@@ -23,7 +23,7 @@ const absences = {
   ...outageStates,
   left: 'no longer in the swarm, but still counted in Raft',
   misaddressed: 'not at the address that Raft has recorded',
-  firewalled: 'behind a firewall that blocks port 2377',
+  firewalled: 'behind a firewall that blocks its listen port (2377 by default)',
 };
 
 const notServing = {

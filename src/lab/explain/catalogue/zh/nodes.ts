@@ -90,6 +90,14 @@ export const nodes: typeof english = {
     state ? zh`${id} 是 ${host} 的旧条目，被列为${state}。` : zh`${id} 是 ${host} 的旧条目，已不再列出。`,
   notAtAddress: (manager, recorded, actual) =>
     zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
+  notListeningAt: (manager, recorded, listen) =>
+    zh`其他节点通过 ${recorded} 连接 ${manager}，但它监听的是 ${listen}。`,
+  listensOnlyAt: (manager, listen) => zh`${manager} 上的管理节点只监听 ${listen}。`,
+  cannotListen: (host, listen) =>
+    zh`${host} 上的管理节点无法监听 ${listen}：这会停止它的 swarm 节点，连同 agent。`,
+  managerCannotListen: (listen) => zh`无法作为管理节点监听 ${listen}`,
+  swarmNodeStops: (host, error) => zh`${host} 的 swarm 节点停止：${error}。`,
+  ruleListenAddress: () => '只有管理节点才会打开监听地址，所以错误的地址要到提升时才会暴露。',
   ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',
   leftWithoutQuorum: (host, available, members) =>
     zh`${host} 已离开且无法重新加入：${members} 个管理节点只剩 ${available} 个，达不到法定人数。`,

@@ -20,7 +20,7 @@ const absences = {
   ...outageStates,
   left: '已离开集群，但仍被计为 Raft 成员',
   misaddressed: '不在 Raft 记录的地址上',
-  firewalled: '防火墙挡住了 2377 端口',
+  firewalled: '防火墙挡住了它的监听端口（默认为 2377）',
 };
 
 const notServing = {
