@@ -8,6 +8,7 @@ import { silenceOf } from '../observe/cause/silence.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
 import { requestsOf } from './network/recorded-requests.ts';
 import { hasFailed } from './network/request.ts';
+import { nodesHoldingRotation } from './nodes/root-rotation.ts';
 import { currentOutage, servingCount } from './origins/availability.ts';
 import { explainUndeployed } from './origins/remarks.ts';
 import { electionCount } from './raft/election.ts';
@@ -39,6 +40,10 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
     .changesOf('node')
     .filter(({ event }) => event.action === 'update' && event.after.status.state === 'down')
     .map(({ event }) => record.nodeName(event.id));
+  // A node without a name, and the old entry of a machine that has joined again, are known only by their IDs.
+  const awaitedByRotation = nodesHoldingRotation(record).map(({ id }) =>
+    record.nodeId(record.nodeName(id)) === id ? record.nodeName(id) : id,
+  );
   const forgotten = recordedServices(record)
     .filter(({ id }) => state?.get('service', id) === undefined && servingCount(record, id) > 0)
     .map(({ spec }) => spec.name);
@@ -47,6 +52,7 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
     ...servicesWith('unwell'),
     ...record.world.hostNames().filter((host) => silenceOf(record.swarm, host) !== undefined),
     ...unavailable.sort(compareStrings),
+    ...awaitedByRotation,
     ...forgotten,
     ...servicesWith('not deployed'),
     ...(requestsOf(record).some((request) => hasFailed(record, request)) ? ['request'] : []),

@@ -70,6 +70,10 @@ export interface Node extends StoreObject {
   readonly manager?: ManagerStatus;
   /** One load-balancer address per overlay network in use on the node. */
   readonly attachments: readonly NetworkAttachment[];
+  /** The digest of the root CA that has issued its certificate. Absent: the cluster's `rootCaDigest`. */
+  readonly issuer?: string;
+  /** Set while a root rotation waits for the node to renew its certificate (R-R247). */
+  readonly mustRenew?: true;
 }
 
 export interface UpdateStatus {
@@ -205,6 +209,13 @@ export interface Volume extends StoreObject {
 export interface Cluster extends StoreObject {
   readonly spec: ClusterSpec;
   readonly rootCaDigest: string;
+  /** Set during a root rotation. The nodes trust the old root until it ends (R-R247). */
+  readonly rootRotation?: {
+    /** That of the new root CA. */
+    readonly digest: string;
+    /** The old root certificate, if a user has supplied it. The spec has the new one by now. */
+    readonly oldCertificate?: string;
+  };
   readonly joinTokens: { readonly worker: string; readonly manager: string };
   /** Empty if autolock is off. */
   readonly unlockKey: string;

@@ -59,9 +59,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     `${one}docker run --rm -v files:/files alpine mkdir /files/{other|logs}
     ${create} --mount src=files,dst=/logs,volume-subpath=logs nginx`,
   ],
-  ['root rotation', `${three}{ssh worker1 systemctl stop docker|:}; docker swarm ca --rotate -d`],
-  ['root rotation', `${three}{lab isolate worker1|:}; docker swarm ca --rotate -d`],
-  ['root rotation', `${three}{lab crash worker1|:}; sleep 30; docker swarm ca --rotate -d`],
   [
     'external CA',
     `${one}docker swarm update {--external-ca protocol=cfssl,url=https://ca.test|--task-history-limit 3}`,

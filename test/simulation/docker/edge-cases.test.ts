@@ -294,6 +294,19 @@ ${swarm.TLSInfo.TrustRoot.trim()}
 `);
   });
 
+  test('D-E58 on a terminal, CA rotation counts the nodes that have renewed', () => {
+    const nodes = [{ Description: { TLSInfo: swarm.TLSInfo } }, { Description: { TLSInfo: {} } }];
+    const { stdout } = runDocker(['swarm', 'ca', '--rotate'], {
+      ...withResponses({ 'GET /nodes': nodes }),
+      columns: () => 120,
+      interrupted: () => true,
+    });
+    expect(stdout).toContain(
+      `  rotated TLS certificates:  [${'='.repeat(25)}>${' '.repeat(25)}] 1/2 nodes\r`,
+    );
+    expect(stdout).toContain(`  rotated CA certificates:   [>${' '.repeat(50)}] 0/2 nodes\r`);
+  });
+
   test.each([
     ['inactive', 'Error: This node is not part of a swarm\n', 1],
     ['active', 'Error: swarm is not locked\n', 1],

@@ -12,6 +12,8 @@ import type { Fiber } from '../../../src/simulation/engine/fiber.ts';
 import type { Endpoint } from '../../../src/simulation/engine/http.ts';
 
 export interface ProcessOptions {
+  /** Makes standard output a terminal of this width. */
+  readonly columns?: () => number;
   readonly endpoint: Endpoint;
   /** Resolves an address to an engine. Default: `endpoint` for every address. */
   readonly connect?: (address: string) => Endpoint | undefined;
@@ -44,7 +46,7 @@ const maxDuration = 3_600 * second;
 
 /** Runs one command line, given as an argument list. */
 export function runProcess(args: readonly string[], options: ProcessOptions): ProcessOutput {
-  const { endpoint, connect, env, folder, files = {}, stdin = '', interrupted } = options;
+  const { endpoint, connect, env, folder, files = {}, stdin = '', interrupted, columns } = options;
   const { now: start = 0, config = emptyConfig() } = options;
   let now = start;
   let stdout = '';
@@ -58,6 +60,7 @@ export function runProcess(args: readonly string[], options: ProcessOptions): Pr
       yield* yieldOnce();
     },
     stdin: () => stdin,
+    ...(columns && { columns }),
     readFile: (path) => {
       const name = path.replace(`${folder}/`, '');
       if (name === '.') throw new FileError(`read ${path}: is a directory`);

@@ -47,11 +47,15 @@ test('a custom root CA is applied once, and neither it nor a task log driver is 
   const root = '-----BEGIN CERTIFICATE-----\nAA\n-----END CERTIFICATE-----\n';
   const CAConfig = { ...Spec.CAConfig, SigningCACert: root, SigningCAKey: root };
   update(bench, { ...Spec, CAConfig, TaskDefaults: { LogDriver: { Name: 'syslog' } } });
+  expect(swarm(bench).TLSInfo.TrustRoot).not.toBe(root);
+  bench.swarm.world.runUntil(bench.swarm.world.now + 4_000_000);
   const rotated = swarm(bench);
+  expect(rotated.TLSInfo.TrustRoot).toBe(root);
   expect(rotated.JoinTokens.Worker).not.toBe(JoinTokens.Worker);
   expect(rotated.Spec).toEqual(Spec);
   update(bench, { ...rotated.Spec, Labels: { a: 'b' } });
-  expect(swarm(bench).JoinTokens).toEqual(rotated.JoinTokens);
+  const unchanged = { JoinTokens: rotated.JoinTokens, RootRotationInProgress: false };
+  expect(swarm(bench)).toMatchObject(unchanged);
   update(bench, { ...Spec, CAConfig });
-  expect(swarm(bench).JoinTokens).toEqual(rotated.JoinTokens);
+  expect(swarm(bench)).toMatchObject(unchanged);
 });

@@ -36,6 +36,7 @@ import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 import { explainLeft, explainOldEntry, removalAdvice } from './removal.ts';
+import { withRotationWait } from './root-rotation.ts';
 import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
 
@@ -43,6 +44,11 @@ import { explainWrongAddress } from './wrong-address.ts';
 export function explainNode(record: RunRecord, host: string): Draft | undefined {
   const id = record.nodeId(host);
   if (id === undefined) return explainOutsider(record, host);
+  const draft = explainMember(record, host, id);
+  return draft && withRotationWait(record, id, draft);
+}
+
+function explainMember(record: RunRecord, host: string, id: string): Draft | undefined {
   const changes = record.historyOf('node', id);
   const last = changes.at(-1);
   if (last === undefined) return undefined;
@@ -106,12 +112,12 @@ export function explainNodeId(record: RunRecord, subject: string): Draft | undef
   if (record.nodeId(host) === id) return explainNode(record, host);
   const state = record.state()?.get('node', id)?.status.state;
   const youCan = removalAdvice(record, id);
-  return {
+  return withRotationWait(record, id, {
     subject,
     line: msg('oldEntry', subject, host, state ? msg('state', state) : ''),
     chain: chainOf(causesOf(record, last), originsOf(record, [{ kind: 'left', host, nodeId: id }])),
     ...(youCan && { youCan }),
-  };
+  });
 }
 
 /** The machine is unavailable, but no manager has noticed yet. */

@@ -26,14 +26,14 @@ const retryMax = hour;
 /** The timeout after which a request is repeated. */
 const replyTimeout = 5 * second;
 
-/** Starts a certificate renewal if the swarm's record of this node has a different desired role. */
+/** Starts a certificate renewal if the swarm's record of this node has a different desired role, or asks for one (R-R247). */
 export function handleDesiredRole(context: NodeContext, memory: NodeMemory, node: Node): void {
   const { identity, renewal } = memory;
   if (identity === undefined || renewal?.wanted === node.spec.role) return;
   // The role may have changed back before the node got its certificate.
   if (renewal !== undefined) context.cancel(renewal.timer);
   memory.renewal = undefined;
-  if (node.spec.role === identity.role) return;
+  if (node.spec.role === identity.role && !node.mustRenew) return;
   const timer = context.later(renewalDelay, { kind: 'node.renew' });
   memory.renewal = { wanted: node.spec.role, attempt: 0, call: 0, timer };
 }

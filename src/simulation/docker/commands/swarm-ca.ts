@@ -10,6 +10,7 @@ import { type Command, type Invocation, noArguments } from '../command-line/comm
 import { bool, duration } from '../command-line/flag.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
+import { ProgressDisplay, type ProgressMessage, plainText } from '../output/progress.ts';
 import { cachedPoll } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
 import { externalCa, pemFile } from '../swarm/flags.ts';
@@ -71,6 +72,11 @@ export const swarmCa: Command = {
 const rotationFlags = ['ca-cert', 'ca-key', 'cert-expiry', 'external-ca'] as const;
 const pollPeriod = 200 * millisecond;
 
+const digestLine = { id: 'desired root digest', text: '' };
+const certificatesLine = { id: '  rotated TLS certificates', text: '' };
+/** The space aligns its bar with the one above. */
+const rootsLine = { id: '  rotated CA certificates', text: ' ' };
+
 function* run({ flags, client, host }: Invocation): Fiber<number> {
   const swarm = yield* fetchJson<Swarm>(client, '/swarm');
   if (!flags.on('rotate')) {
@@ -84,7 +90,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   const spec: SwarmSpec = { ...swarm.Spec, CAConfig: rotatedCaConfig(swarm.Spec, flags, host) };
   yield* updateSwarm(client, swarm.Version.Index, spec);
   if (flags.on('detach')) return 0;
-  yield* waitForRotation(client, host, flags.on('quiet') ? () => {} : host.out);
+  yield* waitForRotation(client, host, flags.on('quiet'));
   if (flags.on('quiet')) return 0;
   host.out(trustRootText(yield* fetchJson<Swarm>(client, '/swarm')));
   return 0;
@@ -116,8 +122,12 @@ function rotatedCaConfig(spec: SwarmSpec, flags: Flags, host: DockerHost): Swarm
 }
 
 /** Polls until every node has a certificate from the new CA and trusts only that CA. */
-function* waitForRotation(client: ApiClient, host: DockerHost, print: (text: string) => void): Fiber<void> {
-  print('desired root digest: \n  rotated TLS certificates: \n  rotated CA certificates:  \n');
+function* waitForRotation(client: ApiClient, host: DockerHost, quiet: boolean): Fiber<void> {
+  const display = host.columns && new ProgressDisplay(host.columns);
+  const print = (...messages: readonly ProgressMessage[]): void => {
+    if (!quiet) for (const message of messages) host.out(display?.draw(message) ?? plainText(message));
+  };
+  print(digestLine, certificatesLine, rootsLine);
   let done = false;
   const nextSwarm = cachedPoll(host, () => fetchJson<Swarm>(client, '/swarm'));
   const nextNodes = cachedPoll(host, () => fetchList<Node>(client, '/nodes'));
@@ -125,25 +135,39 @@ function* waitForRotation(client: ApiClient, host: DockerHost, print: (text: str
     const swarm = yield* nextSwarm();
     if (done) return;
     const nodes = yield* nextNodes();
-    print(`desired root digest: sha256:${sha256(swarm.TLSInfo.TrustRoot ?? '')}\n`);
-    done =
-      !swarm.RootRotationInProgress &&
-      nodes.every(({ Description: { TLSInfo: info } }) => matchesTlsInfo(info, swarm.TLSInfo));
+    const desired = swarm.TLSInfo;
+    const infos = nodes.map(({ Description }) => Description.TLSInfo);
+    const renewed = infos.filter((info) => hasIssuer(info, desired)).length;
+    const areAllRenewed = renewed === nodes.length && !swarm.RootRotationInProgress;
+    const trusting = areAllRenewed
+      ? infos.filter(({ TrustRoot }) => TrustRoot === desired.TrustRoot).length
+      : 0;
+    const bar = (count: number) => ({ done: count, total: nodes.length, units: 'nodes' });
+    print(
+      { ...digestLine, text: `sha256:${sha256(desired.TrustRoot ?? '')}` },
+      { ...certificatesLine, bar: bar(renewed) },
+      { ...rootsLine, bar: bar(trusting) },
+    );
+    done = areAllRenewed && trusting === nodes.length;
     yield* host.sleep(pollPeriod);
     if (!host.interrupted()) continue;
     if (!done) {
       print(
-        'Operation continuing in background.\nUse `swarmctl cluster inspect default` to check progress.\n',
+        { text: 'Operation continuing in background.' },
+        { text: 'Use `swarmctl cluster inspect default` to check progress.' },
       );
     }
     return;
   }
 }
 
-export function matchesTlsInfo(info: TlsInfo, desired: TlsInfo): boolean {
+function hasIssuer(info: TlsInfo, desired: TlsInfo): boolean {
   return (
     info.CertIssuerPublicKey === desired.CertIssuerPublicKey &&
-    info.CertIssuerSubject === desired.CertIssuerSubject &&
-    info.TrustRoot === desired.TrustRoot
+    info.CertIssuerSubject === desired.CertIssuerSubject
   );
+}
+
+export function matchesTlsInfo(info: TlsInfo, desired: TlsInfo): boolean {
+  return hasIssuer(info, desired) && info.TrustRoot === desired.TrustRoot;
 }

@@ -8,8 +8,8 @@ export interface ProgressMessage {
    */
   readonly id?: string;
   readonly text: string;
-  /** A progress bar, shown only on a terminal. `total` must be positive. */
-  readonly bar?: { readonly done: number; readonly total: number };
+  /** A progress bar, shown only on a terminal. `total` must be positive. With `units`, the counts follow it. */
+  readonly bar?: { readonly done: number; readonly total: number; readonly units?: string };
 }
 
 /** Renders a message for output that is not a terminal. */
@@ -44,8 +44,9 @@ export class ProgressDisplay {
     const line = known ?? this.#lines.size;
     this.#lines.set(id, line);
     const up = this.#lines.size - line;
+    const counts = bar?.units === undefined ? '' : `${bar.done}/${bar.total} ${bar.units}`;
     const room = known === undefined ? '\n' : '';
-    return `${room}${csi}${up}A${csi}2K\r${id}: ${text} ${this.#barText(bar)}\r${csi}${up}B`;
+    return `${room}${csi}${up}A${csi}2K\r${id}: ${text} ${this.#barText(bar)}${counts}\r${csi}${up}B`;
   }
 
   #barText(bar: ProgressMessage['bar']): string {

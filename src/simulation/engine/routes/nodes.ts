@@ -1,6 +1,7 @@
 // The routes that inspect, list, update and remove nodes.
 
 import type { Node } from '../../model/objects.ts';
+import { issuerOf } from '../../model/root-ca.ts';
 import { node, nodeSpec } from '../api/node.ts';
 import type * as api from '../api.ts';
 import { readBody } from '../encoding/body.ts';
@@ -35,18 +36,24 @@ export function findNode(key: string, nodes: readonly Node[]): Node {
   return find('node', key, nodes, ({ description }) => description?.hostname);
 }
 
-/** Returns an encoder of nodes. All nodes share the swarm's TLS info, which is computed at most once. */
+/** Returns an encoder of nodes. The TLS info of each issuer is computed at most once. */
 function nodeEncoder(engine: Engine, { cluster: [cluster], managers }: Tables): (record: Node) => string {
   const rootCa = cluster?.rootCaDigest ?? '';
   const { view } = engine;
   const views = new Map(managers);
-  let tlsInfo: api.TlsInfo | undefined;
+  const tlsInfos = new Map<string, api.TlsInfo>();
+  const tlsInfoOf = (record: Node): api.TlsInfo => {
+    if (cluster === undefined) return {};
+    const issuer = issuerOf(record, cluster);
+    const info = tlsInfos.get(issuer) ?? toTlsInfo(cluster, issuer);
+    tlsInfos.set(issuer, info);
+    return info;
+  };
   return (record) => {
     const manager = views.get(record.id);
-    return cachedJson(record, [view.calendar, rootCa, manager && JSON.stringify(manager)], () => {
-      tlsInfo ??= toTlsInfo(rootCa, cluster?.spec.signingCa?.certificate);
-      return encodeAs(node, toNode(record, manager, tlsInfo, view));
-    });
+    return cachedJson(record, [view.calendar, rootCa, manager && JSON.stringify(manager)], () =>
+      encodeAs(node, toNode(record, manager, tlsInfoOf(record), view)),
+    );
   };
 }
 

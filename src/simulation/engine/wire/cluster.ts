@@ -2,6 +2,7 @@
 
 import { defaultClusterSpec } from '../../model/defaults.ts';
 import type { Cluster } from '../../model/objects.ts';
+import { signingRoot } from '../../model/root-ca.ts';
 import type { ClusterSpec } from '../../model/spec.ts';
 import { swarmSpec } from '../api/swarm.ts';
 import type * as api from '../api.ts';
@@ -15,8 +16,8 @@ export function toClusterInfo(cluster: Cluster, view: View): api.ClusterInfo {
   return {
     ...toMeta(cluster, view),
     Spec: toSwarmSpec(cluster.spec),
-    TLSInfo: toTlsInfo(cluster.rootCaDigest, cluster.spec.signingCa?.certificate),
-    RootRotationInProgress: false,
+    TLSInfo: toTlsInfo(cluster, signingRoot(cluster)),
+    RootRotationInProgress: cluster.rootRotation !== undefined,
     DefaultAddrPool: cluster.defaultAddressPool,
     SubnetSize: cluster.subnetSize,
     DataPathPort: cluster.dataPathPort,

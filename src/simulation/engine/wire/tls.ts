@@ -2,6 +2,8 @@
 // digest.
 
 import { digestInHex } from '../../model/ids.ts';
+import type { Cluster } from '../../model/objects.ts';
+import { suppliedRoot } from '../../model/root-ca.ts';
 import type * as api from '../api.ts';
 
 /** The subject `CN=swarm-ca`, the same in every swarm. */
@@ -13,17 +15,22 @@ const lineLength = 64;
 /** In base64 characters. */
 const certificateLength = 5 * lineLength;
 
-/** The root is the certificate that a client has supplied, if any. All else follows from the digest. */
-export function toTlsInfo(rootCaDigest: string, supplied: string | undefined): api.TlsInfo {
+/**
+ * The root is the certificate that a client has supplied, if any. All else follows from the digests.
+ * @param issuer the digest of the root CA that has issued the certificate
+ */
+export function toTlsInfo(cluster: Cluster, issuer: string): api.TlsInfo {
   const lines: string[] = [];
-  const certificate = characters(rootCaDigest, 'certificate', certificateLength);
+  const certificate = characters(cluster.rootCaDigest, 'certificate', certificateLength);
   for (let at = 0; at < certificate.length; at += lineLength)
     lines.push(certificate.slice(at, at + lineLength));
   return {
-    TrustRoot: supplied ?? `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
+    TrustRoot:
+      suppliedRoot(cluster) ??
+      `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
     CertIssuerSubject: subject,
     // 64 bytes; the last character is only partly used.
-    CertIssuerPublicKey: `${publicKeyHead}${characters(rootCaDigest, 'key', 85)}A==`,
+    CertIssuerPublicKey: `${publicKeyHead}${characters(issuer, 'key', 85)}A==`,
   };
 }
 

@@ -154,7 +154,7 @@ function orphans(nodeId: string, tables: Tables, actions: readonly StoreEvent[])
   ];
 }
 
-/** R-R117, R-R153. */
+/** R-R117, R-R153, R-R247. */
 function clusterUpdate(
   { spec, rotate }: CallOf<'cluster.update'>,
   before: Cluster,
@@ -165,12 +165,15 @@ function clusterUpdate(
     (spec.signingCa !== undefined && !equalData(spec.signingCa, before.spec.signingCa));
   const keepsKey = before.unlockKey !== '' && !rotate.includes('unlock-key');
   return [
-    ['the root CA changes only on request', (after.rootCaDigest !== before.rootCaDigest) === rotatesCa],
+    ['the root CA stays until a rotation ends', after.rootCaDigest === before.rootCaDigest],
+    [
+      'a rotation starts exactly on request',
+      (after.rootRotation?.digest !== before.rootRotation?.digest) === rotatesCa,
+    ],
     ...(['worker', 'manager'] as const).map(
       (role): Postcondition => [
         `the ${role} token changes exactly on request`,
-        (after.joinTokens[role] !== before.joinTokens[role]) ===
-          (rotatesCa || rotate.includes(`${role}-token`)),
+        (after.joinTokens[role] !== before.joinTokens[role]) === rotate.includes(`${role}-token`),
       ],
     ),
     ['there is an unlock key exactly with autolock', (after.unlockKey !== '') === spec.autoLock],

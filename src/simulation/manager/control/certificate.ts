@@ -3,6 +3,7 @@
 import type { ControlChange, ControlResult } from '../../model/calls.ts';
 import { defaultClusterSpec, nodeSpec } from '../../model/defaults.ts';
 import { CallFailure } from '../../model/failure.ts';
+import { needsRotation, signingRoot } from '../../model/root-ca.ts';
 import type { NodeRole } from '../../model/state.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
@@ -24,6 +25,7 @@ export function issueCertificate(context: ControlContext, tx: Transaction, call:
     role,
     status: { state: 'unknown', message: '', addr: call.addr },
     attachments: [],
+    ...(cluster?.rootRotation && { issuer: cluster.rootRotation.digest }),
   });
   return certificate(context, tx, id, role);
 }
@@ -34,6 +36,13 @@ export function renewCertificate(context: ControlContext, tx: Transaction, nodeI
   // SwarmKit stores every request in the node's record. That matters only during a demotion, because the role manager
   // takes its next step at any update of the node (R-R132).
   if (node.role !== node.spec.role) tx.assign('node', nodeId, { status: { ...node.status } });
+  const [cluster] = tx.list('cluster');
+  if (cluster !== undefined && needsRotation(node, cluster)) {
+    tx.update('node', nodeId, (draft) => {
+      draft.issuer = signingRoot(cluster);
+      delete draft.mustRenew;
+    });
+  }
   return certificate(context, tx, nodeId, node.role);
 }
 

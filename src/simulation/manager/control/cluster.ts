@@ -6,16 +6,14 @@ import { defaultClusterSpec } from '../../model/defaults.ts';
 import { equalData } from '../../model/equal.ts';
 import { CallFailure } from '../../model/failure.ts';
 import { formatCaDigest, formatJoinToken, formatTokenSecret, formatUnlockKey } from '../../model/ids.ts';
+import { suppliedRoot } from '../../model/root-ca.ts';
 import type { ClusterSpec } from '../../model/spec.ts';
 import { validateClusterSpec } from '../../model/validate.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
 import { expectVersion } from './version.ts';
 
-/**
- * Whether the update requests a root CA rotation. The simulated rotation completes at once: every node counts
- * as having a new certificate.
- */
+/** Whether the update starts a root rotation. It replaces one that is in progress (R-R247). */
 function requestsCaRotation(current: ClusterSpec, wanted: ClusterSpec): boolean {
   return (
     (wanted.forceRotate ?? 0) !== (current.forceRotate ?? 0) ||
@@ -39,15 +37,15 @@ export function updateCluster(
   validateClusterSpec(spec);
   expectVersion(cluster, version);
   const random = (bound: number) => context.random('ca', bound);
-  const rootCaDigest = requestsCaRotation(cluster.spec, spec) ? formatCaDigest(random) : cluster.rootCaDigest;
-  const token = () => formatJoinToken(rootCaDigest, formatTokenSecret(random));
+  const oldCertificate = suppliedRoot(cluster);
+  const token = () => formatJoinToken(cluster.rootCaDigest, formatTokenSecret(random));
   tx.update('cluster', cluster.id, (draft) => {
     draft.spec = castDraft(spec);
-    if (rootCaDigest !== cluster.rootCaDigest) {
-      draft.rootCaDigest = rootCaDigest;
-      // Join tokens contain the digest of the root CA, so both change.
-      draft.joinTokens = { worker: token(), manager: token() };
-    }
+    if (requestsCaRotation(cluster.spec, spec))
+      draft.rootRotation = {
+        digest: formatCaDigest(random),
+        ...(oldCertificate !== undefined && { oldCertificate }),
+      };
     if (rotate.includes('worker-token')) draft.joinTokens.worker = token();
     if (rotate.includes('manager-token')) draft.joinTokens.manager = token();
     if (!spec.autoLock) draft.unlockKey = '';

@@ -3,6 +3,7 @@
 
 import type { ControlChange, ControlResult } from '../../model/calls.ts';
 import type { CallFailure } from '../../model/failure.ts';
+import type { Cluster } from '../../model/objects.ts';
 import { unreachable } from '../../sim/assert.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -15,40 +16,61 @@ import { issueCertificate, renewCertificate } from './certificate.ts';
 import { updateCluster } from './cluster.ts';
 import { removeNode, updateNode } from './node.ts';
 import { createFile, createNetwork, removeFile, removeNetwork, updateFile } from './resource.ts';
+import { advanceRotation, rotationInterval } from './root-rotation.ts';
 import { createService, removeService, updateService } from './service.ts';
 import { createVolume, removeVolume, updateVolume } from './volume.ts';
+
+/** The next step of a root rotation, as a job and as the timer that queues it. */
+interface RotationStep {
+  readonly kind: 'rotate-root';
+}
 
 export type ControlJob =
   /** The first transaction of every new leader. */
   | { readonly kind: 'bootstrap' }
+  | RotationStep
   | { readonly kind: 'change'; readonly call: ControlChange; readonly route: readonly string[] };
 
-/** The result of the change in flight; it is sent once the change is committed. */
 export interface ControlState {
+  /** The result of the change in flight; it is sent once the change is committed. */
   result: ControlResult | undefined;
+  /** Whether the next step of a root rotation is queued or has its timer. */
+  isRotating?: boolean;
 }
 
-export type ControlContext = LeaderContext<never, ControlJob>;
+export type ControlContext = LeaderContext<RotationStep, ControlJob>;
 
-export const controlReactor: Reactor<ControlState, never, ControlJob> = {
+export const controlReactor: Reactor<ControlState, RotationStep, ControlJob> = {
   start(context: ControlContext): ControlState {
     context.request({ kind: 'bootstrap' });
-    return { result: undefined };
+    const state = { result: undefined };
+    beginRotation(context, state, context.store.list('cluster')[0]);
+    return state;
   },
 
-  // The control API reacts only to calls.
-  change(_context: ControlContext, _state: ControlState, _event: StoreEvent): void {},
+  change(context: ControlContext, state: ControlState, event: StoreEvent): void {
+    if (event.kind === 'cluster' && event.action === 'update') beginRotation(context, state, event.after);
+  },
+
   commit(): void {},
-  timer(): void {},
+
+  timer(context: ControlContext, _state: ControlState, step: RotationStep): void {
+    context.request(step);
+  },
 
   write(context: ControlContext, state: ControlState, job: ControlJob, tx: Transaction): 'done' {
     if (job.kind === 'bootstrap') bootstrap(context, tx);
+    else if (job.kind === 'rotate-root') advanceRotation(tx, (bound) => context.random('ca', bound));
     else state.result = change(context, tx, job.call);
     return 'done';
   },
 
   written(context: ControlContext, state: ControlState, job: ControlJob, outcome: JobOutcome): void {
-    if (job.kind === 'bootstrap') return;
+    if (job.kind === 'rotate-root') {
+      state.isRotating = outcome !== 'lost' && context.store.list('cluster')[0]?.rootRotation !== undefined;
+      if (state.isRotating) context.later(rotationInterval, job);
+    }
+    if (job.kind !== 'change') return;
     const { id } = job.call;
     if (outcome === 'committed' && state.result !== undefined) {
       context.reply(job.route, { method: 'control.done', id, result: state.result });
@@ -64,11 +86,17 @@ export const controlReactor: Reactor<ControlState, never, ControlJob> = {
   refused(context: ControlContext, _state: ControlState, job: ControlJob, failure: CallFailure): void {
     if (failure.simplification !== undefined) context.simplified(failure.simplification);
     // A demoted leader may hand over before its first transaction. Its successor has one of its own.
-    if (job.kind === 'bootstrap') return;
+    if (job.kind !== 'change') return;
     const { code, message } = failure;
     context.reply(job.route, { method: 'control.failed', id: job.call.id, error: { code, message } });
   },
 };
+
+function beginRotation(context: ControlContext, state: ControlState, cluster: Cluster | undefined): void {
+  if (cluster?.rootRotation === undefined || state.isRotating) return;
+  state.isRotating = true;
+  context.request({ kind: 'rotate-root' });
+}
 
 function change(context: ControlContext, tx: Transaction, call: ControlChange): ControlResult {
   switch (call.method) {

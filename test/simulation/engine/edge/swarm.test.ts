@@ -223,6 +223,8 @@ test('D-E58 all nodes converge after a root CA rotation', () => {
   expect(bench.send('manager1', 'POST', `/swarm/update?version=${before.Version.Index}`, spec).status).toBe(
     200,
   );
+  expect(bench.get<api.Swarm>('manager1', '/swarm').RootRotationInProgress).toBe(true);
+  bench.swarm.world.runUntil(bench.swarm.world.now + 4_000_000);
   const after = bench.get<api.Swarm>('manager1', '/swarm');
   expect(after.TLSInfo.TrustRoot).not.toBe(before.TLSInfo.TrustRoot);
   expect(after.RootRotationInProgress).toBe(false);

@@ -118,6 +118,9 @@ export const nodes = {
   managerCannotListen: (listen: string) => `cannot listen on ${listen} as a manager`,
   swarmNodeStops: (host: string, error: string) => `The swarm node of ${host} stops: ${error}.`,
   ruleListenAddress: () => 'Only a manager opens its listen address, so a wrong one shows at a promotion.',
+  rotationWaits: (node: string) =>
+    `The root rotation waits until ${node} has renewed its certificate, or is removed from the swarm.`,
+  ruleRootRotation: () => 'A root rotation ends when every listed node has a certificate of the new root.',
   ruleRecordedAddress: () =>
     'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
   leftWithoutQuorum: (host: string, available: number, members: number) =>

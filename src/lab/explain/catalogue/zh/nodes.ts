@@ -98,6 +98,8 @@ export const nodes: typeof english = {
   managerCannotListen: (listen) => zh`无法作为管理节点监听 ${listen}`,
   swarmNodeStops: (host, error) => zh`${host} 的 swarm 节点停止：${error}。`,
   ruleListenAddress: () => '只有管理节点才会打开监听地址，所以错误的地址要到提升时才会暴露。',
+  rotationWaits: (node) => zh`根证书轮换会一直等到 ${node} 续签证书，或者被移出 swarm。`,
+  ruleRootRotation: () => '列表中的每个节点都拿到新根证书签发的证书后，轮换才会结束。',
   ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',
   leftWithoutQuorum: (host, available, members) =>
     zh`${host} 已离开且无法重新加入：${members} 个管理节点只剩 ${available} 个，达不到法定人数。`,
