@@ -20,7 +20,8 @@ import { findByHostPort } from '../../simulation/agent/ports.ts';
 import { healthyBackends } from '../../simulation/agent/proxy/health.ts';
 import { routeFor } from '../../simulation/agent/proxy/requests.ts';
 import type { AgentState } from '../../simulation/agent/state.ts';
-import { overlayPortOf } from '../../simulation/cluster/ports.ts';
+import { agentOf } from '../../simulation/cluster/agent-context.ts';
+import { gossipSyncPort, overlayPortOf } from '../../simulation/cluster/ports.ts';
 import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
@@ -96,7 +97,15 @@ class RouteWalk {
     // If an overlay's subnet contains the sender's address, the response is routed into it and lost (R-N20).
     const hidesSender = (attachment: string | undefined): boolean =>
       isShadowed(node, { client: sender.addr, route: [from] }, attachment);
-    const container = findByHostPort(agent, port, 'tcp', /* isLocalClient */ false);
+    const peekAgent = (peer: string): AgentState | undefined =>
+      agentOf(world.peek(host, peer, gossipSyncPort));
+    const container = findByHostPort(
+      { host, hosts: () => world.hostNames(), peekAgent },
+      agent,
+      port,
+      'tcp',
+      /* isLocalClient */ false,
+    );
     if (container !== undefined) {
       const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
       return isHidden ? undefined : this.#serve(node, container, request);

@@ -24,7 +24,7 @@ import type { LocalImage } from './local-images.ts';
 import type { MountFiles } from './mounts.ts';
 import type { LocalNetwork } from './network/local-network.ts';
 import type { PathNote } from './network/path-note.ts';
-import type { RemoteLeader } from './state.ts';
+import type { AgentState, RemoteLeader } from './state.ts';
 
 export type AgentTimer =
   /** The backoff after a failed session has expired. */
@@ -212,6 +212,8 @@ export interface AgentContext {
   hasPath(path: string): boolean;
   /** Whether a network device of this name was left behind on the machine. */
   hasDevice(name: string): boolean;
+  /** The agent of another machine, if this one could gossip with it now. Only `mesh-ports.ts` reads it. */
+  peekAgent(host: string): AgentState | undefined;
   /** Writes a value under its key to the disk. */
   save(key: string, record: AgentRecord): void;
   /** Removes a key from the disk. */

@@ -10,7 +10,7 @@ import { saveStandalone } from './container-record.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
 import { claimMemory, memoryKills } from './memory.ts';
 import { mountVolumes, removeAnonymousVolumes } from './mounts.ts';
-import { bindPorts } from './ports.ts';
+import { bindPorts, releasePorts } from './ports.ts';
 import {
   clearTimer,
   handleContainerTimer,
@@ -169,6 +169,7 @@ export function reconcile(context: AgentContext, state: AgentState, container: C
   }
   if (container.phase === 'exited' && container.exits < container.starts) {
     container.exits = container.starts;
+    releasePorts(context, state, container);
     if (!state.shuttingDown) scheduleRestart(context, container);
   }
   const isOver = (container.phase === 'exited' || container.startError !== '') && !isRestarting(container);

@@ -11,6 +11,7 @@ import { bridgeOf } from './bridge.ts';
 import type { PortBinding } from './config.ts';
 import { type Container, isStandalone, isUp } from './container.ts';
 import type { AgentContext } from './context.ts';
+import { type MeshContext, meshBalancer } from './network/mesh-ports.ts';
 import type { AgentState } from './state.ts';
 
 /** The range from which the daemon picks a port for a container that asks for any. */
@@ -33,14 +34,14 @@ export function bindPorts(
   const { config, networks } = container;
   if (config.ports.length === 0 || networks.some(({ name }) => name === 'host' || name === 'none')) return [];
   const held = heldPorts(state.containers.values());
-  const listening = daemonPorts(context, state, container);
+  const isListening = (port: PortBinding): boolean => daemonListensOn(context, state, port);
   const bound: PortBinding[] = [];
   for (const wanted of config.ports) {
     if (wanted.publishedPort === 0 && !isStandalone(container)) continue;
     const last = wanted.lastPort ?? (wanted.publishedPort || lastEphemeralPort);
     const { lastPort: _, ...port } = { ...wanted, publishedPort: wanted.publishedPort || firstEphemeralPort };
     const errorOfPort = () =>
-      bindError(context, [...held, ...bound], port, addressOf(container, bridgeNumber), listening);
+      bindError(context, [...held, ...bound], port, addressOf(container, bridgeNumber), isListening);
     while (port.publishedPort < last && isOwnAddress(context, port) && errorOfPort() !== undefined) {
       port.publishedPort += 1;
     }
@@ -87,7 +88,7 @@ function bindError(
   held: readonly PortBinding[],
   port: PortBinding,
   containerAddress: string,
-  listening: readonly string[],
+  isListening: (port: PortBinding) => boolean,
 ): string | undefined {
   const { hostIp = anyAddress, publishedPort, targetPort, protocol } = port;
   if (held.some((other) => collides(other, port))) {
@@ -95,9 +96,7 @@ function bindError(
   }
   const failure = `failed to bind host port for ${hostIp}:${publishedPort}:${containerAddress}:${targetPort}/${protocol}`;
   if (!isOwnAddress(context, port)) return `${failure}: cannot assign requested address`;
-  return listening.includes(`${publishedPort}/${protocol}`)
-    ? `${failure}: address already in use`
-    : undefined;
+  return isListening(port) ? `${failure}: address already in use` : undefined;
 }
 
 function collides(a: PortBinding, b: Pick<PortBinding, 'hostIp' | 'protocol' | 'publishedPort'>): boolean {
@@ -109,26 +108,34 @@ function isOwnAddress({ addr }: AgentContext, { hostIp }: PortBinding): boolean 
   return hostIp === undefined || hostIp === addr || isLoopback(hostIp);
 }
 
-/**
- * The ports on which the daemon itself listens, such as `2377/tcp`. Those of the routing mesh count only for a
- * standalone container: the managers keep the ports of services apart.
- */
-function daemonPorts(
+/** Whether the daemon has the socket of a port, for itself or for the routing mesh (R-N28). */
+function daemonListensOn(
   context: AgentContext,
-  { network }: AgentState,
-  container: Container,
-): readonly string[] {
-  if (context.nodeId === '') return [];
-  const ingress = isStandalone(container)
-    ? [...network.balancers.values()].flatMap(({ ports }) => ports)
-    : [];
-  return [
+  state: AgentState,
+  { publishedPort, protocol }: PortBinding,
+): boolean {
+  if (context.nodeId === '') return false;
+  const { dataPathPort = defaultDataPathPort, socketless } = state.network;
+  const own = [
     `${gossipPort}/tcp`,
     `${gossipPort}/udp`,
-    `${network.dataPathPort ?? defaultDataPathPort}/udp`,
+    `${dataPathPort}/udp`,
     ...(context.runsManager() ? [`${context.managerPort()}/tcp`] : []),
-    ...ingress.map(({ publishedPort, protocol }) => `${publishedPort}/${protocol}`),
   ];
+  const port = `${publishedPort}/${protocol}`;
+  if (own.includes(port)) return true;
+  const balancer = meshBalancer(context, state, publishedPort, protocol);
+  return balancer !== undefined && socketless?.get(port) !== balancer.key;
+}
+
+/** Call it when a container has exited. The mesh has taken those of its ports while the container had their sockets. */
+export function releasePorts(context: AgentContext, state: AgentState, { ports }: Container): void {
+  for (const { publishedPort, protocol } of ports) {
+    const balancer = meshBalancer(context, state, publishedPort, protocol);
+    if (balancer === undefined) continue;
+    state.network.socketless ??= new Map();
+    state.network.socketless.set(`${publishedPort}/${protocol}`, balancer.key);
+  }
 }
 
 /** The address that a published port leads to, on the default subnet of its bridge. */
@@ -147,8 +154,12 @@ function endpointError(container: Container, reason: string): string {
   return `driver failed programming external connectivity on endpoint ${name} (${hexOf(`${id}/ports`, 64)}): ${reason}`;
 }
 
-/** The running container that has published a port. One on a loopback address serves only local clients. */
+/**
+ * The running container that gets the requests for a port of the machine. One on a loopback address serves only local
+ * clients, and none gets those for a port of the routing mesh (R-N28).
+ */
 export function findByHostPort(
+  context: MeshContext,
   state: AgentState,
   port: number,
   protocol: PortBinding['protocol'],
@@ -158,7 +169,8 @@ export function findByHostPort(
     if (container.phase !== 'running') continue;
     for (const { publishedPort, protocol: own, hostIp } of container.ports) {
       const isVisible = isLocalClient || hostIp === undefined || !isLoopback(hostIp);
-      if (publishedPort === port && own === protocol && isVisible) return container;
+      if (publishedPort === port && own === protocol && isVisible)
+        return meshBalancer(context, state, port, protocol) === undefined ? container : undefined;
     }
   }
   return undefined;

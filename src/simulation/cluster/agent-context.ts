@@ -5,7 +5,7 @@ import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
-import type { RemoteLeader } from '../agent/state.ts';
+import type { AgentState, RemoteLeader } from '../agent/state.ts';
 import { holdsCalls, sendToAddress } from '../manager/peers.ts';
 import type { ControlQuery, ManagerCall, ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
@@ -24,6 +24,7 @@ import { reader } from '../store/store.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
 import { listenPort } from './membership/listen.ts';
+import { gossipSyncPort } from './ports.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
@@ -50,6 +51,10 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
       if (timer.what === 'served') return { kind: timer.kind, what: timer.what, key: timer.key, life };
   }
   return extended(timer, { life });
+}
+
+export function agentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
+  return state?.role === 'node' ? state.agent : undefined;
 }
 
 /** Receives the swarm's record of this node from the agent's session. */
@@ -182,6 +187,10 @@ export class HostAgentContext implements AgentContext {
 
   hasDevice(name: string): boolean {
     return this.#context.hasDevice(name);
+  }
+
+  peekAgent(host: string): AgentState | undefined {
+    return agentOf(this.#context.peek(host, gossipSyncPort));
   }
 
   hostAt(address: string): string | undefined {

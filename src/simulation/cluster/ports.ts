@@ -9,6 +9,9 @@ import type { Identity, Joining, NodeMemory, SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
 
+/** The port at which a node answers a request for all that it has heard. */
+export const gossipSyncPort = `${gossipPort}/tcp`;
+
 export const defaultOverlayPort = `${defaultDataPathPort}/udp`;
 
 /**
@@ -25,7 +28,7 @@ export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state'] | un
       return overlayPortOf(state);
     case 'gossip.sync':
     case 'gossip.dial':
-      return `${gossipPort}/tcp`;
+      return gossipSyncPort;
     case 'gossip.news':
     case 'gossip.ping':
     case 'gossip.pong':

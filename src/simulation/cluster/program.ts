@@ -179,6 +179,7 @@ function mutedContext(
     hosts: () => context.hosts(),
     hostIndex: () => context.hostIndex(),
     hasDevice: (name) => context.hasDevice(name),
+    peek: (host, port) => context.peek(host, port),
     now: () => context.now(),
     later: (delay, body) => context.later(delay, body),
     cancel: (timerId) => context.cancel(timerId),

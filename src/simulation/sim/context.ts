@@ -68,6 +68,11 @@ export interface Context<T extends WorldTypes> {
   read(file: string): DiskFile<T['record']>;
   /** The names of the files on the disk at boot, sorted. */
   files(): readonly string[];
+  /**
+   * The state of another host, if this one could ask for it at `port` now. It stands in for messages that a real
+   * program would have received earlier, and that are left out to save events. Never change or keep it.
+   */
+  peek(host: string, port: string): T['state'] | undefined;
   /** Storage outside all hosts. Changes are durable and visible to every host at once. */
   readonly shared: SharedStorage;
   /** Ends the program after this event, with its writes flushed. */
@@ -141,6 +146,7 @@ export interface WorldOperations<T extends WorldTypes> {
   readonly addresses: AddressBook;
   hosts(): readonly string[];
   indexOf(host: string): number;
+  peek(from: string, host: string, port: string): T['state'] | undefined;
   send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
   cancel(timerId: number): void;
@@ -209,6 +215,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   hostIndex(): number {
     return this.#world.indexOf(this.host);
+  }
+
+  peek(host: string, port: string): T['state'] | undefined {
+    return this.#world.peek(this.host, host, port);
   }
 
   hasDevice(name: string): boolean {

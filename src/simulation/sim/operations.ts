@@ -16,7 +16,10 @@ import type { Watchers } from './watcher.ts';
 
 /** The part of a world that programs can reach. */
 interface ProgramReach<T extends WorldTypes> {
-  readonly world: { readonly now: number; readonly currentSeed: string; readonly races: Races };
+  readonly world: { readonly now: number; readonly currentSeed: string; readonly races: Races } & Pick<
+    WorldOperations<T>,
+    'peek'
+  >;
   readonly program: Program<T>;
   readonly hosts: ReadonlyMap<string, Host<T>>;
   readonly hostCache: HostCache<T>;
@@ -104,6 +107,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     addresses: addressBook(program, hosts),
     hosts: () => [...hosts.keys()],
     indexOf: (host) => [...hosts.keys()].indexOf(host),
+    peek: (from, host, port) => world.peek(from, host, port),
     cancel: (timerId) => pendingEvents.cancel(timerId),
     exit: (host, { powerOff, ...rest }) =>
       pendingEvents.addFault(world.now, { kind: 'stop', host, ...(!powerOff && { exited: true }), ...rest }),

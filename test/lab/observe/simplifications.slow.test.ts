@@ -16,16 +16,6 @@ const nfs = `--mount 'src=files,dst=/files,volume-opt=type=nfs,volume-opt=o=addr
 const cases: readonly (readonly [what: string, script: string])[] = [
   ['the real image listens on 80', `${one}${create} -p 8080:{8080|80} nginx`],
   [
-    'routing mesh holds',
-    `${three}docker service create -q --constraint node.role==manager -p 80:80 nginx
-    ssh worker1 docker run -d -p {80|81}:80 nginx`,
-  ],
-  [
-    'a container binds port 80',
-    `${three}${create} --replicas 3 -p 80:80 nginx
-    docker service update -d --publish-rm 80 --publish-add mode=host,published={80|81},target=80 web; sleep 15`,
-  ],
-  [
     'runs on linux/arm64',
     `${cluster('--managers 1 --workers 1 --platform worker1=linux/arm64')}${onWorker} {example/web|nginx}`,
   ],

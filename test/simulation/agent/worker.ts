@@ -175,6 +175,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     hasProfile: () => false,
     race: () => false,
     hasDevice: () => false,
+    peekAgent: () => undefined,
     removeVolume: () => undefined,
     now: () => now,
     later: (delay, timer) => later(delay, () => worker.event(timer), true),

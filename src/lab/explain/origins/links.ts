@@ -16,6 +16,7 @@ import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
 import { finishedJobRemark } from '../tasks/finished-jobs.ts';
+import { meshPortRemark } from '../tasks/mesh-port.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { describeCommand, injectedClause, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
@@ -283,7 +284,14 @@ function taskText(
         msg('state', taskStateName(state)),
         err === '' ? '' : quote(err),
       );
-      return ['agent', msg('sentences', [reported, ...pullFailure(record, after, seq)])];
+      return [
+        'agent',
+        msg('sentences', [
+          reported,
+          ...pullFailure(record, after, seq),
+          ...meshPortRemark(record, after, seq),
+        ]),
+      ];
     }
     case TaskState.Orphaned:
       return reactor === 'control' ? ['control API', msg('taskOrphanedByRemoval', name)] : undefined;

@@ -27,7 +27,6 @@ type Check = (site: Site) => Simplification | undefined;
 /** For a container that has just started. */
 export const startChecks: readonly Check[] = [
   wrongPort,
-  ingressPort,
   foreignPlatform,
   remoteLogs,
   missingSubpath,
@@ -60,28 +59,6 @@ function wrongPort({ memory, container }: Site): Simplification | undefined {
     what: `${imageOf(container)} responds on port ${targets[0]}, but the real image listens on ${usual.join(', ')}`,
     remedy: 'correct the target port',
   };
-}
-
-/**
- * The routing mesh holds the ports of services, and those of their old tasks until gossip has removed the last one.
- * Only a standalone container fails for that here, on a node that takes part in gossip.
- */
-function ingressPort({ swarm, memory, container }: Site): Simplification | undefined {
-  if (container.ports.length === 0) return undefined;
-  const published = (swarm.state()?.list('service') ?? [])
-    .flatMap(({ endpoint }) => endpoint?.ports ?? [])
-    .filter(({ publishMode }) => publishMode === 'ingress');
-  const balanced = [...memory.daemon.network.balancers.values()].flatMap(({ ports }) => ports);
-  const taken = [...published, ...balanced].find((port) =>
-    container.ports.some((own) => own.publishedPort === port.publishedPort && own.protocol === port.protocol),
-  );
-  return (
-    taken && {
-      id: 'port-of-routing-mesh',
-      what: `a container binds port ${taken.publishedPort}, which the routing mesh holds on a real node`,
-      remedy: 'choose another port, or wait until the last task that publishes it has stopped',
-    }
-  );
 }
 
 function foreignPlatform({ swarm, host, container }: Site): Simplification | undefined {

@@ -31,7 +31,7 @@ const icmpInterval = second;
  */
 export function serveOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
   const { id, route, client, port, protocol, confirm, http, probe } = request;
-  const container = findByHostPort(state, port, protocol, route[0] === context.host);
+  const container = findByHostPort(context, state, port, protocol, route[0] === context.host);
   if (container === undefined) return false;
   const networks = state.tasks.get(container.taskId)?.task.networks ?? [];
   if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0])))

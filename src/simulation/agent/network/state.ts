@@ -69,6 +69,11 @@ export interface NetworkState {
    * worker misses that name (R-N26).
    */
   newName?: { announcedAt?: number; isUnheard?: boolean };
+  /**
+   * The ports, such as `80/tcp`, whose socket a container had when the routing mesh took them, with the key of the
+   * balancer. That balancer gets the requests, but does not keep containers from binding the port (R-N28).
+   */
+  socketless?: Map<string, string>;
   /** The latest race in joining each overlay, by network ID. */
   joinRaces?: Map<string, JoinRace>;
 }

@@ -76,6 +76,8 @@ export const causes: typeof english = {
   completedTaskRejected: (version) => zh`该任务已经完成，但 ${version} 之前的 Docker 也会检查已完成的任务。`,
   completedTasksReserve: (jobs, version) =>
     zh`该任务本来放得下，但 ${version} 之前的 Docker 会计入 ${jobs} 已完成任务的预留资源。`,
+  meshHoldsPort: (port, service) =>
+    zh`在 ${service} 最后一个通过路由网格发布端口 ${port} 的任务停止之前，每个节点上的这个端口都被它占用。`,
   unassignedTaskShutDown: (task) => zh`调度器关闭 ${task}：它应当停止，而且没有节点。`,
   taskReported: (node, task, state, error) =>
     zh`${node} 的 agent 报告 ${task} 的状态为${state}${error && `：${error}`}。`,

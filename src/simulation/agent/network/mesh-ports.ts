@@ -1,0 +1,58 @@
+// The published ports that the routing mesh holds on a node (R-N28). A real node learns of them by gossip, from the
+// start of its engine. A simulated node joins the gossip only when it needs to, and a container that binds a port is
+// no such need. Until then it looks at the load balancers of its peers, which costs no event.
+
+import type { Protocol } from '../../model/networking/traffic.ts';
+import type { AgentContext } from '../context.ts';
+import type { AgentState } from '../state.ts';
+import { backendsOf, balancerOfPort } from './balancers.ts';
+import type { Balancer, NetworkState } from './state.ts';
+
+export type MeshContext = Pick<AgentContext, 'host' | 'hosts' | 'peekAgent'>;
+
+/** The load balancer that gets the node's requests for a port, if the mesh publishes that port. */
+export function meshBalancer(
+  context: MeshContext,
+  state: AgentState,
+  port: number,
+  protocol: Protocol,
+): Balancer | undefined {
+  const { network, sessionId } = state;
+  const heldBy = (known: NetworkState): Balancer | undefined => {
+    const balancer = balancerOfPort(known, port, protocol);
+    return balancer && hasContainer(context, known, balancer) ? balancer : undefined;
+  };
+  const own = heldBy(network);
+  const hasSynced = network.members.has(context.host) && network.joinTimer === undefined;
+  // A node gets the keys for gossip with its first session.
+  if (own !== undefined || hasSynced || sessionId === '') return own;
+  for (const peer of informedPeers(context, state)) {
+    const balancer = heldBy(peer.network);
+    if (balancer !== undefined) return balancer;
+  }
+  return undefined;
+}
+
+/**
+ * False once the last container is known to have exited. A real container that is started in its place binds its ports
+ * after the round of gossip that reports the exit, whereas a simulated one binds them at once.
+ */
+function hasContainer(context: MeshContext, network: NetworkState, balancer: Balancer): boolean {
+  return [...backendsOf(network, balancer)].some(([taskId, { host }]) => {
+    const agent = context.peekAgent(host);
+    return agent === undefined || agent.containers.get(taskId)?.phase === 'running';
+  });
+}
+
+/** The managers, which receive all updates. If none is in reach, the other nodes of the swarm. */
+function informedPeers(context: MeshContext, state: AgentState): readonly AgentState[] {
+  const agentsOn = (hosts: readonly string[]): readonly AgentState[] =>
+    hosts.flatMap((host) => context.peekAgent(host) ?? []).filter((peer) => sharesManager(state, peer));
+  const managers = agentsOn([...state.remotes.keys()]);
+  return managers.length > 0 ? managers : agentsOn(context.hosts());
+}
+
+/** Node IDs differ between swarms, also on the same machine. */
+function sharesManager(one: AgentState, other: AgentState): boolean {
+  return [...one.remotes].some(([host, { peer }]) => other.remotes.get(host)?.peer.nodeId === peer.nodeId);
+}
