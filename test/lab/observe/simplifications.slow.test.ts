@@ -34,6 +34,7 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     `${cluster('--managers 3 --workers 0')}docker node demote manager3; sleep {0.2|30}; lab crash manager3; sleep 10
     lab restart manager3; sleep 30; docker node promote manager3; sleep 30`,
   ],
+  ['MTU drops only', `${three}lab link manager1 worker1 --mtu {1400|1500}`],
   ['fourth time', `${one}for i in 1 2 3 4; do systemctl restart docker; sleep {1|20}; done`],
   [
     'can need 120 s',

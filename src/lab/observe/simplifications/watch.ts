@@ -6,6 +6,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { maxReconnectDelay } from '../../../simulation/manager/connection.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
@@ -16,6 +17,14 @@ import { simplificationsOfChange } from './store.ts';
 
 /** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
 const startLimit = { burst: 3, interval: 60 * second };
+
+/** Whether a real path tells senders to use smaller packets is not part of the setting (R-N18). */
+const sparedByMtu: Simplification = {
+  id: 'mtu-spares-connections',
+  isIncidental: true,
+  what: "a link's MTU drops only responses on overlay networks, but a real path that blocks ICMP also stalls joins, agents, Raft and other connections",
+  remedy: 'test that with `lab cut`',
+};
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
@@ -65,6 +74,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
 
   #afterFault(fault: Intervention<SwarmTypes>): void {
     if ('host' in fault) this.#addresses.touch(fault.host);
+    if (fault.kind === 'link' && (fault.settings.mtu ?? defaultMtu) < defaultMtu) this.#onFound(sparedByMtu);
     if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
     else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
     else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
