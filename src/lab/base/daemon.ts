@@ -3,15 +3,20 @@
 import { bootTimeOf, isKilled } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { parseSignal } from '../../simulation/model/signal.ts';
 import { refusal } from '../../simulation/text/failure.ts';
+import { exceedsStartLimit, stoppedUnit } from './docker-unit.ts';
 
 /** The `ActiveState` of docker.service. */
-export type UnitState = 'active' | 'activating' | 'deactivating' | 'inactive';
+export type UnitState = 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
 
 export function unitState(swarm: Swarm, host: string): UnitState {
   const memory = swarm.memoryOf(host);
-  if (memory === undefined) return swarm.world.willRestart(host) ? 'activating' : 'inactive';
+  if (memory === undefined) {
+    if (swarm.world.willRestart(host)) return 'activating';
+    return stoppedUnit(swarm.world, host) === 'start limit' ? 'failed' : 'inactive';
+  }
   if (memory.shutdown === undefined) return memory.startup === undefined ? 'active' : 'activating';
   return isKilled(memory) && memory.shutdown.restart ? 'activating' : 'deactivating';
 }
@@ -32,17 +37,43 @@ function* waitUntil(until: () => boolean): Fiber<void> {
 
 /** Waits until the daemon is ready, or has stopped for good. The machine goes on even if the caller is interrupted. */
 export function waitForUnit(swarm: Swarm, host: string): Fiber<void> {
-  return waitUntil(() => ['active', 'inactive'].includes(unitState(swarm, host)));
+  return waitUntil(() => ['active', 'inactive', 'failed'].includes(unitState(swarm, host)));
 }
 
-/** Begins `systemctl start docker`, `stop` or `restart`. */
-export function controlDaemon(swarm: Swarm, host: string, action: 'start' | 'stop' | 'restart'): void {
+/** About the time from a request to stop a running daemon to the start of the next one. */
+const restartTime = 4 * second;
+
+const refusedStart = { kind: 'node.stop-daemon', restart: false, leaves: 'start limit' } as const;
+
+/** Begins `systemctl start docker` or `restart`. If systemd refuses the start, the unit becomes `failed`. */
+export function startDaemon(swarm: Swarm, host: string, action: 'start' | 'restart'): void {
   const memory = swarm.memoryOf(host);
-  if (memory !== undefined) {
-    if (action === 'start' && memory.shutdown === undefined) return;
-    swarm.postCommand(host, { kind: 'node.stop-daemon', restart: action !== 'stop' });
-  } else if (action !== 'stop') swarm.fault({ kind: 'restart', host });
-  else if (swarm.world.willRestart(host)) swarm.fault({ kind: 'stop', host, exited: true });
+  if (action === 'start' && memory !== undefined && memory.shutdown === undefined) return;
+  const isCounted = memory === undefined && swarm.world.willRestart(host);
+  if (!isCounted && exceedsStartLimit(swarm.world, host, memory === undefined ? 0 : restartTime))
+    swarm.postCommand(host, refusedStart);
+  else if (memory === undefined) swarm.fault({ kind: 'restart', host });
+  else swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true });
+}
+
+/** Begins `systemctl stop docker`. @param withSocket `docker.socket` is stopped too */
+export function stopDaemon(swarm: Swarm, host: string, withSocket: boolean): void {
+  const { world } = swarm;
+  const isStopped = !world.isUp(host) && !world.willRestart(host);
+  if (isStopped && !(withSocket && stoppedUnit(world, host) === 'socket')) return;
+  swarm.postCommand(host, {
+    kind: 'node.stop-daemon',
+    restart: false,
+    ...(!withSocket && { leaves: 'socket' }),
+  });
+  if (world.willRestart(host)) swarm.fault({ kind: 'stop', host, exited: true });
+}
+
+/** A connection to `docker.socket` starts a stopped Docker, and waits for it. */
+export function* activateBySocket(swarm: Swarm, host: string): Fiber<void> {
+  if (stoppedUnit(swarm.world, host) !== 'socket') return;
+  startDaemon(swarm, host, 'start');
+  yield* waitForUnit(swarm, host);
 }
 
 /**
@@ -75,7 +106,7 @@ const fatal = numbersOf('KILL QUIT ILL TRAP ABRT BUS FPE SEGV STKFLT SYS');
 const stopping = numbersOf('STOP TSTP TTIN TTOU');
 
 /**
- * Sends dockerd a signal. If that ends it, systemd starts it again.
+ * Sends dockerd a signal. If that ends it, systemd starts it again, within its limit of starts.
  * @throws ToolFailure for a signal that is not simulated
  */
 export function signalDaemon(swarm: Swarm, host: string, number: number): void {
@@ -83,5 +114,7 @@ export function signalDaemon(swarm: Swarm, host: string, number: number): void {
     throw refusal('freezing only dockerd is not simulated in swarmlab', '`lab pause` freezes its machine');
   }
   const signal = trapped.includes(number) ? 'TERM' : fatal.includes(number) ? 'KILL' : undefined;
-  if (signal !== undefined) swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true, signal });
+  if (signal === undefined) return;
+  if (exceedsStartLimit(swarm.world, host, restartTime)) swarm.postCommand(host, { ...refusedStart, signal });
+  else swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true, signal });
 }

@@ -16,6 +16,12 @@ interface Engines {
  * machine's IP address can replace its name.
  */
 export function connect(engines: Engines, address: string): Endpoint | undefined {
+  const machine = machineAtAddress(engines.swarm, address);
+  return machine === undefined ? undefined : engines.engine(machine);
+}
+
+/** @throws CommandFailure if the address has none of the forms that `connect` takes */
+export function machineAtAddress(swarm: Swarm, address: string): string | undefined {
   const match =
     /^(?<scheme>tcp|ssh|http):\/\/(?:[^@/]*@)?(?<name>[^:/]+)(?::\d+)?(?:\/(?<path>[^/]*)\/?)?$/.exec(
       address,
@@ -27,7 +33,6 @@ export function connect(engines: Engines, address: string): Endpoint | undefined
     );
   }
   const here = name === '127.0.0.1' || name === 'localhost';
-  const wanted = here ? path || (engines.swarm.machines[0]?.name ?? '') : name;
-  const machine = machineNamed(engines.swarm.world, wanted);
-  return machine === undefined ? undefined : engines.engine(machine);
+  const wanted = here ? path || (swarm.machines[0]?.name ?? '') : name;
+  return machineNamed(swarm.world, wanted);
 }

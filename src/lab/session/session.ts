@@ -118,8 +118,6 @@ export class Session implements PropertyHost {
   readonly describedImages = new Set<string>();
   /** Those that no container has used since, although older ones exist, each with the time of its description. */
   readonly lateImages = new Map<string, number>();
-  /** The machines on which Docker was last stopped without `docker.socket`. */
-  readonly openSockets = new Set<string>();
 
   constructor(
     beginning: WorldSetup,

@@ -302,6 +302,8 @@ function handleCommand(
     case 'node.stop-daemon':
       beginShutdown(context, config, memory, command);
       return;
+    case 'node.reset-unit':
+      return;
     case 'node.create-container':
       handleCreateContainer(context, config, memory, command);
       return;

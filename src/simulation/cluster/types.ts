@@ -309,6 +309,8 @@ export type NodeCommand =
   | { readonly kind: 'node.write'; readonly volume: string; readonly key: string; readonly value?: string }
   /** `systemctl stop docker`, `reboot`, `pkill dockerd`. */
   | ({ readonly kind: 'node.stop-daemon' } & StopRequest)
+  /** `systemctl reset-failed`. Only the journal matters: the starts of Docker are counted from there. */
+  | { readonly kind: 'node.reset-unit' }
   /** `docker create`. */
   | { readonly kind: 'node.create-container'; readonly command: number; readonly config: ContainerConfig }
   /** `docker rename` and `docker update`. `taskId` is the ID of a task, or of a standalone container. */

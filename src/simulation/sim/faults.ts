@@ -77,7 +77,9 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       return;
     case 'restart': {
       const host = hostOf(target, fault.host);
-      if (!host.up) target.boot(host, event);
+      if (host.up) return;
+      host.starts = [...((host.exited && host.starts) || []), target.now];
+      target.boot(host, event);
       return;
     }
     case 'pause': {

@@ -21,6 +21,8 @@ export interface Host<T extends WorldTypes> {
   paused: boolean;
   /** How often the machine has booted. Events that were meant for an earlier boot are dropped. */
   boots: number;
+  /** When its program was started again since the machine was last off, in world time. Absent until the first time. */
+  starts?: readonly number[];
   readonly clock: HostClock;
   /** The ports on which nothing from other machines is accepted. */
   readonly closed: Set<string>;

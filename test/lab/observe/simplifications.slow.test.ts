@@ -35,7 +35,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     lab restart manager3; sleep 30; docker node promote manager3; sleep 30`,
   ],
   ['MTU drops only', `${three}lab link manager1 worker1 --mtu {1400|1500}`],
-  ['fourth time', `${one}for i in 1 2 3 4; do systemctl restart docker; sleep {1|20}; done`],
   [
     'can need 120 s',
     `${cluster('--managers 3 --workers 0')}ssh manager3 'ufw allow 22; ufw --force enable'; sleep {60|30}; ssh manager3 ufw disable; sleep 1`,
@@ -66,8 +65,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     'is consistent although Docker runs',
     `${one}{:|systemctl stop docker}; tar czf backup.tgz /var/lib/docker/swarm`,
   ],
-  ['docker.socket starts it', `${one}systemctl stop docker {|docker.socket}; docker ps`],
-  ['starts it for the next docker command', `${three}systemctl stop docker; docker {|-c worker1} ps`],
 ];
 
 async function simplificationsOf(script: string, side: '$1' | '$2'): Promise<readonly string[]> {

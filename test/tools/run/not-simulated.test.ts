@@ -130,18 +130,16 @@ test('a copy of a world and a saved one keep the list', () => {
 });
 
 test('a copy remembers what may lead to an entry', () => {
-  const setup = { seed: '1', cluster: { managers: 1 }, fresh: true };
+  const setup = { seed: '1', cluster: { managers: 3, workers: 0 }, fresh: false };
   const [original, copy] = [new Session(setup), new Session(setup)];
-  const restart = ({ swarm }: Session): void => {
-    swarm.fault({ kind: 'stop', host: 'manager1', exited: true });
-    swarm.fault({ kind: 'restart', host: 'manager1' });
-    swarm.advance(second);
-  };
-  for (let i = 0; i < 3; i++) restart(original);
+  const port = { host: 'manager3', port: '2377/tcp' };
+  original.swarm.fault({ kind: 'close', ...port });
+  original.swarm.advance(60 * second);
   copy.copy(original);
   expect(copy.notSimulated.entries).toEqual([]);
-  restart(copy);
-  expect(copy.notSimulated.entries).toMatchObject([{ id: 'docker-start-limit' }]);
+  copy.swarm.fault({ kind: 'open', ...port });
+  copy.swarm.advance(second);
+  expect(copy.notSimulated.entries).toMatchObject([{ id: 'slow-reconnect' }]);
   // No workload has asked for it.
   expect(strictProblem(copy.notSimulated.member)).toBeUndefined();
 });

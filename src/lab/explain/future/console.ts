@@ -11,7 +11,7 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { releaseOf } from '../../../simulation/model/engine-versions.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
-import { controlDaemon, waitForUnit } from '../../base/daemon.ts';
+import { startDaemon, waitForUnit } from '../../base/daemon.ts';
 import { splitCommandLine } from '../../base/shell-words.ts';
 import { standardEpoch } from '../../base/time.ts';
 
@@ -63,7 +63,7 @@ export class TrialConsole {
         swarm.postCommand(host, { kind: 'node.make-volume', name, options: [], labels: [] });
     else {
       assert([program, ...args].join(' ') === 'systemctl restart docker', 'advice uses a known program');
-      controlDaemon(swarm, host, 'restart');
+      startDaemon(swarm, host, 'restart');
       yield* waitForUnit(swarm, host);
     }
     return true;

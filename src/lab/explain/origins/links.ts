@@ -46,6 +46,8 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
+    if (fault.kind === 'stop' && fault.exited && hitStartLimit(record, fault.host, seq))
+      return link('command', actor, msg('startLimitHit', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));
     }
@@ -55,6 +57,12 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
         : link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
   return link('command', ...describeCommand(record, event));
+}
+
+/** Whether systemd refuses the start that should follow the daemon's exit at event `seq`. */
+function hitStartLimit(record: RunRecord, host: string, seq: number): boolean {
+  const request = record.lastEvent(seq, ({ body, to }) => body.kind === 'node.stop-daemon' && to === host);
+  return request?.body.kind === 'node.stop-daemon' && request.body.leaves === 'start limit';
 }
 
 /** The link for a timer of a container or of the dispatcher; undefined if the timer has decided nothing. */

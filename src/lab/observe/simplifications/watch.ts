@@ -5,7 +5,6 @@ import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { maxReconnectDelay } from '../../../simulation/manager/connection.ts';
-import { second } from '../../../simulation/model/duration.ts';
 import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
@@ -14,9 +13,6 @@ import { type Commit, watchCommits } from '../events/change-feed.ts';
 import { networkChecks, type Site, startChecks } from './containers.ts';
 import { ForeignAddresses } from './foreign-addresses.ts';
 import { simplificationsOfChange } from './store.ts';
-
-/** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
-const startLimit = { burst: 3, interval: 60 * second };
 
 /** Whether a real path tells senders to use smaller packets is not part of the setting (R-N18). */
 const sparedByMtu: Simplification = {
@@ -30,8 +26,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
   readonly #addresses: ForeignAddresses;
-  /** The starts of each daemon in systemd's current interval, since its machine booted. */
-  readonly #starts = new Map<string, readonly number[]>();
   /** Since when a firewall keeps another manager from each manager. */
   readonly #filteredSince = new Map<string, number>();
 
@@ -42,7 +36,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     this.#addresses = new ForeignAddresses(swarm);
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
     if (original === undefined) return;
-    for (const [host, starts] of original.#starts) this.#starts.set(host, starts);
     for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
   }
 
@@ -75,9 +68,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   #afterFault(fault: Intervention<SwarmTypes>): void {
     if ('host' in fault) this.#addresses.touch(fault.host);
     if (fault.kind === 'link' && (fault.settings.mtu ?? defaultMtu) < defaultMtu) this.#onFound(sparedByMtu);
-    if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
-    else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
-    else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
+    if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
       this.#report(this.#filteredManager());
       for (const { name: host } of this.#swarm.machines) {
         const memory = this.#swarm.memoryOf(host);
@@ -94,21 +85,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   #afterStart(site: Site): void {
     for (const check of startChecks) this.#report(check(site));
     for (const check of networkChecks) this.#report(check(site));
-  }
-
-  #countStart(host: string): Simplification | undefined {
-    const { now } = this.#swarm.world;
-    const earlier = this.#starts.get(host) ?? [];
-    const [first = now] = earlier;
-    const starts = now - first > startLimit.interval ? [now] : [...earlier, now];
-    this.#starts.set(host, starts);
-    if (starts.length <= startLimit.burst) return undefined;
-    return {
-      id: 'docker-start-limit',
-      isIncidental: true,
-      what: 'Docker starts for the fourth time within a minute, which systemd would refuse',
-      remedy: 'wait longer between the restarts',
-    };
   }
 
   /** Up to `maxReconnectDelay`, TCP retransmits at the same times with and without ARP (R-R232). */

@@ -8,6 +8,7 @@ import type { Endpoint } from '../../../simulation/engine/http.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
 import { type Omission, omissionOf } from '../../../simulation/model/not-simulated.ts';
 import { noteCapturedListing } from '../../api/task-reads.ts';
+import { activateBySocket } from '../../base/daemon.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { scriptFolder } from '../../base/script-folder.ts';
 import { quoted } from '../../base/shell-words.ts';
@@ -17,6 +18,7 @@ import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { Printer } from '../../bash/streams.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
+import { machineAtAddress } from '../../session/connect.ts';
 import type { Session } from '../../session/session.ts';
 import { dockerHost, machineAt, omit, type Terminal } from '../../session/terminal.ts';
 import { clusterShape } from '../../setup/cluster.ts';
@@ -33,13 +35,6 @@ import { attempt } from '../wait-until.ts';
 
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStartupTime = 50 * millisecond;
-
-const socketActivation = {
-  kind: 'simplification',
-  id: 'socket-activation',
-  what: 'Docker stays stopped, but on a real machine docker.socket starts it for the next docker command',
-  remedy: 'stop docker.socket too',
-} as const;
 
 const formedSwarm = {
   kind: 'simplification',
@@ -80,13 +75,13 @@ function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram 
     const machine = machineAt(terminal, session);
     session.addStoryCommand(machine, `docker ${args.map(quoted).join(' ')}`);
     const environment = dockerHost(session, terminal);
-    const socket: Endpoint = {
-      request(request) {
-        if (session.openSockets.has(machine) && session.swarm.world.hasExited(machine))
-          session.notSimulated.add(socketActivation);
-        return environment.endpoint.request(request);
+    const behindSocket = (endpoint: Endpoint, host: string): Endpoint => ({
+      ...endpoint,
+      *request(request) {
+        yield* activateBySocket(session.swarm, host);
+        return yield* endpoint.request(request);
       },
-    };
+    });
     const wrap = (endpoint: Endpoint): Endpoint =>
       emptyLogs.explaining(withFolders(endpoint, system), (omission) =>
         terminal.err(`swarmlab: ${omit(session, terminal, omission)}\n`),
@@ -95,10 +90,12 @@ function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram 
     const running = docker(args, {
       ...environment,
       renamedFolder: scriptFolder,
-      endpoint: { ...environment.endpoint, ...wrap(socket) },
+      endpoint: { ...environment.endpoint, ...wrap(behindSocket(environment.endpoint, machine)) },
       connect: (address) => {
         const endpoint = environment.connect(address);
-        return endpoint && wrap(endpoint);
+        // Over ssh, the client runs `docker system dial-stdio` on the machine, which uses the socket.
+        const host = address.startsWith('ssh://') ? machineAtAddress(session.swarm, address) : undefined;
+        return endpoint && wrap(host === undefined ? endpoint : behindSocket(endpoint, host));
       },
     });
     const stopListening = session.notSimulated.listen((entry) => {

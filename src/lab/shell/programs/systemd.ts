@@ -8,10 +8,11 @@ import { strftime } from '../../../simulation/text/calendar.ts';
 import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
 import { matchesShellPattern } from '../../../simulation/text/pattern.ts';
 import {
-  controlDaemon,
   daemonPid,
   shutDownMachine,
   signalDaemon,
+  startDaemon,
+  stopDaemon,
   unitState,
   waitForUnit,
 } from '../../base/daemon.ts';
@@ -25,7 +26,7 @@ const powerOptions = 'f,force p,poweroff reboot halt d,no-wtmp no-wall';
 const shutdownOptions = 'r,reboot P,poweroff H,halt h c k no-wall';
 
 /** Actions that do not affect the swarm. `reload` only makes dockerd read its configuration again. */
-const harmlessActions: readonly string[] = ['enable', 'reenable', 'unmask', 'reload', 'reset-failed'];
+const harmlessActions: readonly string[] = ['enable', 'reenable', 'unmask', 'reload'];
 /** The exit codes of `systemctl` for a unit that is not active, and for one that does not exist. */
 const notActive = 3;
 const noSuchUnit = 5;
@@ -34,6 +35,12 @@ const noSuchUnit = 5;
 const scheduledShutdowns = new WeakMap<Swarm, Map<string, { cancel(): void }>>();
 
 const dockerUnit = 'docker.service';
+
+const startLimitHit = `Job for ${dockerUnit} failed because start of the service was attempted too often.
+See "systemctl status ${dockerUnit}" and "journalctl -xeu ${dockerUnit}" for details.
+To force a start use "systemctl reset-failed ${dockerUnit}"
+followed by "systemctl start ${dockerUnit}" again.
+`;
 
 export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
   function shutDown({ shell: { host }, options }: ToolCall, restart: boolean): Fiber<void> {
@@ -68,25 +75,36 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
     errors.print(`${restart ? 'Reboot' : 'Shutdown'} scheduled for ${date}, use 'shutdown -c' to cancel.\n`);
   }
 
-  function* control(call: ToolCall, action: 'start' | 'stop' | 'restart'): Fiber<void> {
+  function* start(call: ToolCall, action: 'start' | 'restart'): Fiber<void> {
     const { swarm } = session;
-    controlDaemon(swarm, call.shell.host, action);
-    if (!call.options.has('no-block')) yield* inWorld(session, waitForUnit(swarm, call.shell.host));
+    const { host } = call.shell;
+    startDaemon(swarm, host, action);
+    if (call.options.has('no-block')) return;
+    yield* inWorld(session, waitForUnit(swarm, host));
+    if (unitState(session.swarm, host) !== 'failed') return;
+    call.errors.print(startLimitHit);
+    call.status = 1;
   }
 
-  function* actOnDocker(call: ToolCall, action: string): Fiber<void> {
+  function* actOnDocker(call: ToolCall, action: string, units: readonly string[]): Fiber<void> {
     const { options, output, shell } = call;
     const { swarm } = session;
     const state = unitState(swarm, shell.host);
     const pid = daemonPid(swarm, shell.host);
     switch (action) {
       case 'start':
-      case 'stop':
       case 'restart':
-        return yield* control(call, action);
+        return yield* start(call, action);
+      case 'stop':
+        stopDaemon(swarm, shell.host, units.includes('docker.socket'));
+        if (!options.has('no-block')) yield* inWorld(session, waitForUnit(swarm, shell.host));
+        return;
+      case 'reset-failed':
+        swarm.postCommand(shell.host, { kind: 'node.reset-unit' });
+        return;
       case 'try-restart':
       case 'condrestart':
-        if (state === 'active') yield* control(call, 'restart');
+        if (state === 'active') yield* start(call, 'restart');
         return;
       case 'kill':
         signalDaemon(swarm, shell.host, signalNumber(options.value('s') ?? 'TERM'));
@@ -100,7 +118,7 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
       }
       case 'is-failed':
         if (!options.has('q')) yield* output.write(`${state}\n`);
-        call.status = 1;
+        call.status = state === 'failed' ? 0 : 1;
         return;
       case 'is-enabled':
         if (!options.has('q')) yield* output.write('enabled\n');
@@ -138,12 +156,7 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
       call.errors.print(`${what}.\n`);
       call.status = noSuchUnit;
     }
-    if (units.some(isDocker) && action === 'stop') {
-      if (units.includes('docker.socket')) session.openSockets.delete(call.shell.host);
-      else if (unitState(session.swarm, call.shell.host) === 'active')
-        session.openSockets.add(call.shell.host);
-    }
-    if (units.some(isDocker) || units.length === 0) yield* actOnDocker(call, action);
+    if (units.some(isDocker) || units.length === 0) yield* actOnDocker(call, action, units);
   }
 
   return [

@@ -36,6 +36,8 @@ export interface StopRequest {
   readonly signal?: 'TERM' | 'KILL';
   /** The whole machine shuts down. */
   readonly machine?: true;
+  /** How systemd leaves the unit: `docker.socket` still listens, or it refuses the next start. The node ignores it. */
+  readonly leaves?: 'socket' | 'start limit';
 }
 
 /** A shutdown in progress. */

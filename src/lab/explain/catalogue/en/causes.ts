@@ -77,6 +77,8 @@ export const causes = {
     `The task would fit, but Docker before ${version} counts the reservations of the completed tasks of ${jobs}.`,
   meshHoldsPort: (port: number, service: string) =>
     `The routing mesh holds port ${port} on every node until the last task of ${service} that publishes it there has stopped.`,
+  startLimitHit: (host: string) =>
+    `The engine of ${host} stops, and systemd refuses its fourth start within a minute.`,
   unassignedTaskShutDown: (task: string) =>
     `The scheduler shuts down ${task}: it should stop and has no node.`,
   taskReported: (node: string, task: string, state: string, error: string) =>

@@ -78,6 +78,7 @@ export const causes: typeof english = {
     zh`该任务本来放得下，但 ${version} 之前的 Docker 会计入 ${jobs} 已完成任务的预留资源。`,
   meshHoldsPort: (port, service) =>
     zh`在 ${service} 最后一个通过路由网格发布端口 ${port} 的任务停止之前，每个节点上的这个端口都被它占用。`,
+  startLimitHit: (host) => zh`${host} 的引擎停止，systemd 拒绝它在一分钟内第四次启动。`,
   unassignedTaskShutDown: (task) => zh`调度器关闭 ${task}：它应当停止，而且没有节点。`,
   taskReported: (node, task, state, error) =>
     zh`${node} 的 agent 报告 ${task} 的状态为${state}${error && `：${error}`}。`,
