@@ -5,7 +5,9 @@ import { formatRequest } from './fake-engine.ts';
 import { type ProcessOptions, type ProcessOutput, runProcess } from './run-process.ts';
 
 export interface Options
-  extends Partial<Pick<ProcessOptions, 'env' | 'files' | 'stdin' | 'now' | 'config' | 'interrupted'>> {
+  extends Partial<
+    Pick<ProcessOptions, 'env' | 'files' | 'stdin' | 'now' | 'config' | 'interrupted' | 'columns'>
+  > {
   readonly engine?: Variant;
 }
 
