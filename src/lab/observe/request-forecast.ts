@@ -21,7 +21,7 @@ import { healthyBackends } from '../../simulation/agent/proxy/health.ts';
 import { routeFor } from '../../simulation/agent/proxy/requests.ts';
 import type { AgentState } from '../../simulation/agent/state.ts';
 import { agentOf } from '../../simulation/cluster/agent-context.ts';
-import { gossipSyncPort, overlayPortOf } from '../../simulation/cluster/ports.ts';
+import { espPort, gossipSyncPort, overlayPortOf, receivesEsp } from '../../simulation/cluster/ports.ts';
 import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
@@ -253,7 +253,10 @@ class RouteWalk {
   }
 
   #takesOverlay(host: string, from: string): boolean {
-    return !this.#world.isClosed(host, overlayPortOf(this.#world.stateOf(host)), from);
+    const world = this.#world;
+    const state = world.stateOf(host);
+    if (world.isClosed(host, espPort, from) && receivesEsp(state)) return false;
+    return !world.isClosed(host, overlayPortOf(state), from);
   }
 
   /** Adds the time of a message and its answer. False if one of them may not arrive. */

@@ -1,5 +1,6 @@
 // The port and packet size of each message, for firewall and MTU faults.
 
+import { isEncrypted, isUntrackedEsp } from '../agent/network/encryption.ts';
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
 import { portOfAddress } from '../model/networking/manager-port.ts';
 import { vxlanOverhead } from '../model/networking/traffic.ts';
@@ -76,6 +77,26 @@ export function managerPortOf(state: SwarmTypes['state'] | undefined): string {
 
 function membershipOf(state: SwarmTypes['state'] | undefined): Identity | Joining | undefined {
   return state?.role === 'node' ? (state.identity ?? state.joining) : undefined;
+}
+
+/** The protocol ESP, in the form of a port. */
+export const espPort = '0/esp';
+
+/** What a firewall must admit before it sees the port of a message. @param now by the receiver's clock */
+export function outerPortOf(
+  body: SwarmTypes['body'],
+  state: SwarmTypes['state'] | undefined,
+  now: number,
+): string | undefined {
+  if (body.kind !== 'overlay.request' || state?.role !== 'node') return undefined;
+  return isUntrackedEsp(state.daemon.network, body, now) ? espPort : undefined;
+}
+
+/** Whether a machine is on an encrypted overlay network. */
+export function receivesEsp(state: SwarmTypes['state'] | undefined): boolean {
+  if (state?.role !== 'node') return false;
+  const { network } = state.daemon;
+  return [...network.known.keys()].some((id) => isEncrypted(network, id));
 }
 
 /** The port at which a machine receives VXLAN packets. */

@@ -22,7 +22,7 @@ import { advertisedBy, type NodeContext } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
 import { handleNode } from './node.ts';
 import { drawPhases } from './phases.ts';
-import { bypassesFirewall, missesSocket, packetOf, portOf } from './ports.ts';
+import { bypassesFirewall, missesSocket, outerPortOf, packetOf, portOf } from './ports.ts';
 import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
 import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
 import type { ClientConfig, NodeConfig, NodeMemory, RegistryConfig, SwarmTypes } from './types.ts';
@@ -90,6 +90,7 @@ export const swarmProgram: Program<SwarmTypes> = {
   },
 
   portOf,
+  outerPortOf,
   packetOf,
   isProbe: (body) => 'probe' in body,
   bypassesFirewall,

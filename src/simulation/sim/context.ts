@@ -127,6 +127,8 @@ export interface Program<T extends WorldTypes> {
    * @param state that of the receiver
    */
   portOf?(body: T['body'], state: T['state']): string;
+  /** The port of a tunnel around the message, which a firewall must admit too. @param now by the receiver's clock */
+  outerPortOf?(body: T['body'], state: T['state'], now: number): string | undefined;
   /** Whether a message gets past the rules of the receiver's own firewall. A closed port still stops it. */
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */

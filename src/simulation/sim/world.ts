@@ -3,7 +3,7 @@
 // be saved between any two events. A loaded world continues exactly as if it had never been interrupted.
 
 import { assert } from './assert.ts';
-import { worldTime } from './clock.ts';
+import { readClock, worldTime } from './clock.ts';
 import { type Program, type SharedStorage, WorldContext } from './context.ts';
 import { Digest, hashText } from './digest.ts';
 import { endSync, flushDisk } from './disk.ts';
@@ -280,8 +280,10 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     return event.epoch === epochOf(route) && !this.#isFirewalled(event, host);
   }
 
-  #isFirewalled({ body, from }: Delivery<T>, { name, closed, firewall, state }: Host<T>): boolean {
+  #isFirewalled({ body, from }: Delivery<T>, { name, closed, firewall, state, clock }: Host<T>): boolean {
     if (closed.size === 0 && !firewall?.enabled) return false;
+    const outer = this.program.outerPortOf?.(body, state, readClock(clock, this.#now));
+    if (outer !== undefined && this.isClosed(name, outer, from)) return true;
     const port = this.program.portOf?.(body, state) ?? '';
     if (port === '') return false;
     return this.program.bypassesFirewall?.(body) ? closed.has(port) : this.isClosed(name, port, from);

@@ -26,10 +26,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
   ],
   ['NFS or CIFS', `${three}${onWorker} ${nfs} nginx; lab isolate {worker1|worker2}; sleep 1`],
   [
-    'is ESP',
-    `${one}${overlay} {-o encrypted|} back; ${create} --network back nginx; ufw --force enable; sleep 1`,
-  ],
-  [
     'still a Raft member',
     `${cluster('--managers 3 --workers 0')}docker node demote manager3; sleep {0.2|30}; lab crash manager3; sleep 10
     lab restart manager3; sleep 30; docker node promote manager3; sleep 30`,

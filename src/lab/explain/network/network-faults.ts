@@ -2,7 +2,7 @@
 // MTU. A fault is diagnosed as an operator would do it: by sending requests in a copy of the world, once with
 // the fault and once without.
 
-import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
+import { espPort, overlayPortOf, receivesEsp } from '../../../simulation/cluster/ports.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
@@ -112,7 +112,8 @@ function portsClosedBy({ world }: RunRecord, input: Event['body']): readonly (re
   const closes = (port: string, peer: string): boolean =>
     world.isClosed(host, port, peer) &&
     (input.kind === 'close' ? input.port === port : !world.admits(input.firewall, host, port, peer));
-  return [overlayPortOf(world.stateOf(host)), ...gossipPorts]
+  const state = world.stateOf(host);
+  return [overlayPortOf(state), ...(receivesEsp(state) ? [espPort] : []), ...gossipPorts]
     .filter((port) => peers.some((peer) => closes(port, peer)))
     .map((port) => [host, port]);
 }
@@ -133,6 +134,12 @@ function closedPort(port: string, closings: ReadonlyMap<string, Event>): Network
     repairs: [msg('openPort', port, list(hosts))],
     blocksGossip: isGossip,
     rule: isGossip ? sourceRule('R-N1', msg('ruleGossipPort')) : sourceRule('R-N17', msg('ruleVxlanPort')),
+    ...(port === espPort && {
+      text: msg('espDropped', list(hosts, 3)),
+      pastText: msg('espWasDropped', list(hosts, 3)),
+      repairs: [msg('allowEsp', list(hosts))],
+      rule: sourceRule('R-N29', msg('ruleEsp')),
+    }),
   };
 }
 

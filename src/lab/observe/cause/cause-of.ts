@@ -5,7 +5,7 @@
 // "shortfall" is a group of slots with the same kind of gap, and a "surplus" is an extra running container.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
-import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
+import { espPort, overlayPortOf, receivesEsp } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { updateVerdictOf } from '../../../simulation/cluster/waits.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
@@ -403,7 +403,8 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
   if (containers.some(({ behaviour }) => behaviour.serves?.fails?.num)) return 'errors';
   const { world } = scope.swarm;
   const isBehindFirewall = (host: string): boolean =>
-    [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port));
+    [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port)) ||
+    (receivesEsp(world.stateOf(host)) && world.isClosed(host, espPort));
   // The routing mesh of any node can be the one that cannot reach a task.
   if (
     running.length > 0 &&

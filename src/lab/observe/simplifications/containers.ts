@@ -13,7 +13,6 @@ import { hasBehaviour, imageDigest } from '../../../simulation/model/images/imag
 import { buildOf } from '../../../simulation/model/images/known-images.ts';
 import { isLoopback } from '../../../simulation/model/networking/ip.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
-import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 
 export interface Site {
   readonly swarm: Swarm;
@@ -33,17 +32,10 @@ export const startChecks: readonly Check[] = [
   unpushedImage,
 ];
 /** For such a container too, and for every container after a change of the network. */
-export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption, movedMachine];
+export const networkChecks: readonly Check[] = [unreachableShare, movedMachine];
 
 function imageOf({ config }: Container): string {
   return config.image.replace(/@.*/, '');
-}
-
-/** The overlays of a container, without the ingress network. */
-function overlaysOf({ swarm, container }: Site): readonly NetworkSpec[] {
-  return container.networks
-    .flatMap(({ networkId }) => swarm.state()?.get('network', networkId)?.spec ?? [])
-    .filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
 }
 
 function wrongPort({ memory, container }: Site): Simplification | undefined {
@@ -148,20 +140,6 @@ function unreachableShare(site: Site): Simplification | undefined {
   const others = swarm.machines.filter(({ name }) => name !== host);
   const isIsolated = others.length > 0 && others.every(({ name }) => swarm.world.isCut(host, name));
   return isIsolated ? isolatedFileServer : undefined;
-}
-
-function filteredEncryption(site: Site): Simplification | undefined {
-  const { world } = site.swarm;
-  if (world.admits(world.firewallOf(site.host), site.host, '0/esp')) return undefined;
-  const network = overlaysOf(site).find(({ options = [] }) => options.some(([key]) => key === 'encrypted'));
-  return (
-    network && {
-      id: 'filtered-encryption',
-      subject: network.name,
-      what: `the network ${network.name} is not encrypted here, but its real traffic is ESP, which a firewall drops`,
-      remedy: 'allow the protocol esp',
-    }
-  );
 }
 
 function movedMachine({ swarm: { world }, host, container }: Site): Simplification | undefined {

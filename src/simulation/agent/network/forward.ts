@@ -13,6 +13,7 @@ import type { AgentContext } from '../context.ts';
 import { findByHostPort } from '../ports.ts';
 import type { AgentState } from '../state.ts';
 import { balancerOfAddress, balancerOfPort, nextTask, probedTask, tableInUse } from './balancers.ts';
+import { trackEsp } from './encryption.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
 import type { StopReason } from './path-note.ts';
 import { depthOf } from './query-ids.ts';
@@ -217,6 +218,7 @@ function forward(
   else {
     const { id, route, networkId, address, port, client, confirm, http, probe } = request;
     const passed = [...route, context.host];
+    trackEsp(state.network, host, request, context.now());
     context.send(host, {
       kind: 'overlay.request',
       id,

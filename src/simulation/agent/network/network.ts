@@ -13,6 +13,7 @@ import { handlePollTimer } from '../proxy/poll.ts';
 import { backendAnswered, passToBackend } from '../proxy/requests.ts';
 import type { AgentState } from '../state.ts';
 import { callDependenciesAtStart, callDependenciesForRequest, dependencyAnswered } from './dependencies.ts';
+import { trackEsp } from './encryption.ts';
 import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
 import { deliver, forwardAnswer, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
@@ -103,6 +104,7 @@ export function handleNetworkMessage(
       return;
     }
     case 'overlay.request':
+      trackEsp(state.network, from, message, context.now());
       deliver(context, state, message, true);
       return;
     case 'overlay.connected':

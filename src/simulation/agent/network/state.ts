@@ -74,6 +74,8 @@ export interface NetworkState {
    * balancer. That balancer gets the requests, but does not keep containers from binding the port (R-N28).
    */
   socketless?: Map<string, string>;
+  /** When the machine last exchanged encrypted traffic with each peer, by its own clock (R-N29). */
+  espPeers?: Map<string, number>;
   /** The latest race in joining each overlay, by network ID. */
   joinRaces?: Map<string, JoinRace>;
 }

@@ -9,6 +9,7 @@ export const advice = {
   repairNetwork: () => 'Repair the network.',
   restoreRegistry: () => 'Bring the registry up.',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
+  allowEsp: (hosts: string) => `Allow the protocol ESP on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
   joinAgain: () => 'Join the swarm again',
   createDirectory: () => 'If the service may start without data, create the directory',

@@ -34,6 +34,9 @@ export const network = {
     'A node keeps the aliases of the first task that it learned of. Docker Engine 29.5.0 fixes this.',
   portClosed: (port: string, hosts: string) => `${port} is closed on ${hosts}`,
   portWasClosed: (port: string, hosts: string) => `${port} was closed on ${hosts}`,
+  espDropped: (hosts: string) => `the firewall drops encrypted traffic (ESP) on ${hosts}`,
+  espWasDropped: (hosts: string) => `the firewall dropped encrypted traffic (ESP) on ${hosts}`,
+  ruleEsp: () => 'An encrypted overlay network sends its VXLAN packets inside the IP protocol ESP.',
   ruleGossipPort: () =>
     'Nodes gossip about containers on port 7946, and drop peers that do not respond there.',
   ruleVxlanPort: () =>

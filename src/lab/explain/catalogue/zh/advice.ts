@@ -12,6 +12,7 @@ export const advice: typeof english = {
   repairNetwork: () => '修复网络。',
   restoreRegistry: () => '恢复镜像仓库。',
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
+  allowEsp: (hosts) => zh`在 ${hosts} 上允许 ESP 协议。`,
   forceNewCluster: () => '如果其他管理节点无法恢复，就强制新建集群',
   joinAgain: () => '重新加入集群',
   createDirectory: () => '如果服务可以在没有数据时启动，就创建目录',

@@ -4,9 +4,10 @@ import { hasGateway } from '../../../../simulation/agent/commands/addresses.ts';
 import type { Container } from '../../../../simulation/agent/container.ts';
 import { ingressOf } from '../../../../simulation/agent/network/endpoints.ts';
 import type { AgentState } from '../../../../simulation/agent/state.ts';
-import { bypassesFirewall, packetOf, portOf } from '../../../../simulation/cluster/ports.ts';
+import { bypassesFirewall, outerPortOf, packetOf, portOf } from '../../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../../simulation/cluster/types.ts';
 import type { TrafficMessage } from '../../../../simulation/model/networking/traffic.ts';
+import { readClock } from '../../../../simulation/sim/clock.ts';
 import { isInBlock } from '../../../../simulation/sim/firewall.ts';
 import type { ContainerStop, PathFailure } from './network-view.ts';
 import { daemonOf } from './stops.ts';
@@ -25,6 +26,8 @@ export function lossOf(world: SwarmWorld, { from, to, body, due }: SentMessage):
   if (due === undefined)
     return { why: packetOf(body) > (world.linkOf(from, to).mtu ?? Infinity) ? 'too large' : 'dropped' };
   if (!world.isUp(to) && !world.hasExited(to)) return { why: 'off' };
+  const outer = outerPortOf(body, world.stateOf(to), readClock(world.hostOf(to).clock, world.now));
+  if (outer !== undefined && world.isClosed(to, outer, from)) return { why: 'closed port', port: 'ESP' };
   const port = portOf(body, world.stateOf(to));
   const isClosed = bypassesFirewall(body)
     ? world.hostOf(to).closed.has(port)
