@@ -1,6 +1,10 @@
 # Shared by the scripts of the table. Each round takes one machine away, brings it back, and prints lines `ROUND | WHAT: VALUE`.
 exec 2>&1
 now() { date +%s; }
+# The rig has no systemd, which refuses a fourth start of Docker within a minute.
+if [ ! -d /tmp/nodes ]; then
+  ssh() { [ "$2 $3" != 'systemctl restart' ] || command ssh "$1" systemctl reset-failed docker; command ssh "$@"; }
+fi
 managers() { timeout 2 docker -c "$witness" node ls -f role=manager --format '{{.ManagerStatus}} {{.Hostname}}' 2>/dev/null | sed -n "s/^$1 //p"; }
 
 # setup MANAGERS WORKERS MACHINE...: pins two services to each machine, one of them on an overlay.
