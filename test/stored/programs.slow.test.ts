@@ -26,6 +26,8 @@ const stepDown = 'timed out after 5s waiting for the leader to step down';
 const mistaken: Record<string, readonly (string | undefined)[]> = {
   // An update takes the slots in random order (R-O75).
   'after-you.ts': ['check 6: the one that waits, though a port is free: expected ["edge.1"]', undefined],
+  // The routing mesh holds the port while the other old task runs, so the first task in host mode fails (R-N28).
+  'any-door.ts': ['check 8: gave up waiting for the update of web to be completed: it is paused'],
   // After a long outage, managers take more than a few seconds to reconnect (R-R232).
   'disruptive-servers.ts': [
     'check 5: its term: expected 2',
