@@ -24,7 +24,7 @@ import type { LocalImage } from './local-images.ts';
 import type { MountFiles } from './mounts.ts';
 import type { LocalNetwork } from './network/local-network.ts';
 import type { PathNote } from './network/path-note.ts';
-import type { RemoteLeader } from './state.ts';
+import type { AgentState, RemoteLeader } from './state.ts';
 
 export type AgentTimer =
   /** The backoff after a failed session has expired. */
@@ -158,6 +158,8 @@ export interface AgentContext {
   description(): NodeDescription;
   /** Whether this host runs a manager. If so, its agent opens its sessions with that one (R-R187). */
   runsManager(): boolean;
+  /** The port on which that manager listens. */
+  managerPort(): number;
   /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
   isManagerStarting(): boolean;
   /** Undefined unless this node runs a manager that follows another one. */
@@ -210,6 +212,8 @@ export interface AgentContext {
   hasPath(path: string): boolean;
   /** Whether a network device of this name was left behind on the machine. */
   hasDevice(name: string): boolean;
+  /** The agent of another machine, if this one could gossip with it now. Only `mesh-ports.ts` reads it. */
+  peekAgent(host: string): AgentState | undefined;
   /** Writes a value under its key to the disk. */
   save(key: string, record: AgentRecord): void;
   /** Removes a key from the disk. */

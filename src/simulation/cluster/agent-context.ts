@@ -5,13 +5,14 @@ import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
-import type { RemoteLeader } from '../agent/state.ts';
+import type { AgentState, RemoteLeader } from '../agent/state.ts';
 import { holdsCalls, sendToAddress } from '../manager/peers.ts';
 import type { ControlQuery, ManagerCall, ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
 import { callFrom, type DispatcherCall, type PullMessage } from '../model/messages.ts';
+import { dialling, portOfAddress } from '../model/networking/manager-port.ts';
 import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
@@ -22,6 +23,8 @@ import type { Race } from '../sim/races.ts';
 import { reader } from '../store/store.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
+import { listenPort } from './membership/listen.ts';
+import { gossipSyncPort } from './ports.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
@@ -48,6 +51,10 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
       if (timer.what === 'served') return { kind: timer.kind, what: timer.what, key: timer.key, life };
   }
   return extended(timer, { life });
+}
+
+export function agentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
+  return state?.role === 'node' ? state.agent : undefined;
 }
 
 /** Receives the swarm's record of this node from the agent's session. */
@@ -113,6 +120,10 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.manager !== undefined && !this.#memory.manager.expelled;
   }
 
+  managerPort(): number {
+    return listenPort(this.#memory.identity);
+  }
+
   isManagerStarting(): boolean {
     return this.#memory.managerStarting === true;
   }
@@ -143,8 +154,9 @@ export class HostAgentContext implements AgentContext {
   /** A connection to another machine breaks when either end gives up its address. */
   #sendCall(manager: string, call: ManagerCall): void {
     const message = callFrom(this.host, call);
-    const { connection } = this.#memory.daemon;
-    if (connection?.peer.host !== manager) this.#context.send(manager, message);
+    const { connection, remotes } = this.#memory.daemon;
+    if (connection?.peer.host !== manager)
+      this.#context.send(manager, dialling(message, portOfAddress(remotes.get(manager)?.peer.addr)));
     else if (connection.source === this.addr) sendToAddress(this.#context, connection.peer, message);
   }
 
@@ -175,6 +187,10 @@ export class HostAgentContext implements AgentContext {
 
   hasDevice(name: string): boolean {
     return this.#context.hasDevice(name);
+  }
+
+  peekAgent(host: string): AgentState | undefined {
+    return agentOf(this.#context.peek(host, gossipSyncPort));
   }
 
   hostAt(address: string): string | undefined {

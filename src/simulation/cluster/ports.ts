@@ -1,13 +1,17 @@
 // The port and packet size of each message, for firewall and MTU faults.
 
+import { isEncrypted, isUntrackedEsp } from '../agent/network/encryption.ts';
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
+import { portOfAddress } from '../model/networking/manager-port.ts';
 import { vxlanOverhead } from '../model/networking/traffic.ts';
-import type { SwarmTypes } from './types.ts';
+import type { NodeContext } from './membership/identity.ts';
+import { listenPort, listensAt } from './membership/listen.ts';
+import type { Identity, Joining, NodeMemory, SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
 
-/** The port on which managers listen for each other, for agents and for joining nodes. */
-export const managersPort = `${defaultListenPort}/tcp`;
+/** The port at which a node answers a request for all that it has heard. */
+export const gossipSyncPort = `${gossipPort}/tcp`;
 
 export const defaultOverlayPort = `${defaultDataPathPort}/udp`;
 
@@ -25,22 +29,74 @@ export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state'] | un
       return overlayPortOf(state);
     case 'gossip.sync':
     case 'gossip.dial':
-      return `${gossipPort}/tcp`;
+      return gossipSyncPort;
     case 'gossip.news':
     case 'gossip.ping':
     case 'gossip.pong':
     case 'gossip.ask':
     case 'gossip.alive':
       return `${gossipPort}/udp`;
+    default: {
+      const port = dialledPort(body);
+      if (port === undefined) return '';
+      // NAT translates the advertised port before the machine's firewall sees it.
+      return port === portOfAddress(membershipOf(state)?.advertised) ? managerPortOf(state) : `${port}/tcp`;
+    }
+  }
+}
+
+/** The port to which a message for a manager was sent; undefined for any other message. */
+function dialledPort(body: SwarmTypes['body']): number | undefined {
+  switch (body.kind) {
     case 'raft':
     case 'raft.check':
     case 'raft.probe':
     case 'raft.resolve':
     case 'call':
-      return managersPort;
+      return body.port ?? defaultListenPort;
     default:
-      return '';
+      return undefined;
   }
+}
+
+/** Whether another machine has sent a message for a manager to an address at which the node does not listen. */
+export function missesSocket(
+  delivery: Pick<NodeContext, 'host' | 'from' | 'addresses'>,
+  memory: NodeMemory,
+  body: SwarmTypes['body'],
+): boolean {
+  const port = dialledPort(body);
+  if (port === undefined || delivery.from === delivery.host) return false;
+  return !listensAt(delivery.addresses, delivery.host, membershipOf(memory), port);
+}
+
+/** The port on which a machine's manager listens for other managers, agents and joining nodes. */
+export function managerPortOf(state: SwarmTypes['state'] | undefined): string {
+  return `${listenPort(membershipOf(state))}/tcp`;
+}
+
+function membershipOf(state: SwarmTypes['state'] | undefined): Identity | Joining | undefined {
+  return state?.role === 'node' ? (state.identity ?? state.joining) : undefined;
+}
+
+/** The protocol ESP, in the form of a port. */
+export const espPort = '0/esp';
+
+/** What a firewall must admit before it sees the port of a message. @param now by the receiver's clock */
+export function outerPortOf(
+  body: SwarmTypes['body'],
+  state: SwarmTypes['state'] | undefined,
+  now: number,
+): string | undefined {
+  if (body.kind !== 'overlay.request' || state?.role !== 'node') return undefined;
+  return isUntrackedEsp(state.daemon.network, body, now) ? espPort : undefined;
+}
+
+/** Whether a machine is on an encrypted overlay network. */
+export function receivesEsp(state: SwarmTypes['state'] | undefined): boolean {
+  if (state?.role !== 'node') return false;
+  const { network } = state.daemon;
+  return [...network.known.keys()].some((id) => isEncrypted(network, id));
 }
 
 /** The port at which a machine receives VXLAN packets. */

@@ -68,6 +68,11 @@ export interface Context<T extends WorldTypes> {
   read(file: string): DiskFile<T['record']>;
   /** The names of the files on the disk at boot, sorted. */
   files(): readonly string[];
+  /**
+   * The state of another host, if this one could ask for it at `port` now. It stands in for messages that a real
+   * program would have received earlier, and that are left out to save events. Never change or keep it.
+   */
+  peek(host: string, port: string): T['state'] | undefined;
   /** Storage outside all hosts. Changes are durable and visible to every host at once. */
   readonly shared: SharedStorage;
   /** Ends the program after this event, with its writes flushed. */
@@ -122,6 +127,8 @@ export interface Program<T extends WorldTypes> {
    * @param state that of the receiver
    */
   portOf?(body: T['body'], state: T['state']): string;
+  /** The port of a tunnel around the message, which a firewall must admit too. @param now by the receiver's clock */
+  outerPortOf?(body: T['body'], state: T['state'], now: number): string | undefined;
   /** Whether a message gets past the rules of the receiver's own firewall. A closed port still stops it. */
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */
@@ -141,6 +148,7 @@ export interface WorldOperations<T extends WorldTypes> {
   readonly addresses: AddressBook;
   hosts(): readonly string[];
   indexOf(host: string): number;
+  peek(from: string, host: string, port: string): T['state'] | undefined;
   send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
   cancel(timerId: number): void;
@@ -209,6 +217,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   hostIndex(): number {
     return this.#world.indexOf(this.host);
+  }
+
+  peek(host: string, port: string): T['state'] | undefined {
+    return this.#world.peek(this.host, host, port);
   }
 
   hasDevice(name: string): boolean {

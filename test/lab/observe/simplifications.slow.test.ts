@@ -16,16 +16,6 @@ const nfs = `--mount 'src=files,dst=/files,volume-opt=type=nfs,volume-opt=o=addr
 const cases: readonly (readonly [what: string, script: string])[] = [
   ['the real image listens on 80', `${one}${create} -p 8080:{8080|80} nginx`],
   [
-    'routing mesh holds',
-    `${three}docker service create -q --constraint node.role==manager -p 80:80 nginx
-    ssh worker1 docker run -d -p {80|81}:80 nginx`,
-  ],
-  [
-    'a container binds port 80',
-    `${three}${create} --replicas 3 -p 80:80 nginx
-    docker service update -d --publish-rm 80 --publish-add mode=host,published={80|81},target=80 web; sleep 15`,
-  ],
-  [
     'runs on linux/arm64',
     `${cluster('--managers 1 --workers 1 --platform worker1=linux/arm64')}${onWorker} {example/web|nginx}`,
   ],
@@ -36,15 +26,11 @@ const cases: readonly (readonly [what: string, script: string])[] = [
   ],
   ['NFS or CIFS', `${three}${onWorker} ${nfs} nginx; lab isolate {worker1|worker2}; sleep 1`],
   [
-    'is ESP',
-    `${one}${overlay} {-o encrypted|} back; ${create} --network back nginx; ufw --force enable; sleep 1`,
-  ],
-  [
     'still a Raft member',
     `${cluster('--managers 3 --workers 0')}docker node demote manager3; sleep {0.2|30}; lab crash manager3; sleep 10
     lab restart manager3; sleep 30; docker node promote manager3; sleep 30`,
   ],
-  ['fourth time', `${one}for i in 1 2 3 4; do systemctl restart docker; sleep {1|20}; done`],
+  ['MTU drops only', `${three}lab link manager1 worker1 --mtu {1400|1500}`],
   [
     'can need 120 s',
     `${cluster('--managers 3 --workers 0')}ssh manager3 'ufw allow 22; ufw --force enable'; sleep {60|30}; ssh manager3 ufw disable; sleep 1`,
@@ -55,18 +41,10 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     ssh worker1 "$(docker swarm join-token worker | grep 'swarm join') --advertise-addr {10.9.9.9|eth0}"`,
   ],
   [
-    'listens on 3377/tcp',
-    `${one}docker swarm leave -f; docker swarm init --advertise-addr eth0:3377 --listen-addr 0.0.0.0:3377
-    ufw allow {2377|3377}/tcp; ufw --force enable; sleep 1`,
-  ],
-  [
     'needs that subpath',
     `${one}docker run --rm -v files:/files alpine mkdir /files/{other|logs}
     ${create} --mount src=files,dst=/logs,volume-subpath=logs nginx`,
   ],
-  ['root rotation', `${three}{ssh worker1 systemctl stop docker|:}; docker swarm ca --rotate -d`],
-  ['root rotation', `${three}{lab isolate worker1|:}; docker swarm ca --rotate -d`],
-  ['root rotation', `${three}{lab crash worker1|:}; sleep 30; docker swarm ca --rotate -d`],
   [
     'external CA',
     `${one}docker swarm update {--external-ca protocol=cfssl,url=https://ca.test|--task-history-limit 3}`,
@@ -80,17 +58,9 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     node --availability active worker1; node --availability pause worker3; docker service scale -d web={12|9}; sleep 5`,
   ],
   [
-    'finished job tasks',
-    `${cluster('--managers 1 --workers 0 --memory manager1=1g')}
-    docker service create -q --name job --mode replicated-job --replicas 8 --max-concurrent 1 --reserve-memory {500m|1m} alpine true
-    ${create} --replicas 4 --reserve-memory 200m nginx; docker node update --label-add a=b manager1; sleep 1`,
-  ],
-  [
     'is consistent although Docker runs',
     `${one}{:|systemctl stop docker}; tar czf backup.tgz /var/lib/docker/swarm`,
   ],
-  ['docker.socket starts it', `${one}systemctl stop docker {|docker.socket}; docker ps`],
-  ['starts it for the next docker command', `${three}systemctl stop docker; docker {|-c worker1} ps`],
 ];
 
 async function simplificationsOf(script: string, side: '$1' | '$2'): Promise<readonly string[]> {

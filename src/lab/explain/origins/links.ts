@@ -15,6 +15,8 @@ import type { ChainLink } from '../draft.ts';
 import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
+import { finishedJobRemark } from '../tasks/finished-jobs.ts';
+import { meshPortRemark } from '../tasks/mesh-port.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { describeCommand, injectedClause, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
@@ -44,6 +46,8 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
+    if (fault.kind === 'stop' && fault.exited && hitStartLimit(record, fault.host, seq))
+      return link('command', actor, msg('startLimitHit', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));
     }
@@ -53,6 +57,12 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
         : link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
   return link('command', ...describeCommand(record, event));
+}
+
+/** Whether systemd refuses the start that should follow the daemon's exit at event `seq`. */
+function hitStartLimit(record: RunRecord, host: string, seq: number): boolean {
+  const request = record.lastEvent(seq, ({ body, to }) => body.kind === 'node.stop-daemon' && to === host);
+  return request?.body.kind === 'node.stop-daemon' && request.body.leaves === 'start limit';
 }
 
 /** The link for a timer of a container or of the dispatcher; undefined if the timer has decided nothing. */
@@ -268,8 +278,11 @@ function taskText(
     case TaskState.Failed:
     case TaskState.Rejected: {
       const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
-      if (enforcer !== undefined)
-        return [enforcer, msg('taskRejectedBy', msg('actor', enforcer), name, quote(err))];
+      if (enforcer !== undefined) {
+        const rejected = msg('taskRejectedBy', msg('actor', enforcer), name, quote(err));
+        const remark = reactor === 'enforcer' ? finishedJobRemark(record, before, change) : [];
+        return [enforcer, remark.length === 0 ? rejected : msg('sentences', [rejected, ...remark])];
+      }
       // No agent has the task, so the scheduler marks it as shut down (R-O9).
       if (node === '') return ['scheduler', msg('unassignedTaskShutDown', name)];
       const reported = msg(
@@ -279,7 +292,14 @@ function taskText(
         msg('state', taskStateName(state)),
         err === '' ? '' : quote(err),
       );
-      return ['agent', msg('sentences', [reported, ...pullFailure(record, after, seq)])];
+      return [
+        'agent',
+        msg('sentences', [
+          reported,
+          ...pullFailure(record, after, seq),
+          ...meshPortRemark(record, after, seq),
+        ]),
+      ];
     }
     case TaskState.Orphaned:
       return reactor === 'control' ? ['control API', msg('taskOrphanedByRemoval', name)] : undefined;

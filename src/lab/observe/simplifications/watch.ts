@@ -1,11 +1,11 @@
 // Notices when a run reaches a simplification that can turn a violation into a pass (docs/fidelity.md). What only a
 // program of the world can see, it reports itself, with a note.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { NodeMemory, SwarmTypes } from '../../../simulation/cluster/types.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { maxReconnectDelay } from '../../../simulation/manager/connection.ts';
-import { second } from '../../../simulation/model/duration.ts';
+import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
@@ -14,15 +14,18 @@ import { networkChecks, type Site, startChecks } from './containers.ts';
 import { ForeignAddresses } from './foreign-addresses.ts';
 import { simplificationsOfChange } from './store.ts';
 
-/** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
-const startLimit = { burst: 3, interval: 60 * second };
+/** Whether a real path tells senders to use smaller packets is not part of the setting (R-N18). */
+const sparedByMtu: Simplification = {
+  id: 'mtu-spares-connections',
+  isIncidental: true,
+  what: "a link's MTU drops only responses on overlay networks, but a real path that blocks ICMP also stalls joins, agents, Raft and other connections",
+  remedy: 'test that with `lab cut`',
+};
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
   readonly #addresses: ForeignAddresses;
-  /** The starts of each daemon in systemd's current interval, since its machine booted. */
-  readonly #starts = new Map<string, readonly number[]>();
   /** Since when a firewall keeps another manager from each manager. */
   readonly #filteredSince = new Map<string, number>();
 
@@ -33,7 +36,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     this.#addresses = new ForeignAddresses(swarm);
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
     if (original === undefined) return;
-    for (const [host, starts] of original.#starts) this.#starts.set(host, starts);
     for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
   }
 
@@ -65,14 +67,12 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
 
   #afterFault(fault: Intervention<SwarmTypes>): void {
     if ('host' in fault) this.#addresses.touch(fault.host);
-    if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
-    else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
-    else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
+    if (fault.kind === 'link' && (fault.settings.mtu ?? defaultMtu) < defaultMtu) this.#onFound(sparedByMtu);
+    if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
       this.#report(this.#filteredManager());
       for (const { name: host } of this.#swarm.machines) {
         const memory = this.#swarm.memoryOf(host);
         if (memory === undefined) continue;
-        this.#report(this.#filteredListenPort(host, memory));
         for (const container of memory.daemon.containers.values()) {
           if (container.phase !== 'running') continue;
           for (const check of networkChecks)
@@ -87,34 +87,6 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     for (const check of networkChecks) this.#report(check(site));
   }
 
-  #countStart(host: string): Simplification | undefined {
-    const { now } = this.#swarm.world;
-    const earlier = this.#starts.get(host) ?? [];
-    const [first = now] = earlier;
-    const starts = now - first > startLimit.interval ? [now] : [...earlier, now];
-    this.#starts.set(host, starts);
-    if (starts.length <= startLimit.burst) return undefined;
-    return {
-      id: 'docker-start-limit',
-      isIncidental: true,
-      what: 'Docker starts for the fourth time within a minute, which systemd would refuse',
-      remedy: 'wait longer between the restarts',
-    };
-  }
-
-  #filteredListenPort(host: string, { manager }: NodeMemory): Simplification | undefined {
-    const { world } = this.#swarm;
-    const port = `${manager?.self.addr.split(':').at(-1)}/tcp`;
-    if (manager === undefined || !world.isClosed(host, port) || world.isClosed(host, managersPort))
-      return undefined;
-    return {
-      id: 'filtered-listen-port',
-      subject: host,
-      what: `${host} is reached on ${managersPort}, but a real manager listens on ${port}, which its firewall closes`,
-      remedy: 'allow that port',
-    };
-  }
-
   /** Up to `maxReconnectDelay`, TCP retransmits at the same times with and without ARP (R-R232). */
   #filteredManager(): Simplification | undefined {
     const { world } = this.#swarm;
@@ -122,7 +94,11 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     let longest = 0;
     for (const host of managers) {
       const since = this.#filteredSince.get(host) ?? world.now;
-      if (managers.some((other) => other !== host && world.isClosed(host, managersPort, other))) {
+      if (
+        managers.some(
+          (other) => other !== host && world.isClosed(host, managerPortOf(world.stateOf(host)), other),
+        )
+      ) {
         this.#filteredSince.set(host, since);
       } else {
         this.#filteredSince.delete(host);

@@ -13,6 +13,7 @@ import type { AgentContext } from '../context.ts';
 import { findByHostPort } from '../ports.ts';
 import type { AgentState } from '../state.ts';
 import { balancerOfAddress, balancerOfPort, nextTask, probedTask, tableInUse } from './balancers.ts';
+import { trackEsp } from './encryption.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
 import type { StopReason } from './path-note.ts';
 import { depthOf } from './query-ids.ts';
@@ -31,7 +32,7 @@ const icmpInterval = second;
  */
 export function serveOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
   const { id, route, client, port, protocol, confirm, http, probe } = request;
-  const container = findByHostPort(state, port, protocol, route[0] === context.host);
+  const container = findByHostPort(context, state, port, protocol, route[0] === context.host);
   if (container === undefined) return false;
   const networks = state.tasks.get(container.taskId)?.task.networks ?? [];
   if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0])))
@@ -217,6 +218,7 @@ function forward(
   else {
     const { id, route, networkId, address, port, client, confirm, http, probe } = request;
     const passed = [...route, context.host];
+    trackEsp(state.network, host, request, context.now());
     context.send(host, {
       kind: 'overlay.request',
       id,

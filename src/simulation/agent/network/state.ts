@@ -69,6 +69,13 @@ export interface NetworkState {
    * worker misses that name (R-N26).
    */
   newName?: { announcedAt?: number; isUnheard?: boolean };
+  /**
+   * The ports, such as `80/tcp`, whose socket a container had when the routing mesh took them, with the key of the
+   * balancer. That balancer gets the requests, but does not keep containers from binding the port (R-N28).
+   */
+  socketless?: Map<string, string>;
+  /** When the machine last exchanged encrypted traffic with each peer, by its own clock (R-N29). */
+  espPeers?: Map<string, number>;
   /** The latest race in joining each overlay, by network ID. */
   joinRaces?: Map<string, JoinRace>;
 }
