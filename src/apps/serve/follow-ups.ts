@@ -30,7 +30,7 @@ export function afterFollowUps(session: Session, engine: Endpoint): Endpoint {
 /** A leader without a quorum cannot finish, and waiting for it would only use up the fault. */
 function isWriting(swarm: Swarm): boolean {
   return swarm
-    .managers()
+    .allManagers()
     .some(
       ([host, { leadership, members }]) =>
         leadership?.inFlight !== undefined &&

@@ -21,6 +21,7 @@ import { noteStaleRead, type Read, silentMachines, withWatchedStatus } from '../
 import { type AliveTask, aliveTasks } from '../observe/task-views.ts';
 import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
+import { visitSwarmOf } from '../properties/tested-swarm.ts';
 import type { Session } from '../session/session.ts';
 import { conditionName } from './custom-property.ts';
 import { DockerClients } from './docker-clients.ts';
@@ -251,11 +252,16 @@ export class Waiter extends Inspector {
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     if (service !== undefined) text('the name of a service', service);
     const isConverged = () => this.converged(service);
-    this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
-      restart: restartUnder(this.#swarm, service),
-      never: () => convergenceBlocker(this.#swarm, service),
-      lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
-    });
+    const leave = visitSwarmOf(this.driver.session, service);
+    try {
+      this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
+        restart: restartUnder(this.#swarm, service),
+        never: () => convergenceBlocker(this.#swarm, service),
+        lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
+      });
+    } finally {
+      leave();
+    }
     this.driver.context.recorder?.converged(service, limit);
   }
 

@@ -24,6 +24,7 @@ import { withUnsimulatedCommands } from './origins/container-commands.ts';
 import { withFaultsInForce } from './origins/faults-in-force.ts';
 import { changeLink } from './origins/links.ts';
 import { explainRemark, explainUndeployed } from './origins/remarks.ts';
+import { recordOfSubject, withOtherSwarms } from './other-swarms.ts';
 import { fitLine } from './phrases.ts';
 import { explainWhere, explainWhyNot } from './placement/placement-queries.ts';
 import { explainDiscarded } from './raft/discarded.ts';
@@ -75,7 +76,8 @@ export function explainIn(record: RunRecord, subject: string, catalogue: Catalog
  * Explains a subject with messages that can be rendered in any language.
  * @param catalogue the language of the error for an unknown subject
  */
-export function draftExplanation(record: RunRecord, subject: string, catalogue: Catalogue = english): Draft {
+export function draftExplanation(run: RunRecord, subject: string, catalogue: Catalogue = english): Draft {
+  const record = recordOfSubject(run, subject.trim());
   const direct = (record.since === undefined ? find : findInPartialRecord)(record, subject.trim());
   const showsNoProblem = direct === undefined || direct.isWell === true;
   // The user may then be asking about a command that failed or printed a warning (a "remark").
@@ -84,7 +86,7 @@ export function draftExplanation(record: RunRecord, subject: string, catalogue: 
     return withRulePage(
       withUnsimulatedCommands(
         record,
-        withFaultsAndForecast(record, subject.trim(), withOutage(record, found)),
+        withFaultsAndForecast(record, subject.trim(), withOutage(record, withOtherSwarms(record, found))),
       ),
     );
   const definition = explainTerm(subject.trim());

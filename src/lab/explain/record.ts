@@ -49,6 +49,12 @@ export class RunRecord extends Recording {
     return RunRecord.#record(run);
   }
 
+  /** The record of the same run, with another swarm as the one under test. */
+  about(swarmId: string): RunRecord {
+    const { seed, origin, digest, journal, handled, now } = this.run;
+    return RunRecord.#record({ seed, origin, digest, focus: swarmId, journal, handled, now }, handled);
+  }
+
   /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */
   until(seq: number): RunRecord {
     const position = this.positions.get(seq);
@@ -57,9 +63,12 @@ export class RunRecord extends Recording {
     if (at === this.world.now && this.events.slice(position + 1).every((event) => !isExternal(event)))
       return this;
     const handled = this.skippedEvents + position + 1;
-    const { seed, origin, digest, journal } = this.run;
+    const { seed, origin, digest, focus, journal } = this.run;
     const earlierInputs = journal.filter(({ after }) => after < handled);
-    return RunRecord.#record({ seed, origin, digest, journal: earlierInputs, handled, now: at }, handled);
+    return RunRecord.#record(
+      { seed, origin, digest, focus, journal: earlierInputs, handled, now: at },
+      handled,
+    );
   }
 
   /** @param events stop after this many, and do not compare digests */
@@ -169,11 +178,12 @@ export class RunRecord extends Recording {
     return this.#swarm;
   }
 
-  /** The commands `docker swarm init` that were not refused, with or without `--force-new-cluster`. */
+  /** The commands `docker swarm init` that were not refused, with or without `--force-new-cluster`, except in `otherFoundings`. */
   get foundings(): readonly Event[] {
     this.#foundings ??= this.events.filter(
-      ({ body }) =>
+      ({ body, seq }) =>
         body.kind === 'node.init' &&
+        !this.otherFoundings.has(seq) &&
         !this.notes.some(
           ({ note }) => note.kind === 'answer' && note.command === body.command && 'error' in note,
         ),

@@ -2,6 +2,7 @@
 // each change and when. record.ts adds the queries. Events are identified by their sequence number, `seq`.
 
 import type { Container } from '../../simulation/agent/container.ts';
+import { isInOtherSwarm, swarmOfMachine, swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Grace } from '../../simulation/cluster/waits.ts';
 import { isFault, recordOf } from '../../simulation/faults/records.ts';
@@ -106,6 +107,9 @@ export class Recording implements Watcher<SwarmTypes> {
   /** The index of each event in `events`, by its sequence number. */
   protected readonly positions = new Map<number, number>();
   protected readonly noOpFaults = new Set<number>();
+  /** The events in which a machine started or joined another swarm, beside the one under test. */
+  protected readonly otherFoundings = new Set<number>();
+  #hasBegun: boolean;
   readonly #changesBySeq = new Map<number, Change[]>();
   /** How many events were handled before the record begins. */
   protected readonly skippedEvents: number;
@@ -123,6 +127,7 @@ export class Recording implements Watcher<SwarmTypes> {
     this.outages = ServiceOutages.watching(world);
     watchCommits(world, (commit) => this.#commit(commit));
     this.skippedEvents = world.handled;
+    this.#hasBegun = swarmsOf(world).some((swarmId) => swarmId === world.focus);
     this.since = world.handled === 0 ? undefined : world.now;
     for (const { id, description } of stateOf(world)?.list('node') ?? []) {
       this.nodeNames.set(id, description?.hostname ?? id);
@@ -169,11 +174,22 @@ export class Recording implements Watcher<SwarmTypes> {
 
   note(host: string, note: SwarmTypes['note'], seq: number): void {
     const at = this.world.now;
+    if (this.#isForeign(host)) {
+      if (note.kind === 'answer' && 'joined' in note) this.otherFoundings.add(seq);
+      if (note.kind.startsWith('raft.')) return;
+    }
     this.notes.push({ at, host, note, seq });
     this.#splitVotes.note(host, note);
   }
 
+  /** Whether a machine is in another swarm. The swarms that came before the one under test are part of its history. */
+  #isForeign(host: string): boolean {
+    this.#hasBegun ||= swarmOfMachine(this.world, host) === this.world.focus;
+    return this.#hasBegun && isInOtherSwarm(this.world, host);
+  }
+
   #commit({ host, entry, events }: Commit): void {
+    if (this.#isForeign(host)) return;
     const { at, seq } = this.last;
     // The leader that proposed the entry may not be the one that commits it.
     const origin = this.proposals.get(`${entry.term}/${entry.index}`);
@@ -265,10 +281,11 @@ function stopsRegistry(world: SwarmWorld, body: Event['body']): boolean {
   return before.role === 'registry' && !before.state.down;
 }
 
-/** The manager running on `host`, if any. */
+/** The manager of the swarm under test that runs on `host`, if any. */
 export function managerOn(world: SwarmWorld, host: string): ManagerState | undefined {
   const state = world.stateOf(host);
-  return state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
+  const manager = state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
+  return manager === undefined || isInOtherSwarm(world, host) ? undefined : manager;
 }
 
 /** The store of the running manager that has applied the most; undefined if no manager is running. */

@@ -2,10 +2,12 @@
 // The original run is not changed.
 
 import { swarmProgram } from '../../simulation/cluster/program.ts';
+import { swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
 import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmTypes, SwarmWorld, WithoutId } from '../../simulation/cluster/types.ts';
 import type { ControlCall } from '../../simulation/model/calls.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
@@ -26,13 +28,16 @@ interface ReplayOptions {
 }
 
 /** What a replay needs: a world, or these fields of it sent to another thread. */
-export type ReplayableRun = Pick<SwarmWorld, 'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest'> &
+export type ReplayableRun = Pick<
+  SwarmWorld,
+  'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest' | 'focus'
+> &
   /** A replay lacks the races of a docker client. */
   Partial<Pick<SwarmWorld, 'races'>>;
 
 /** Replays `run` up to its current position or an earlier event. */
 export function replay(run: ReplayableRun, { onStart, events }: ReplayOptions = {}): SwarmWorld {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   onStart?.(world);
   const end = events ?? run.handled;
   feedInputs(world, run, end);
@@ -46,7 +51,7 @@ export function replay(run: ReplayableRun, { onStart, events }: ReplayOptions = 
 
 /** Replays `run`, and follows its requests. */
 export function replayRequests(run: ReplayableRun): RequestTraces {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   const traces = RequestTraces.of({ world });
   feedInputs(world, run, run.handled);
   return traces;
@@ -54,7 +59,7 @@ export function replayRequests(run: ReplayableRun): RequestTraces {
 
 /** Replays `run`, and records the outages of `has quorum` from the time at which it is first true. */
 export function replayQuorum(run: ReplayableRun): OutageRecorder {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   const recorder = new OutageRecorder();
   let swarm = SwarmView.of(world);
   let wasTrue = false;
@@ -82,7 +87,7 @@ export function replayPhases(
 ): OutagePhases | undefined {
   const [end, isOver] = [to ?? run.now, to !== undefined];
   if (end - from < shortOutage) return undefined;
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   const log = createWaitLog();
   let watcher: WaitWatcher | undefined;
   let hasEnded = false;
@@ -105,7 +110,7 @@ export function replayPhases(
 
 /** Replays `run` up to an earlier virtual time, with all events of that time. */
 export function replayUntil(run: ReplayableRun, time: number): SwarmWorld {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   for (const entry of run.journal.slice(world.journal.length)) if (entry.given <= time) world.repeat(entry);
   world.runUntil(time);
   return world;
@@ -113,7 +118,7 @@ export function replayUntil(run: ReplayableRun, time: number): SwarmWorld {
 
 /** Replays `run` until just before a virtual time, without the inputs that were scheduled for then or later. */
 export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   for (const entry of run.journal.slice(world.journal.length)) if (entry.at < time) world.repeat(entry);
   world.runUntil(time - 1);
   return world;
@@ -125,7 +130,7 @@ export function replayWithout(
   omitted: readonly { readonly fault: Fault }[],
   time: number,
 ): SwarmWorld {
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   const inputs = run.journal.slice(world.journal.length).filter(({ at }) => at <= time);
   const isOmitted = (input: Input<SwarmTypes>) =>
     input.kind === 'fault' && omitted.some(({ fault }) => fault === input.fault);
@@ -155,8 +160,14 @@ const factories = new WeakMap<object, WorldFactory>();
  * Where a replay starts: at the seed, or at the saved world if another release produced it and this release
  * does not reproduce its digest.
  */
-function startingPointOf({ seed, origin }: ReplayableRun): WorldFactory {
-  if (origin === undefined) return atSeed(seed);
+function startOf({ seed, origin, focus }: ReplayableRun): SwarmWorld {
+  const world = (origin === undefined ? atSeed(seed) : startingPointOf(seed, origin))();
+  // The whole replay is about the swarm that is under test at its end.
+  world.focus = focus;
+  return world;
+}
+
+function startingPointOf(seed: string, origin: SavedWorld<SwarmTypes>): WorldFactory {
   let factory = factories.get(origin);
   if (factory === undefined) {
     factory = findStartingPoint(seed, origin);
@@ -179,7 +190,10 @@ function findStartingPoint(seed: string, origin: SavedWorld<SwarmTypes>): WorldF
     if (error instanceof WorldError) return atOrigin;
     throw error;
   }
-  return world.digest === loaded.digest ? atSeed(seed) : atOrigin;
+  // A migration may have given a swarm another ID than the replay does.
+  return world.digest === loaded.digest && equalData(swarmsOf(world), swarmsOf(loaded))
+    ? atSeed(seed)
+    : atOrigin;
 }
 
 export type ApiCall = WithoutId<ControlCall>;
@@ -197,7 +211,7 @@ export function replayModified(
     input.kind === 'command' && input.body.kind === 'node.call'
       ? { ...input, body: { ...input.body, call: change(input.body.call) } }
       : input;
-  const world = startingPointOf(run)();
+  const world = startOf(run);
   const inputs = run.journal.slice(world.journal.length);
   world.schedule(inputs.map(({ at, input }) => ({ at, input: changed(input) })));
   while (world.step(run.now) && !test(world)) {}

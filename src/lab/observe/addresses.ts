@@ -3,6 +3,7 @@
 // if the configuration or a service's labels ask for it, whether or not the proxy provides it.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
 import { hostsOfNeed, type Need } from '../../simulation/model/images/needs.ts';
 import { anyHost, formatWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
@@ -174,7 +175,9 @@ function labelledRoutes(
 
 /** Recovers the specs from the running containers, because a site still responds when no manager runs. */
 function specsOfContainers({ machines, world }: Swarm): readonly Spec[] {
-  const tasks = machines.flatMap(({ name }) => runningContainersOn(world, name).map(({ task }) => task));
+  const tasks = machines
+    .filter(({ name }) => !isInOtherSwarm(world, name))
+    .flatMap(({ name }) => runningContainersOn(world, name).map(({ task }) => task));
   return groupsOf(tasks, ({ serviceId }) => serviceId).map(([{ serviceAnnotations, spec, endpoint }]) => ({
     ...serviceAnnotations,
     task: spec,

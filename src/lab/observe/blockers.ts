@@ -3,6 +3,7 @@
 
 import { managersPort } from '../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmState } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Member } from '../../simulation/model/calls.ts';
@@ -28,7 +29,7 @@ export function isAbleToVote(swarm: SwarmState, member: Member): boolean {
   if (swarm.world.isPaused(host)) return false;
   const manager = swarm.managerOf(host);
   return manager === undefined
-    ? swarm.memoryOf(host)?.joining !== undefined
+    ? swarm.memoryOf(host)?.joining?.certificate?.nodeId === member.nodeId
     : manager.raft.id === member.raftId;
 }
 
@@ -58,7 +59,7 @@ export function reachedMembers(swarm: SwarmState, host: string): readonly Member
 /** The machine that runs a member. After a restore, it is not the one on which the member joined. */
 export function machineOfMember(swarm: SwarmState, { host, raftId }: Member): string {
   if (swarm.managerOf(host)?.raft.id === raftId) return host;
-  return swarm.managers().find(([, { raft }]) => raft.id === raftId)?.[0] ?? host;
+  return swarm.allManagers().find(([, { raft }]) => raft.id === raftId)?.[0] ?? host;
 }
 
 /** Whether the address that Raft has for a member leads to its machine. */
@@ -126,6 +127,7 @@ export function hasPendingRole(swarm: Swarm): boolean {
   return swarm.machines.some(({ name }) => {
     const memory = swarm.memoryOf(name);
     if (memory === undefined || memory.locked !== undefined || swarm.world.isPaused(name)) return false;
+    if (isInOtherSwarm(swarm.world, name)) return false;
     if (memory.joining !== undefined) return true;
     const node = memory.identity && state?.get('node', memory.identity.nodeId);
     return (node?.spec.role === 'manager') !== (swarm.managerOf(name) !== undefined);

@@ -2,6 +2,7 @@
 
 import type { VolumeInfo } from '../../simulation/cluster/daemon/volumes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
@@ -20,7 +21,8 @@ const firstTasks = new WeakMap<Swarm, Map<string, FirstTask>>();
 export function watchFirstTasks(swarm: Swarm): void {
   const tasks = new Map<string, FirstTask>();
   firstTasks.set(swarm, tasks);
-  watchCommits(swarm.world, ({ events }) => {
+  watchCommits(swarm.world, ({ host, events }) => {
+    if (isInOtherSwarm(swarm.world, host)) return;
     for (const event of events) {
       if (event.kind !== 'task' || event.action !== 'update') continue;
       const task = event.after;

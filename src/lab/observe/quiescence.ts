@@ -5,6 +5,7 @@ import { longestCheckTime } from '../../simulation/agent/proxy/health.ts';
 import type { ProxyState } from '../../simulation/agent/proxy/state.ts';
 import { slowestTicks } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { Program } from '../../simulation/container/state.ts';
 import { mainSession } from '../../simulation/container/system.ts';
 import { isConnected } from '../../simulation/manager/peers.ts';
@@ -92,7 +93,7 @@ export class Quiescence {
     const swarm = this.#swarm;
     const state = swarm.state();
     const pause = this.#followUpdates(state, now);
-    const versions = `${swarm.world.struck} ${swarm.managers().map(([, { store }]) => store.version)}`;
+    const versions = `${swarm.world.struck} ${swarm.allManagers().map(([, { store }]) => store.version)}`;
     const containers = containersOfAwakeMachines(swarm);
     const awaited = containers.filter(({ startedAt }) => startedAt >= this.#awaitsExitsFrom);
     const isPending =
@@ -220,7 +221,10 @@ function willBeMarkedDown(swarm: Swarm, { status, description }: Node, managers:
   if (status.state !== 'ready') return status.state === 'unknown';
   const host = swarm.machines.find(({ name }) => name === description?.hostname)?.name;
   if (host === undefined) return false;
-  const isSilent = swarm.memoryOf(host)?.agent === undefined || swarm.world.isPaused(host);
+  const isSilent =
+    swarm.memoryOf(host)?.agent === undefined ||
+    swarm.world.isPaused(host) ||
+    isInOtherSwarm(swarm.world, host);
   return isSilent || !managers.some((manager) => reachesManager(swarm, host, manager));
 }
 

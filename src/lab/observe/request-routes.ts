@@ -3,6 +3,7 @@
 
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import { type HttpRequest, unloggedRequest } from '../../simulation/model/networking/traffic.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
@@ -71,7 +72,7 @@ export function entranceOf({ service, port: wanted, from }: RequestPath, swarm: 
 function publishedPorts(service: string, swarm: Swarm): readonly PortConfig[] {
   const state = swarm.state();
   const tasks = () =>
-    swarm.machines.flatMap(({ name }) => runningContainersOn(swarm.world, name).map(({ task }) => task));
+    testedMachines(swarm).flatMap((name) => runningContainersOn(swarm.world, name).map(({ task }) => task));
   const owner = state
     ? state.findByName('service', service)
     : tasks().find((task) => task.serviceAnnotations.name === service);
@@ -117,12 +118,17 @@ export function routesOf(path: RequestPath, entrance: Entrance | undefined, swar
   if (via !== undefined)
     return none(`no load balancer ${via} has port ${port.publishedPort} among its backends`);
   const usable = withoutCutOff(usableMachines(service, port, swarm), entrance, swarm);
-  const hosts = usable.length > 0 ? usable : swarm.machines.map(({ name }) => name);
+  const hosts = usable.length > 0 ? usable : testedMachines(swarm);
   return {
     routes: hosts.map((host) => publishedRoute(host, port, http)),
     machines: usable.length,
     isIdeal: true,
   };
+}
+
+/** Another swarm may publish the same port, and its answers say nothing about a service of this one. */
+function testedMachines({ machines, world }: Swarm): readonly string[] {
+  return machines.map(({ name }) => name).filter((name) => !isInOtherSwarm(world, name));
 }
 
 function none(problem: string): Routes {
@@ -148,7 +154,7 @@ function routesFrom(
 /** A container that no other machine reaches, or that the managers have replaced, has no users. */
 function isCutOff({ machine, task }: RunningContainer, swarm: Swarm): boolean {
   const isCutFrom = (other: string): boolean => !areLinked(swarm.world, machine, other);
-  const others = swarm.machines.map(({ name }) => name).filter((name) => name !== machine);
+  const others = testedMachines(swarm).filter((name) => name !== machine);
   const isReplaced = (swarm.state()?.get('task', task.id) ?? task).desiredState > TaskState.Running;
   return isReplaced ? others.some(isCutFrom) : others.every(isCutFrom);
 }
@@ -185,8 +191,7 @@ function usableMachines(service: string, { publishMode }: PortConfig, swarm: Swa
   const serves = (name: string): boolean =>
     hosts.has(name) ||
     (publishMode !== 'host' && (hosts.size === 0 || [...hosts].some((host) => areLinked(world, name, host))));
-  return swarm.machines
-    .map(({ name }) => name)
+  return testedMachines(swarm)
     .filter((name) => swarm.memoryOf(name)?.agent !== undefined && !world.isPaused(name))
     .filter((name) => areLinked(world, clientName, name) && serves(name));
 }

@@ -2,6 +2,7 @@
 
 import type { Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { swarmOfMachine } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
@@ -31,6 +32,7 @@ export function countRunningTasks(world: SwarmWorld): number {
 export interface RunningContainer {
   readonly task: Task;
   readonly machine: string;
+  readonly swarmId: string;
   readonly container: Container;
   /** It is not paused, and its health check, if it has one, says `healthy`. */
   readonly isHealthy: boolean;
@@ -46,12 +48,14 @@ export function isHealthy({ paused, healthCheck, health: { status, failures } }:
 
 export function runningContainersOn(world: SwarmWorld, machine: string): readonly RunningContainer[] {
   const state = world.stateOf(machine);
-  const agent = state?.role === 'node' && !world.isPaused(machine) ? state.agent : undefined;
+  if (state?.role !== 'node' || world.isPaused(machine)) return [];
+  const { agent, identity } = state;
+  if (agent === undefined || identity === undefined) return [];
   const running: RunningContainer[] = [];
-  for (const container of agent?.containers.values() ?? []) {
-    const task = container.phase === 'running' ? agent?.tasks.get(container.taskId)?.task : undefined;
+  for (const container of agent.containers.values()) {
+    const task = container.phase === 'running' ? agent.tasks.get(container.taskId)?.task : undefined;
     if (task === undefined) continue;
-    running.push({ task, machine, container, isHealthy: isHealthy(container) });
+    running.push({ task, machine, swarmId: identity.swarmId, container, isHealthy: isHealthy(container) });
   }
   return running;
 }
@@ -100,10 +104,12 @@ const trackers = new WeakMap<Swarm, ContainerTracker>();
 export class ContainerTracker {
   readonly #swarm: Swarm;
   readonly #byMachine = new Map<string, readonly RunningContainer[]>();
-  readonly #lingering = new Map<string, readonly string[]>();
+  readonly #lingering = new Map<string, readonly ServiceContainers[]>();
   /** The containers whose program waited for a dependency at the last scan. */
   readonly #lacking = new WeakSet<Container>();
-  readonly #byService = new Map<string, ServiceContainers>();
+  /** By swarm ID and service name. */
+  readonly #byService = new Map<string | undefined, Map<string, ServiceContainers>>();
+  #focus: string | undefined;
   readonly #staleMachines = new Set<string>();
   /** The number of faults at the last full scan. A fault may affect any machine. */
   #struck = -1;
@@ -130,7 +136,7 @@ export class ContainerTracker {
     });
   }
 
-  /** The containers of a service, by its name. The array stays the same until one of them changes. */
+  /** The containers of a service of the swarm under test, by its name. The array stays the same until one of them changes. */
   list(service: string): readonly RunningContainer[] {
     this.#refresh();
     const containers = this.#containersOf(service);
@@ -182,8 +188,9 @@ export class ContainerTracker {
     this.#struck = -1;
   }
 
-  #containersOf(service: string): ServiceContainers {
-    const known = this.#byService.get(service);
+  #containersOf(service: string, swarmId = this.#focus): ServiceContainers {
+    const services = this.#byService.get(swarmId);
+    const known = services?.get(service);
     if (known !== undefined) return known;
     const created: ServiceContainers = {
       members: new Set(),
@@ -192,11 +199,15 @@ export class ContainerTracker {
       lingering: 0,
       list: [],
     };
-    this.#byService.set(service, created);
+    this.#byService.set(swarmId, (services ?? new Map<string, ServiceContainers>()).set(service, created));
     return created;
   }
 
   #refresh(): void {
+    if (this.#focus !== this.#swarm.world.focus) {
+      this.#focus = this.#swarm.world.focus;
+      this.#version += 1;
+    }
     if (this.#staleMachines.size > 0 || this.#swarm.world.struck !== this.#struck) this.#scanStale();
   }
 
@@ -233,22 +244,24 @@ export class ContainerTracker {
     return after;
   }
 
-  #replaceLingering(machine: string, services: readonly string[]): void {
+  #replaceLingering(machine: string, names: readonly string[]): void {
     const before = this.#lingering.get(machine) ?? [];
-    for (const service of before) this.#containersOf(service).lingering -= 1;
-    for (const service of services) this.#containersOf(service).lingering += 1;
+    const swarmId = swarmOfMachine(this.#swarm.world, machine);
+    const services = names.map((name) => this.#containersOf(name, swarmId));
+    for (const service of before) service.lingering -= 1;
+    for (const service of services) service.lingering += 1;
     if (services.length !== before.length) this.#version += 1;
     this.#lingering.set(machine, services);
   }
 
   #noteStop(running: RunningContainer): void {
-    const { stopping } = this.#containersOf(running.task.serviceAnnotations.name);
+    const { stopping } = this.#containersOf(running.task.serviceAnnotations.name, running.swarmId);
     if (!stopping.has(running)) this.#stops += 1;
     stopping.add(running);
   }
 
   #update(running: RunningContainer, change: 1 | -1): void {
-    const containers = this.#containersOf(running.task.serviceAnnotations.name);
+    const containers = this.#containersOf(running.task.serviceAnnotations.name, running.swarmId);
     if (change > 0) containers.members.add(running);
     else containers.members.delete(running);
     containers.stopping.delete(running);

@@ -8,6 +8,7 @@
 // assertion has passed by accident.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
@@ -97,7 +98,8 @@ export function silentMachines(swarm: Swarm): readonly string[] {
 }
 
 function reportsTo(swarm: Swarm, machine: string, leader: string | undefined): boolean {
-  return leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
+  if (leader === undefined || isInOtherSwarm(swarm.world, machine)) return false;
+  return hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
 }
 
 function claimsOf(swarm: Swarm, read: Read): readonly Claim[] {

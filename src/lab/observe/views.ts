@@ -1,6 +1,7 @@
 // Small plain-data views of nodes, tasks and containers, in docker's terms, for scripts.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
@@ -125,6 +126,7 @@ export function containersOn(
 /** The running container of a task, by task name. If several machines have one, the first is used. */
 export function runningContainer(swarm: Swarm, task: string): ContainerView | undefined {
   for (const { name: node } of swarm.machines) {
+    if (isInOtherSwarm(swarm.world, node)) continue;
     const found = containersOn(swarm, node).find(({ name }) => name === task);
     const container = swarm.memoryOf(node)?.agent?.containers.get(found?.taskId ?? '');
     if (container === undefined) continue;

@@ -34,6 +34,7 @@ import { hiddenCauses } from '../properties/hidden-causes.ts';
 import { partlyTrueCaveat } from '../properties/result.ts';
 import type { ProbedCondition } from '../properties/stated-property.ts';
 import { stoppingCaveat } from '../properties/stopping.ts';
+import { visitSwarmOf } from '../properties/tested-swarm.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
@@ -83,15 +84,34 @@ function hidesValue(condition: Condition): boolean {
   return ['tasks', 'managers', 'failed'].includes(condition.kind);
 }
 
+/** Runs a wait or an assertion in the swarm that has the service of its condition. */
+function* inSwarmOf<R>(session: Session, words: readonly string[], fiber: Fiber<R>): Fiber<R> {
+  const leave = visitSwarmOf(session, serviceOf(asMalformedCondition(() => parseCondition(words))));
+  try {
+    return yield* fiber;
+  } finally {
+    leave();
+  }
+}
+
 /** @returns the line of the assertion, which has held */
 export function* expectCondition(
+  session: Session,
+  words: readonly string[],
+  expectation: Expectation,
+  caller: Caller,
+): Fiber<string> {
+  for (const action of session.beforeCheck) yield* action(words, expectation.isNegated) ?? [];
+  session.unmetExpectation = { words, isNegated: expectation.isNegated };
+  return yield* inSwarmOf(session, words, assertCondition(session, words, expectation, caller));
+}
+
+function* assertCondition(
   session: Session,
   words: readonly string[],
   { isNegated, description: given }: Expectation,
   caller: Caller,
 ): Fiber<string> {
-  for (const action of session.beforeCheck) yield* action(words, isNegated) ?? [];
-  session.unmetExpectation = { words, isNegated };
   const probe = commandProbe(words, session);
   const { measurement } = probe;
   try {
@@ -125,7 +145,11 @@ export function* expectCondition(
 }
 
 /** @throws WaitFailure at the timeout, or as soon as the condition can no longer become true */
-export function* waitForCondition(session: Session, words: readonly string[], limit: WaitLimit): Fiber<void> {
+export function waitForCondition(session: Session, words: readonly string[], limit: WaitLimit): Fiber<void> {
+  return inSwarmOf(session, words, awaitCondition(session, words, limit));
+}
+
+function* awaitCondition(session: Session, words: readonly string[], limit: WaitLimit): Fiber<void> {
   const { swarm, fibers, properties, inspector } = session;
   const { timeout, caller } = limit;
   const deadline = deadlineOf(session, limit);

@@ -2,6 +2,7 @@
 
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { compareNames } from '../base/name-order.ts';
 import { shouldRun } from '../observe/converged.ts';
@@ -73,6 +74,7 @@ export function managersOf(swarm: Swarm): ReadonlySet<string> {
 function hostsOfService(name: string, swarm: Swarm, waitedFor: number): readonly string[] | undefined {
   const { world } = swarm;
   const running = swarm.machines.flatMap((machine) =>
+    !isInOtherSwarm(world, machine.name) &&
     runningContainersOn(world, machine.name).some(({ task }) => task.serviceAnnotations.name === name)
       ? machine.name
       : [],

@@ -2,10 +2,12 @@
 // condition over time, such as `always web responds` (docs/reference/properties.md). A test *states* a
 // property to start monitoring it, and the property is *closed* when it gets its verdict.
 
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { leaderBlocker } from '../observe/blockers.ts';
+import { watchCommits } from '../observe/events/change-feed.ts';
 import { AssertionLog } from './assertion-log.ts';
 import {
   type Condition,
@@ -44,6 +46,7 @@ import {
   type SavedMonitor,
   type StatedProperty,
 } from './stated-property.ts';
+import { followServices } from './tested-swarm.ts';
 import { TickWait, Wakeups } from './wakeups.ts';
 
 export interface FinishOptions {
@@ -217,6 +220,7 @@ export class Properties {
 
   /** Starts to record the outages of an `always` property, without its limit. */
   measure(property: Property | CustomProperty, saved?: SavedMonitor): Meter {
+    this.#follow(property);
     const meter = new Meter(this.host, property, saved);
     this.#meters.push(meter);
     return meter;
@@ -243,6 +247,8 @@ export class Properties {
     const host = this.host;
     const { swarm, subjects } = host;
     const condition = conditionOf(property);
+    swarm.hasProperties = true;
+    this.#follow(property);
     // A `sometimes` property that was met has stopped its probe. A new one would send requests again.
     const isOver =
       saved !== undefined && property.operator === 'sometimes' && saved.monitor.startedAt === undefined;
@@ -279,6 +285,16 @@ export class Properties {
     this.wake(monitor);
   }
 
+  /** Moves the test to the swarm that has the services of its properties, and of one that is being added. */
+  #follow(...added: readonly (Property | CustomProperty)[]): void {
+    const properties = [...[...this.stated, ...this.measured].map(({ property }) => property), ...added];
+    const conditions = properties.flatMap((property) => conditionOf(property) ?? []);
+    followServices(
+      this.host,
+      conditions.flatMap((condition) => serviceOf(condition) ?? []),
+    );
+  }
+
   /** Evaluates a monitor from now on, whenever its condition may have changed. */
   wake(monitor: Monitor): void {
     this.wakeups ??= this.#watch();
@@ -290,6 +306,10 @@ export class Properties {
     const wakeups = new Wakeups(swarm.world);
     // Sample from a watcher, because a command such as `lab crash` changes the world but resumes no fiber.
     swarm.watch({ handled: () => this.wakeups?.sample() });
+    watchCommits(swarm.world, ({ host, events }) => {
+      const isNewService = events.some(({ kind, action }) => kind === 'service' && action === 'create');
+      if (isNewService && isInOtherSwarm(swarm.world, host)) this.#follow();
+    });
     this.exposures.watch();
     fibers.start(this.#timer(wakeups));
     return wakeups;

@@ -45,3 +45,15 @@ export function booleanOf(fields: Fields, key: string): boolean {
 function missing(key: string): never {
   throw new MissingField(`its part "${key}" is missing`);
 }
+
+/** Yields each object that is reachable from `root` once. */
+export function* objectsIn(root: unknown): Generator<Fields> {
+  const seen = new Set<unknown>([root]);
+  for (const value of seen) {
+    if (typeof value !== 'object' || value === null) continue;
+    const inside =
+      value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : Object.values(value);
+    for (const item of inside) seen.add(item);
+    if (isRecord(value)) yield value;
+  }
+}

@@ -201,7 +201,7 @@ export class SwarmFolder {
     const { raftId } = stored.member;
     const lastIndex = stored.entries.at(-1)?.index ?? stored.snapshot?.index ?? 0;
     return this.#swarm
-      .managers()
+      .allManagers()
       .find(([, { raft, members }]) =>
         raft.id === raftId ? members.size > 1 : (findProgress(raft.progress, raftId)?.match ?? 0) > lastIndex,
       )?.[0];

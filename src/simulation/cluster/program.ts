@@ -17,8 +17,9 @@ import type { Context, Program } from '../sim/context.ts';
 import { bootNode, keepNode } from './boot.ts';
 import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
 import { continueStartup } from './daemon/startup.ts';
+import { isAdmitted, refuseStranger } from './membership/admission.ts';
 import { isLockedOut, needsCertificate } from './membership/certificate.ts';
-import { advertisedBy, type NodeContext } from './membership/identity.ts';
+import { advertisedBy, type NodeContext, storedSwarmId, swarmIdOf } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
 import { handleNode } from './node.ts';
 import { drawPhases } from './phases.ts';
@@ -88,6 +89,11 @@ export const swarmProgram: Program<SwarmTypes> = {
     if (context.config.role === 'node') refuseMessage(context, context.config, body);
   },
 
+  credentialOf(state, disk) {
+    if (state === undefined) return storedSwarmId(disk);
+    return state.role === 'node' ? swarmIdOf(state) : undefined;
+  },
+
   portOf,
   packetOf,
   isProbe: (body) => 'probe' in body,
@@ -105,7 +111,8 @@ function handleOnNode(
   body: SwarmTypes['body'],
 ): void {
   if (body.kind === 'agent.heartbeat' || body.kind === 'agent.connect') checkCertificate(context, memory);
-  if (isKilled(memory)) {
+  if (!isAdmitted(context, memory, body)) refuseStranger(context, config, memory, body);
+  else if (isKilled(memory)) {
     const muted = mutedContext(context, (_, sent) => needsDaemon(sent));
     if (needsDaemon(body)) refuseMessage(context, config, body);
     else handleNode(muted, config, memory, body);
@@ -169,6 +176,7 @@ function mutedContext(
     host: context.host,
     config: context.config,
     from: context.from,
+    credential: context.credential,
     watched: context.watched,
     shared: context.shared,
     send(to, body) {

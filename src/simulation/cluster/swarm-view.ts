@@ -1,4 +1,5 @@
-// Read access to the machines, managers and state of a swarm. It takes no virtual time and changes nothing.
+// Read access to the machines of a world, and to the managers and state of its swarm under test
+// (swarm-under-test.ts). It takes no virtual time and changes nothing.
 
 import type { Leadership, ManagerState } from '../manager/state.ts';
 import type { World } from '../sim/world.ts';
@@ -6,7 +7,9 @@ import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
 import { isDeposed } from './deposed.ts';
 import { ManagerHosts } from './manager-hosts.ts';
+import { swarmIdOf } from './membership/identity.ts';
 import type { MachineShape } from './shape.ts';
+import { inSwarm, swarmOfMachine } from './swarm-under-test.ts';
 import type { NodeMemory, SwarmTypes } from './types.ts';
 
 /** The queries that need only the world, and not the shapes of its machines. */
@@ -46,14 +49,27 @@ export class SwarmView {
     return manager?.expelled ? undefined : manager;
   }
 
+  /** As `managerOf`, but undefined for a manager of another swarm. */
+  testedManagerOf(host: string): ManagerState | undefined {
+    const memory = this.memoryOf(host);
+    if (memory?.manager === undefined || memory.manager.expelled) return undefined;
+    const { focus } = this.world;
+    return focus === undefined || focus === swarmIdOf(memory) ? memory.manager : undefined;
+  }
+
   /** The managers that run, by host, in the order in which their machines were added. */
   managers(): readonly (readonly [host: string, manager: ManagerState])[] {
     const found: [string, ManagerState][] = [];
     for (const name of this.#managerHosts.among(this.#hosts)) {
-      const manager = this.managerOf(name);
+      const manager = this.testedManagerOf(name);
       if (manager !== undefined) found.push([name, manager]);
     }
     return found;
+  }
+
+  /** As `managers`, for all swarms of the world. */
+  allManagers(): ReturnType<SwarmView['managers']> {
+    return inSwarm(this.world, undefined, () => this.managers());
   }
 
   /**
@@ -64,7 +80,7 @@ export class SwarmView {
     let leader: string | undefined;
     let highest = -1;
     for (const name of this.#managerHosts.among(this.#hosts)) {
-      const manager = this.managerOf(name);
+      const manager = this.testedManagerOf(name);
       // Raft steps down at once, but the leadership ends only when the new term is on the disk.
       const term = manager?.raft.role === 'leader' ? manager.leadership?.term : undefined;
       if (manager === undefined || term === undefined || term <= highest || isDeposed(this, manager))
@@ -86,11 +102,16 @@ export class SwarmView {
     // This is called after every event of a wait, so it must not create lists.
     let best: ManagerState | undefined;
     for (const name of this.#managerHosts.among(this.#hosts)) {
-      const manager = this.managerOf(name);
+      const manager = this.testedManagerOf(name);
       if (manager !== undefined && (best === undefined || manager.store.version > best.store.version)) {
         best = manager;
       }
     }
     return best && reader(best.store);
+  }
+
+  /** As `state`, for the swarm of a machine. */
+  stateAt(host: string): Reader | undefined {
+    return inSwarm(this.world, swarmOfMachine(this.world, host), () => this.state());
   }
 }

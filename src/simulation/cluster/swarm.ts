@@ -30,6 +30,7 @@ import {
   outsideAddressOf,
   registryHost,
 } from './shape.ts';
+import { succeedSwarm } from './swarm-under-test.ts';
 import type { LoadBalancerConfig } from './traffic/load-balancer.ts';
 import type { NodeConfig, SwarmTypes } from './types.ts';
 
@@ -109,6 +110,8 @@ function isChange(note: SwarmTypes['note']): boolean {
 export class Swarm extends NodeCommands {
   /** Applies to every machine that is added. */
   readonly #preVote: boolean;
+  /** Set once a property is about the swarm under test. */
+  hasProperties = false;
   #changes = 0;
   /** The latest time of any journal entry, and how many entries have been scanned for it. */
   #lastInputAt = 0;
@@ -118,8 +121,9 @@ export class Swarm extends NodeCommands {
     super(world);
     this.#preVote = preVote;
     world.watch({
-      note: (_host, note) => {
+      note: (host, note) => {
         if (isChange(note)) this.#changes += 1;
+        if (note.kind === 'answer' && 'joined' in note) succeedSwarm(world, host, this.hasProperties);
       },
     });
   }
@@ -201,6 +205,12 @@ export class Swarm extends NodeCommands {
     return this.#changes + this.world.struck;
   }
 
+  /** Makes another swarm the one under test. */
+  focusOn(swarmId: string | undefined): void {
+    this.world.focus = swarmId;
+    this.#changes += 1;
+  }
+
   #intervene(fault: Intervention<SwarmTypes>): void {
     this.world.inject({ kind: 'fault', fault });
   }
@@ -280,6 +290,7 @@ export class Swarm extends NodeCommands {
   /** Replaces files on the disk of a machine whose engine is stopped. */
   writeFiles(host: string, files: DiskContent<SwarmTypes['record']>): void {
     this.#apply({ kind: 'write-files', host, files });
+    succeedSwarm(this.world, host, this.hasProperties);
   }
 
   /** Chooses the side that the run takes in a race from now on. */

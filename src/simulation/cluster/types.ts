@@ -82,6 +82,11 @@ export interface ClientConfig {
 
 /** The node's identity in its swarm, stored on disk. */
 export interface Identity {
+  /**
+   * Stands for the swarm's root certificate, cluster ID and gossip keys. `docker swarm init` makes a new one, and
+   * `--force-new-cluster` and a restored backup keep it.
+   */
+  readonly swarmId: string;
   readonly nodeId: string;
   readonly role: NodeRole;
   /** The advertise address, `ip:port`. Absent: the machine's own address. */

@@ -21,6 +21,7 @@ import { membersMatchLog } from './membership/members-match-log.ts';
 import { nodeGracePeriods } from './membership/node-grace-periods.ts';
 import { nodeStateTransitions } from './membership/node-state-transitions.ts';
 import { removedMembers } from './membership/removed-members.ts';
+import { separateSwarms } from './membership/separate-swarms.ts';
 import { singleServerChanges } from './membership/single-server-changes.ts';
 import { uniqueSessions } from './membership/unique-sessions.ts';
 import { validJoinTokens } from './membership/valid-join-tokens.ts';
@@ -139,6 +140,7 @@ export const allInvariants: readonly Invariant[] = [
   acknowledgedWrites,
   nodeStateTransitions,
   validJoinTokens,
+  separateSwarms,
   heartbeatTimeout,
   uniqueSessions,
   wellFormedTasks,

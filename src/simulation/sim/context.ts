@@ -27,6 +27,8 @@ export interface Context<T extends WorldTypes> {
   readonly config: T['config'];
   /** The host that sent the message being handled; otherwise empty. */
   readonly from: string;
+  /** The credential with which another host sent the message being handled, if it had one. */
+  readonly credential: string | undefined;
   readonly addresses: AddressBook;
   /** The names of all hosts, in their order. */
   hosts(): readonly string[];
@@ -122,6 +124,11 @@ export interface Program<T extends WorldTypes> {
    * @param state that of the receiver
    */
   portOf?(body: T['body'], state: T['state']): string;
+  /**
+   * What a host proves about itself with each message to another host.
+   * @param state undefined while the host boots, and after its program has exited
+   */
+  credentialOf?(state: T['state'] | undefined, disk: Disk<T['record']>): string | undefined;
   /** Whether a message gets past the rules of the receiver's own firewall. A closed port still stops it. */
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */
@@ -161,6 +168,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   #cause = 0;
   #now = 0;
   from = '';
+  credential: string | undefined;
   watched = false;
 
   constructor(world: WorldOperations<T>) {
@@ -172,6 +180,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     this.#now = event.at;
     this.#cause = event.seq;
     this.from = event.from;
+    this.credential = event.credential;
   }
 
   leave(): void {

@@ -37,6 +37,8 @@ interface Pending {
   readonly to: string;
   /** The host that sent a message; otherwise empty. */
   readonly from: string;
+  /** The credential of that host when it sent the message (`Program.credentialOf`). It is not in the digest. */
+  readonly credential?: string | undefined;
 }
 
 /** An event for the program of host `to`. */

@@ -71,9 +71,11 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     const at = link.arrival(world.now);
     if (at === undefined) return undefined;
     const epoch = epochOf(route);
-    pendingEvents.add(at, cause, to, from, 'message', epoch, body);
+    const credential = program.credentialOf?.(host.state, host.disk);
+    pendingEvents.add(at, cause, to, from, 'message', epoch, body, credential);
     const duplicateAt = link.duplicate(world.now);
-    if (duplicateAt !== undefined) pendingEvents.add(duplicateAt, cause, to, from, 'message', epoch, body);
+    if (duplicateAt !== undefined)
+      pendingEvents.add(duplicateAt, cause, to, from, 'message', epoch, body, credential);
     return at;
   }
 

@@ -58,14 +58,28 @@ export class PendingEvents<T extends WorldTypes> {
     kind: DeliveryKind,
     epoch: number,
     body: T['body'],
+    credential?: string,
   ): number {
     const seq = ++this.#seq;
-    (kind === 'timer' ? this.#timers : this.#others).push({ at, seq, cause, to, from, kind, epoch, body });
+    const event = { at, seq, cause, to, from, kind, epoch, body, credential };
+    (kind === 'timer' ? this.#timers : this.#others).push(event);
     return seq;
   }
 
   addFault(at: number, body: Intervention<T>): void {
-    this.#others.push({ at, seq: ++this.#seq, cause: 0, to: '', from: '', kind: 'fault', epoch: 0, body });
+    const seq = ++this.#seq;
+    // The same fields as a delivery, because the queues are faster with one shape of object.
+    this.#others.push({
+      at,
+      seq,
+      cause: 0,
+      to: '',
+      from: '',
+      kind: 'fault',
+      epoch: 0,
+      body,
+      credential: undefined,
+    });
   }
 
   /** Makes the events that a pause deferred due at `now`. */

@@ -26,6 +26,7 @@ export interface WorldParts<T extends WorldTypes>
     | 'shared'
     | 'races'
     | 'currentSeed'
+    | 'focus'
   > {
   readonly hosts: readonly Host<T>[];
   readonly agenda: PendingEventsState<T>;
@@ -56,6 +57,8 @@ interface LastingWorld<T extends WorldTypes> {
   readonly races?: SavedRaces;
   /** The seed of `streams`. Absent if it is `seed`. */
   readonly currentSeed?: string;
+  /** `World.focus`, if it is set. */
+  readonly focus?: string;
   /** Inputs that are not due yet. */
   readonly inputs: readonly SimEvent<T>[];
 }

@@ -56,6 +56,11 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   /** The seed with which the run began. */
   readonly seed: string;
   readonly races = new Races();
+  /**
+   * The credential of the hosts that observers report on; undefined for all hosts. Programs cannot read it, so it has
+   * no effect on the run. Copies and saved worlds keep it.
+   */
+  focus: string | undefined;
   readonly #shared: SharedStorage = new Map();
   readonly #pendingEvents = new PendingEvents<T>();
   readonly #streams: Streams;
@@ -391,12 +396,14 @@ export class World<T extends WorldTypes> extends WorldView<T> {
       ...(this.#shared.size > 0 && { shared: this.#shared }),
       ...(races && { races }),
       ...(this.currentSeed !== this.seed && { currentSeed: this.currentSeed }),
+      ...(this.focus !== undefined && { focus: this.focus }),
     };
   }
 
   /** Builds a world that takes ownership of `parts`. */
   static #fromParts<T extends WorldTypes>(program: Program<T>, parts: WorldParts<T>): World<T> {
     const world = new World<T>(program, parts.seed);
+    world.focus = parts.focus;
     world.#now = parts.now;
     world.#handled = parts.handled;
     world.#digest.load(parts.digest);

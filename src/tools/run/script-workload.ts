@@ -374,7 +374,7 @@ function drive(
 
 /** A number that increases with every change of the swarm's store. */
 function versionOf({ swarm }: Session): number {
-  return Math.max(0, ...swarm.managers().map(([, { store }]) => store.version));
+  return Math.max(0, ...swarm.allManagers().map(([, { store }]) => store.version));
 }
 
 /** @throws the error itself, unless it says that the script has reached a limit */

@@ -2,6 +2,7 @@
 
 import { watchCommits } from '../../lab/observe/events/change-feed.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { inSwarm, swarmOfMachine, swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
@@ -29,6 +30,7 @@ export const coveragePoints = [
   'a task is given up with its node',
   'a swarm is begun anew by force',
   'a world is loaded',
+  'two swarms exist',
 ] as const;
 
 export type CoveragePoint = (typeof coveragePoints)[number];
@@ -95,7 +97,10 @@ export class CoverageTracker implements Watcher<SwarmTypes> {
 
   note(host: string, note: SwarmTypes['note']): void {
     if (note.kind === 'raft.deposed') this.#reach('a leader has lost its majority');
-    else if (note.kind === 'raft.announced') this.#lead(host);
+    else if (note.kind === 'raft.announced')
+      inSwarm(this.#swarm.world, swarmOfMachine(this.#swarm.world, host), () => this.#lead(host));
+    else if (note.kind === 'answer' && 'joined' in note && swarmsOf(this.#swarm.world).length > 1)
+      this.#reach('two swarms exist');
   }
 
   #lead(host: string): void {

@@ -21,6 +21,7 @@ import { diverging } from './workloads/diverging.ts';
 import { managerWorkloads } from './workloads/managers.ts';
 import { resourceWorkloads } from './workloads/resources.ts';
 import { serviceWorkloads } from './workloads/services.ts';
+import { severalSwarms } from './workloads/swarms.ts';
 import type { Workload } from './workloads/workload.ts';
 
 export const workloads: readonly Workload[] = [
@@ -40,6 +41,9 @@ type Tables = ReadonlyMap<string, readonly Template[]>;
 
 /** The names of the first services, in order. */
 const newNames = ['web', 'db', 'log'];
+
+/** The part of a workload from which lines are generated. */
+type Lines = Pick<Workload, 'setup' | 'setupSeconds' | 'actions' | 'maxGap' | 'tables'>;
 
 export type OnPick = (template: LineTemplate | Template) => void;
 
@@ -94,6 +98,15 @@ export function generateVariation(plan: Plan, at: number, seed: string): Plan {
   return builder.end({ ...plan, lines: before }, shape);
 }
 
+/** Continues a plan after its end, with several swarms. Its earlier lines do not change. */
+export function withSeveralSwarms(plan: Plan, onPick: OnPick): Plan {
+  const streams = new Streams(`${plan.seed}/swarms`, () => {});
+  const shape = streams.stream('shape');
+  const builder = new PlanBuilder(streams, plan.cluster, parseDuration(plan.until ?? '0s'), onPick);
+  builder.play(severalSwarms, 4 + shape.draw(12));
+  return builder.end(plan, shape);
+}
+
 /** Appends generated lines to a plan. */
 class PlanBuilder {
   readonly #streams: Streams;
@@ -120,7 +133,7 @@ class PlanBuilder {
     }
   }
 
-  play({ setup, setupSeconds = 0, actions: own, maxGap, tables }: Workload, count: number): void {
+  play({ setup, setupSeconds = 0, actions: own, maxGap, tables }: Lines, count: number): void {
     const known = new Map([...this.#known, ...Object.entries(tables)]);
     const type = (on: LineTemplate[1], text: string, stream: Stream): void =>
       this.#type(expand(text, known, stream, this.#onPick), this.#expand(`{${on}}`, stream));

@@ -3,7 +3,7 @@
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Streams } from '../../simulation/sim/random.ts';
-import { generatePlan, generateWorkloadPlan, type OnPick } from './generate.ts';
+import { generatePlan, generateWorkloadPlan, type OnPick, withSeveralSwarms } from './generate.ts';
 import { containerTrips } from './round-trips/containers.ts';
 import { networkTrips } from './round-trips/networks.ts';
 import { orchestrationTrips } from './round-trips/orchestration.ts';
@@ -47,6 +47,8 @@ const weightedWorkloads = selfTestWorkloads.flatMap((workload) =>
  */
 const cycle = ['round trips', 'plain', 'workload', 'plain', 'plain', 'workload', 'plain'] as const;
 const tripsPerPlan = 4;
+/** Of five consecutive seeds, this many continue with several swarms, unless they run round trips. */
+const splitsInFive = 3;
 
 const heading = '# Workload: ';
 
@@ -67,8 +69,11 @@ export function generateSelfTest(seed: string, onPick: OnPick = () => {}): Plan 
     return named(`round trips (${picked.map(([name]) => name).join('; ')})`, plan);
   }
   const workload = weightedWorkloads[Math.floor((2 * number) / cycle.length) % weightedWorkloads.length];
-  if (kind === 'plain' || workload === undefined) return generatePlan(seed, onPick);
-  return named(workload.name, generateWorkloadPlan(seed, workload, onPick));
+  const plan =
+    kind === 'plain' || workload === undefined
+      ? generatePlan(seed, onPick)
+      : named(workload.name, generateWorkloadPlan(seed, workload, onPick));
+  return number % 5 < splitsInFive ? withSeveralSwarms(plan, onPick) : plan;
 }
 
 function named(name: string, plan: Plan): Plan {

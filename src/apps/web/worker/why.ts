@@ -57,7 +57,7 @@ export function whyThere(start: (onResponse: (response: Finding) => void) => Thr
     waiting.get(response.id)?.(response);
     waiting.delete(response.id);
   };
-  return async ({ seed, journal, handled, now, digest, origin }, subject) => {
+  return async ({ seed, journal, handled, now, digest, focus, origin }, subject) => {
     lastId += 1;
     const request: ExplainRequest = {
       id: lastId,
@@ -68,6 +68,7 @@ export function whyThere(start: (onResponse: (response: Finding) => void) => Thr
         handled,
         now,
         digest,
+        focus,
         origin: origin !== undefined && origin === sentOrigin ? 'as before' : origin,
       },
     };
@@ -101,7 +102,7 @@ export class Explainer {
   }
 
   #recordOf(run: ReplayableRun): RunRecord {
-    const key = [run.seed, run.digest, run.handled, run.now].join();
+    const key = [run.seed, run.digest, run.handled, run.now, run.focus].join();
     if (this.#last?.key !== key) {
       this.#last = undefined;
       this.#last = { key, record: RunRecord.of(run) };

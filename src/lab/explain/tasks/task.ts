@@ -1,5 +1,6 @@
 // Explains a task: what it is doing, what it is waiting for, or how it ended.
 
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import {
   agentWaitOf,
   restartRefusalOf,
@@ -339,7 +340,9 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
   const running =
     task.slot === 0
       ? []
-      : runningContainers(record.world).filter((each) => record.taskName(each.task) === name);
+      : runningContainers(record.world).filter(
+          (each) => !isInOtherSwarm(record.world, each.machine) && record.taskName(each.task) === name,
+        );
   const state = record.state();
   const isMeantToRun = (id: string) =>
     (state?.get('task', id)?.desiredState ?? TaskState.Remove) <= TaskState.Running;

@@ -1,6 +1,7 @@
 // Determines which Raft members can vote together, and why each of the others cannot.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
@@ -81,7 +82,9 @@ export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
   const reached =
     leader === undefined || swarm.world.isPaused(leader) ? 0 : countReachedMembers(swarm, leader);
   if (reached >= needed) return undefined;
-  const locked = swarm.world.hostNames().filter((host) => swarm.memoryOf(host)?.locked !== undefined);
+  const locked = swarm.world
+    .hostNames()
+    .filter((host) => swarm.memoryOf(host)?.locked !== undefined && !isInOtherSwarm(swarm.world, host));
   const of = members.length;
   const { group, absent } = votesOf(swarm, members);
   if (of > 0 && group.length >= needed) return { kind: 'election', locked, absent };

@@ -24,7 +24,7 @@ export function marksOf(swarm: Swarm): ManagerMarks | undefined {
 
 /** @param marks those before the step @param host the machine that has handled it */
 export function isQuietStep(marks: ManagerMarks, swarm: Swarm, host: string): boolean {
-  const [before, manager] = [marks.get(host), swarm.managerOf(host)];
+  const [before, manager] = [marks.get(host), swarm.testedManagerOf(host)];
   if (before === undefined || manager === undefined) return before === manager;
   const after = markOf(manager);
   return after.length === before.length && after.every((field, i) => field === before[i]);

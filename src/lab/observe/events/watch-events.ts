@@ -1,6 +1,7 @@
 // Turns the changes of a swarm into the events of the lab object.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import { faultText } from '../../../simulation/faults/records.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
@@ -27,6 +28,7 @@ export function watchEvents(
 ): void {
   const pending: LabEvent[] = [];
   const now = (): number => swarm.world.now / second;
+  const isReported = (host: string): boolean => isWanted() && !isInOtherSwarm(swarm.world, host);
   const feed = new ChangeFeed(swarm.world, {
     onFault: (fault) =>
       isWanted() &&
@@ -38,9 +40,10 @@ export function watchEvents(
         ...(isEngineOnly(fault, swarm) && { engineOnly: true }),
         text: faultText(fault),
       }),
-    onLeader: (name, term) => isWanted() && pending.push({ kind: 'leader', seconds: now(), name, term }),
-    onCommit: ({ manager, entry, events }) => {
-      if (!isWanted()) return;
+    onLeader: (name, term) =>
+      isReported(name) && pending.push({ kind: 'leader', seconds: now(), name, term }),
+    onCommit: ({ manager, host, entry, events }) => {
+      if (!isReported(host)) return;
       const { index, term } = entry;
       pending.push({ kind: 'commit', seconds: now(), index, term, changes: changesOf(manager, entry) });
       pending.push(...events.flatMap((event) => eventOf(event, swarm, reader(manager.store)) ?? []));

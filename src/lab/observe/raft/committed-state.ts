@@ -1,7 +1,8 @@
 // The state that Raft has committed. The stores of the running managers can lag behind it: after a crash of the leader,
 // the others apply its last entries only when they have elected a new one. A query must not go back in time meanwhile.
 
-import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { lastIndex, termAt } from '../../../simulation/raft/index.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -14,7 +15,7 @@ import { storedManager } from './readable-managers.ts';
 const states = new WeakMap<object, Reader>();
 
 /** Undefined if no machine has a manager, in memory or on its disk. */
-export function committedState(swarm: Swarm): Reader | undefined {
+export function committedState(swarm: SwarmState): Reader | undefined {
   const running = swarm.managers().map(([, manager]) => manager);
   const term = swarm.leadership()?.term;
   if (term !== undefined && running.every(({ raft: { log } }) => termAt(log, lastIndex(log)) <= term))
@@ -23,7 +24,7 @@ export function committedState(swarm: Swarm): Reader | undefined {
   // The disk of a manager that has left the swarm does not count.
   const members = running.flatMap((each) => [...each.members.values()].map(({ host }) => host));
   const stopped = [...new Set(running.length > 0 ? members : swarm.world.hostNames())].filter(
-    (host) => swarm.managerOf(host) === undefined,
+    (host) => swarm.managerOf(host) === undefined && !isInOtherSwarm(swarm.world, host),
   );
   const managers = [...running, ...stopped.flatMap((host) => storedManager(swarm.world, host) ?? [])];
   const [best] = managers

@@ -24,7 +24,7 @@ type HostedManager = readonly [host: string, manager: ManagerState];
 export function raftGroups(swarm: Swarm, stopped: readonly HostedManager[] = []): readonly RaftGroup[] {
   const groups: (RaftGroup & { readonly managers: Map<string, ManagerState> })[] = [];
   for (const [host, manager] of [
-    ...swarm.managers().toSorted(newestFirst),
+    ...swarm.allManagers().toSorted(newestFirst),
     ...stopped.toSorted(newestFirst),
   ]) {
     // A deposed leader stops its components only after its next write to disk.
@@ -71,7 +71,8 @@ export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerSt
   const able = placed.filter(({ host: other, nodeId }) => {
     // A new member counts a moment before its manager starts.
     const runs =
-      swarm.managerOf(other)?.self.nodeId === nodeId || swarm.memoryOf(other)?.joining !== undefined;
+      swarm.managerOf(other)?.self.nodeId === nodeId ||
+      swarm.memoryOf(other)?.joining?.certificate?.nodeId === nodeId;
     return runs && !world.isPaused(other);
   });
   if (!able.some((member) => member.host === host)) return 0;

@@ -2,6 +2,7 @@
 // memory of all running managers, and the disks of those that are powered off.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { inSwarm, swarmOfMachine } from '../../../simulation/cluster/swarm-under-test.ts';
 import type { EntryData } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
@@ -32,11 +33,12 @@ export interface LogEntryView {
  * are not included.
  */
 export function raftLog(swarm: Swarm, host: string, last: number): readonly LogEntryView[] {
-  const managers = readableManagers(swarm.world);
+  const swarmId = swarmOfMachine(swarm.world, host);
+  const managers = inSwarm(swarm.world, swarmId, () => readableManagers(swarm.world));
   const manager = managers.get(host);
   if (manager === undefined || last === 0) return [];
   const { log } = manager.raft;
-  const running = swarm.managers();
+  const running = [...managers].filter(([name]) => swarm.world.isUp(name));
   const off = [...managers].filter(([name]) => !swarm.world.isUp(name));
   const committed = committedThrough(manager, [...managers.values()]);
   const holdersAmong = (some: readonly (readonly [string, ManagerState])[], entry: Entry<EntryData>) =>

@@ -3,6 +3,7 @@
 import { isManagerRecord } from '../../../simulation/cluster/boot.ts';
 import { swarmProgram } from '../../../simulation/cluster/program.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { ManagerContext } from '../../../simulation/manager/context.ts';
 import { restartManager } from '../../../simulation/manager/manager.ts';
@@ -11,14 +12,14 @@ import { readStorage } from '../../../simulation/manager/storage.ts';
 import { addressBook } from '../../../simulation/sim/addresses.ts';
 import { readFile } from '../../../simulation/sim/disk.ts';
 
-/** The managers that run, and those that are on the disks of machines without power, by machine. */
+/** The managers of the swarm under test that run, or are on the disks of machines without power, by machine. */
 export function readableManagers(world: SwarmWorld): ReadonlyMap<string, ManagerState> {
   return new Map(
     world.hostNames().flatMap((host) => {
       const state = world.stateOf(host);
       const running = state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
       const manager = running ?? managerOnDisk({ world }, host);
-      return manager === undefined ? [] : [[host, manager] as const];
+      return manager === undefined || isInOtherSwarm(world, host) ? [] : [[host, manager] as const];
     }),
   );
 }

@@ -108,8 +108,8 @@ export class Story implements Watcher<SwarmTypes> {
     this.#hasRunCommand = true;
     this.follow(swarm.world);
     this.#containers.resume(swarm.world);
-    for (const node of swarm.state()?.list('node') ?? []) this.#names.set(node.id, nodeName(node));
-    for (const [host, { leadership }] of swarm.managers()) {
+    for (const [host, { leadership, store }] of swarm.allManagers()) {
+      for (const node of store.tables.node.values()) this.#names.set(node.id, nodeName(node));
       if (leadership !== undefined) this.#terms.set(host, leadership.term);
     }
   }

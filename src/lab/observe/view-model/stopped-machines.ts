@@ -32,7 +32,7 @@ export class StoppedMachines {
       stopped.length === 0 ? new Map<string, number>() : lastFaults(world, kinds);
     const [crashes, writes] = [lastTimes('crash'), lastTimes('wipe', 'write-files')];
     const members = new Set(
-      swarm.managers().flatMap(([, each]) => [...each.members.values()].map(({ host }) => host)),
+      swarm.allManagers().flatMap(([, each]) => [...each.members.values()].map(({ host }) => host)),
     );
     let copy: SwarmWorld | undefined;
     const read = (host: string): NodeMemory | undefined => {

@@ -267,7 +267,7 @@ function isSplitByForce(swarm: Swarm, managers: Managers): boolean {
 function isStranded(swarm: Swarm, host: string): boolean {
   const memory = swarm.memoryOf(host);
   if (memory?.agent === undefined || memory.manager !== undefined) return false;
-  return [...memory.agent.remotes.keys()].every((remote) => swarm.managerOf(remote) === undefined);
+  return [...memory.agent.remotes.keys()].every((remote) => swarm.testedManagerOf(remote) === undefined);
 }
 
 /** Infinity if all tasks are kept. */

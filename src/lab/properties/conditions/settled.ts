@@ -2,6 +2,7 @@
 // settled for the self-test. For a user that is no evidence, so the condition is not tested.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { inSwarm, swarmsOf } from '../../../simulation/cluster/swarm-under-test.ts';
 import { differencesOf } from '../../../simulation/invariants/harness/convergence.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import { anyRestart } from '../../observe/restarts.ts';
@@ -18,12 +19,22 @@ export interface Settlement {
   readonly exempt: ReadonlyMap<Exemption, string>;
 }
 
+/** It covers every swarm of the world. */
 export function settlementOf(swarm: Swarm): Settlement {
+  const { world } = swarm;
   const exempt = new Map<Exemption, string>();
-  for (const difference of differencesOf(swarm, workloadDifferences)) {
-    const exemption = exemptions.find(({ allows }) => allows(difference));
-    if (exemption === undefined) return { difference: difference.text, exempt: new Map() };
-    if (!exempt.has(exemption)) exempt.set(exemption, difference.text);
+  const findDifference = (): string | undefined => {
+    for (const difference of differencesOf(swarm, workloadDifferences)) {
+      const exemption = exemptions.find(({ allows }) => allows(difference));
+      if (exemption === undefined) return difference.text;
+      if (!exempt.has(exemption)) exempt.set(exemption, difference.text);
+    }
+    return undefined;
+  };
+  const swarmIds = swarmsOf(world);
+  for (const swarmId of swarmIds.length > 0 ? swarmIds : [world.focus]) {
+    const difference = inSwarm(world, swarmId, findDifference);
+    if (difference !== undefined) return { difference, exempt: new Map() };
   }
   const restart = exempt.size === 0 ? anyRestart(swarm) : undefined;
   return { ...(restart !== undefined && { difference: restart }), exempt };

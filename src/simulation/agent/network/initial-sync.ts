@@ -51,8 +51,7 @@ export function recallPeers(context: AgentContext, state: AgentState): void {
   const hasHadSession = sessionId !== '';
   if (!hasHadSession) return;
   const others = context.hosts().filter((host) => host !== context.host && !managers.has(host));
-  for (const host of sampleHosts(context, others, maxRecalled))
-    context.send(host, { kind: 'gossip.recall', managers: [...managers.keys()] });
+  for (const host of sampleHosts(context, others, maxRecalled)) context.send(host, { kind: 'gossip.recall' });
 }
 
 /** Step 3. */

@@ -170,8 +170,7 @@ export function handleGossip(
       return;
     case 'gossip.recall': {
       const records = recordsOf(state.network);
-      const isSameSwarm = message.managers.some((manager) => state.remotes.has(manager));
-      if (isSameSwarm && records.some(({ endpoints }) => endpoints.length > 0))
+      if (records.some(({ endpoints }) => endpoints.length > 0))
         context.send(from, { kind: 'gossip.synced', records });
       return;
     }

@@ -34,6 +34,16 @@ export function identityIn({ records: [stored] }: DiskFile<SwarmTypes['record']>
   return stored?.kind === 'node.identity' ? stored.identity : undefined;
 }
 
+/** The swarm whose certificate a running node uses. A joining manager has one before it has an identity. */
+export function swarmIdOf({ identity, joining }: NodeMemory): string | undefined {
+  return (identity ?? joining?.certificate)?.swarmId;
+}
+
+/** The swarm whose certificate is on a disk. */
+export function storedSwarmId(disk: Disk<SwarmTypes['record']>): string | undefined {
+  return identityIn(readFile(disk, identityFile))?.swarmId;
+}
+
 function isAgentRecord(record: SwarmTypes['record']): record is AgentRecord {
   return ['task', 'log', 'layer', 'exit', 'managers', 'container'].includes(record.kind);
 }
@@ -111,6 +121,7 @@ export function deleteSwarmState(context: NodeContext, memory: NodeMemory): void
     context.replace(file, []);
   context.sync({ kind: 'node.saved' });
   stopSwarmComponents(context, memory);
+  memory.joinedThrough = undefined;
   memory.leaving = undefined;
   memory.locked = undefined;
   memory.lockKey = '';

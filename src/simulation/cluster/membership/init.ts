@@ -63,6 +63,8 @@ function initSwarm(
   // The first certificate is issued before the swarm has its `--cert-expiry`.
   const validity = validityFrom(context.now());
   const identity: Identity = {
+    // The ID of the first node is as unique as a new one, and takes no random number.
+    swarmId: nodeId,
     nodeId,
     role: 'manager',
     validity,

@@ -12,6 +12,7 @@ import { digestInHex, parseJoinToken } from '../../model/ids.ts';
 import { type CallError, type CallMessage, callFrom } from '../../model/messages.ts';
 import { races } from '../../model/races.ts';
 import { defaultTicks, raftRequestTimeout } from '../../model/raft-ticks.ts';
+import { assert } from '../../sim/assert.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
 import { advertisedAddress, knownPeer } from './address.ts';
 import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
@@ -200,7 +201,9 @@ function proceed(
         failJoin(context, memory, joining, { code: 'Unknown', message });
         return;
       }
-      joining.certificate = { nodeId, role, managers, validity };
+      // A certificate belongs to the swarm that has issued it.
+      assert(context.credential !== undefined, 'a manager is in a swarm');
+      joining.certificate = { swarmId: context.credential, nodeId, role, managers, validity };
       if (role === 'manager') enterPhase(context, config, memory, joining, 'membership');
       else joined(context, config, memory, joining, joining.certificate);
       return;
@@ -283,9 +286,10 @@ function handleRejection(
     return;
   }
   const message = `manager stopped: can't initialize raft node: rpc error: code = ${error.code} desc = ${error.message}`;
+  // The agent needs the certificate, which the node loses when the join fails.
+  if (joining.command !== undefined) registerBriefly(context, config, memory, joining, error);
   failJoin(context, memory, joining, { code: 'Unknown', message });
   if (joining.command === undefined) failSwarmNode(context, config, memory, message);
-  else registerBriefly(context, config, memory, joining, error);
 }
 
 /**
@@ -342,11 +346,12 @@ export function refuseConnection(
   context: NodeContext,
   { addr }: NodeConfig,
   message: CallMessage<ManagerCall>,
+  error?: CallError,
 ): void {
   const { call } = message;
   if (!['swarm.root', 'swarm.join', 'raft.join', 'dispatcher.session'].includes(call.method)) return;
   const port = (call.method === 'swarm.root' && call.port) || defaultListenPort;
-  reject(context, message, connectionRefused(`${addr}:${port}`));
+  reject(context, message, error ?? connectionRefused(`${addr}:${port}`));
 }
 
 /** Reports the timeout to the client. The join continues. */

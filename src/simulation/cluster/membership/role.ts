@@ -86,7 +86,7 @@ export function renewalAnswered(
   reply: ControlReply,
 ): boolean {
   const { renewal, identity } = memory;
-  if (renewal === undefined || renewal.call !== reply.id) return false;
+  if (identity === undefined || renewal === undefined || renewal.call !== reply.id) return false;
   context.cancel(renewal.timer);
   const issued =
     reply.method === 'control.done' && reply.result.kind === 'certificate' ? reply.result : undefined;
@@ -97,7 +97,7 @@ export function renewalAnswered(
     const bound = Math.min(retryBase + retryBase * 2 ** (renewal.attempt - 1), retryMax);
     // Only a change of role or an expired certificate backs off.
     const isRoutine =
-      granted === undefined && renewal.wanted === identity?.role && memory.expiredAt === undefined;
+      granted === undefined && renewal.wanted === identity.role && memory.expiredAt === undefined;
     const delay = isRoutine ? replyTimeout : context.random(`renewal/${context.host}`, bound);
     renewal.timer = context.later(delay, { kind: 'node.renew' });
     return true;
@@ -113,7 +113,7 @@ export function renewalAnswered(
   } else {
     const [manager] = managers;
     if (manager !== undefined && memory.manager === undefined && !awaitsRestart(memory)) {
-      joinManagers(context, config, memory, manager, { nodeId, role, managers });
+      joinManagers(context, config, memory, manager, { swarmId: identity.swarmId, nodeId, role, managers });
     }
   }
   return true;

@@ -193,5 +193,5 @@ export function sandboxOf(containerId: string): string {
 /** Resolves a network ID, which is all a task has, to a name: from the agent's cache, else from the store. */
 export function networkName(engine: Engine, networkId: string): string {
   const cached = volatileStateOf(engine).agent?.network.known.get(networkId);
-  return (cached ?? engine.swarm.state()?.get('network', networkId))?.spec.name ?? networkId;
+  return (cached ?? engine.swarm.stateAt(engine.host)?.get('network', networkId))?.spec.name ?? networkId;
 }

@@ -352,7 +352,7 @@ export class LocalEventWatcher {
 
   /** Resolves a network ID, which is all a task has, in the store. */
   #swarmNetwork(id: string): SeenNetwork {
-    const network = this.#engine.swarm.state()?.get('network', id);
+    const network = this.#engine.swarm.stateAt(this.#engine.host)?.get('network', id);
     if (network === undefined) return { id, name: id, driver: 'overlay' };
     const { spec } = network;
     const isPredefined = lookupLabel(spec.labels, predefinedLabel) !== undefined;

@@ -6,6 +6,7 @@
 
 import { identityFile, identityIn } from '../../cluster/membership/identity.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
+import { isInOtherSwarm } from '../../cluster/swarm-under-test.ts';
 import { canRemove } from '../../manager/membership/quorum.ts';
 import { isConnected } from '../../manager/peers.ts';
 import { blacklistOf } from '../../manager/router.ts';
@@ -42,48 +43,34 @@ export type Difference = { readonly text: string } & (
 );
 
 /**
- * The differences of all swarms of a world.
- * @param ofWorkload finds those of a swarm's services, tasks and containers
+ * The differences of the swarm under test.
+ * @param ofWorkload finds those of its services, tasks and containers
  */
 export function* differencesOf(
   swarm: Swarm,
   ofWorkload: (led: LedSwarm) => Iterable<Difference>,
 ): Generator<Difference> {
-  for (const managers of managersBySwarm(swarm)) {
-    const leaders = managers.filter(([, { leadership }]) => leadership !== undefined);
-    const leader = leaders[0]?.[1];
-    if (leader === undefined || leaders.length > 1) {
-      const hosts = leaders.map(([host]) => host).join(' and ');
-      yield { kind: 'leader', swarm, managers, text: leader ? `${hosts} lead` : 'there is no leader' };
-      continue;
-    }
+  const running = swarm.managers();
+  // The manager of a removed node does not count, although it may keep running (R-R244).
+  const removed = running.flatMap(([, manager]) => blacklistOf(manager));
+  const managers = running.filter(([, { self }]) => !removed.includes(self.nodeId));
+  const leaders = managers.filter(([, { leadership }]) => leadership !== undefined);
+  const leader = leaders[0]?.[1];
+  if (leader !== undefined && leaders.length === 1) {
     const led = { swarm, managers, leader, state: reader(leader.store) };
     yield* ofManagers(led);
     yield* ofNodes(led);
     yield* ofWorkload(led);
+  } else if (managers.length > 0 || swarm.allManagers().length === running.length) {
+    const hosts = leaders.map(([host]) => host).join(' and ');
+    yield { kind: 'leader', swarm, managers, text: leader ? `${hosts} lead` : 'there is no leader' };
   }
   const host = findUnmanaged(swarm);
   if (host !== undefined)
     yield { kind: 'leader', swarm, managers: [], text: `no manager runs in the swarm of ${host}` };
 }
 
-/**
- * At least one group. A manager that has no records yet belongs to the swarm that lists it. The manager of a removed
- * node belongs to none, although it may keep running (R-R244).
- */
-function managersBySwarm(swarm: Swarm): readonly Managers[] {
-  const running = swarm.managers();
-  const removed = running.flatMap(([, manager]) => blacklistOf(manager));
-  const all = running.filter(([, { self }]) => !removed.includes(self.nodeId));
-  const ownId = ({ store }: ManagerState): string | undefined => [...store.tables.cluster.keys()][0];
-  const known = all.map(([, manager]) => manager).filter((manager) => ownId(manager) !== undefined);
-  const idOf = (manager: ManagerState): string | undefined =>
-    ownId(manager) ?? ownId(known.find(({ members }) => members.has(manager.raft.id)) ?? known[0] ?? manager);
-  const ids = [...new Set(all.map(([, manager]) => idOf(manager)))];
-  return ids.length < 2 ? [all] : ids.map((id) => all.filter(([, manager]) => idOf(manager) === id));
-}
-
-/** A machine that belongs to a swarm, and that no running manager has as a node or has removed. */
+/** A machine that belongs to the swarm, and that no running manager has as a node or has removed. */
 function findUnmanaged(swarm: Swarm): string | undefined {
   const states = swarm.managers().map(([, { store }]) => reader(store));
   const isKnown = (id: string): boolean =>
@@ -93,7 +80,7 @@ function findUnmanaged(swarm: Swarm): string | undefined {
     );
   return swarm.machines.find(({ name }) => {
     const identity = identityIn(readFile(swarm.world.diskStateOf(name), identityFile));
-    return identity !== undefined && !isKnown(identity.nodeId);
+    return identity !== undefined && !isInOtherSwarm(swarm.world, name) && !isKnown(identity.nodeId);
   })?.name;
 }
 

@@ -1,7 +1,9 @@
 // Classifies events by the part of a machine that they can change, so that only that part is checked.
 
+import { swarmIdOf } from '../../cluster/membership/identity.ts';
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
 import type { ControlCall } from '../../model/calls.ts';
+import type { Delivery } from '../../sim/event.ts';
 
 /** `engine` means both the manager and the tasks; `nothing` means nothing that an invariant checks. */
 export type EventScope = 'manager' | 'tasks' | 'network' | 'engine' | 'nothing';
@@ -36,6 +38,24 @@ export function scopeOf(body: SwarmTypes['body']): EventScope {
     default:
       return body.kind.startsWith('gossip.') ? 'network' : 'engine';
   }
+}
+
+/** Whether a message only says that a connection was refused or closed, or that a call has failed. */
+export function isRefusal(body: SwarmTypes['body']): boolean {
+  if (body.kind === 'reply')
+    return body.reply.method === 'control.failed' || body.reply.method === 'dispatcher.error';
+  if (body.kind === 'raft.probed') return !body.listening;
+  return body.kind === 'raft.closed' || (body.kind === 'raft.healthy' && body.refused === true);
+}
+
+/** Whether a machine gets a message from another swarm, other than a refusal or a request to a published port. */
+export function isFromStranger(
+  { body, credential }: Delivery<SwarmTypes>,
+  receiver: NodeMemory | undefined,
+): boolean {
+  const own = receiver && swarmIdOf(receiver);
+  if (credential === own || credential === undefined || own === undefined) return false;
+  return !body.kind.startsWith('request') && !isRefusal(body);
 }
 
 /** The control call that a manager's node has just handled, if the event was one. */

@@ -39,6 +39,7 @@ export class HookRegistry {
       existingNode: this.#list('existingNode'),
       node: this.#list('node'),
       network: this.#list('network'),
+      stranger: this.#list('stranger'),
       sampledMessage: this.#list('sampledMessage'),
       leadership: this.#list('leadership'),
       controlCall: this.#list('controlCall'),

@@ -8,6 +8,7 @@ import type { RaftMessage } from '../../manager/peer.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import type { ControlCall, ControlReply, ManagerCall } from '../../model/calls.ts';
 import type { VoteRequest } from '../../raft/index.ts';
+import type { Delivery } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { DurableState } from './durable-state.ts';
 import type { History, NewCommit } from './history.ts';
@@ -123,6 +124,16 @@ export interface Checks {
   node?(memory: NodeMemory, host: string, body: SwarmTypes['body']): void;
   /** A machine with an agent has handled gossip, a request or a network timer. */
   network?(memory: NodeMemory, host: string, body: SwarmTypes['body']): void;
+  /**
+   * A machine has handled a message from another swarm. No other hook gets that event.
+   * @param hasChanged whether the Raft state of its manager has changed
+   */
+  stranger?(
+    message: Delivery<SwarmTypes>,
+    memory: NodeMemory,
+    sent: readonly SwarmTypes['body'][],
+    hasChanged: boolean,
+  ): void;
   /** A machine has sent a message other than a heartbeat. Only a sample of the messages is passed. */
   sampledMessage?(body: SwarmTypes['body'], host: string): void;
   /** A leadership has begun. Returns the checks to run until it ends. */

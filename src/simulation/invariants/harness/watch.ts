@@ -3,6 +3,7 @@
 
 import { isKilled } from '../../cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
+import { inSwarm, swarmOfMachine, swarmsOf } from '../../cluster/swarm-under-test.ts';
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
 import { isFault, recordOf } from '../../faults/records.ts';
 import type { ManagerState } from '../../manager/state.ts';
@@ -13,7 +14,7 @@ import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { allInvariants } from '../all.ts';
-import { controlCallOf, isHeartbeat, scopeOf } from './event-scope.ts';
+import { controlCallOf, isFromStranger, isHeartbeat, scopeOf } from './event-scope.ts';
 import type { Invariant } from './invariant.ts';
 import { RaftIdMap } from './raft-id-map.ts';
 import { WatchedCluster } from './watched-cluster.ts';
@@ -56,6 +57,8 @@ class Watch implements Watcher<SwarmTypes> {
   /** The Raft IDs of single managers that start a new history, because they were restored from a backup. */
   readonly #restored = new Set<number>();
   readonly #clusters: WatchedCluster[] = [];
+  /** By swarm ID, its newest cluster. */
+  readonly #newest = new Map<string | undefined, WatchedCluster>();
   /** The cluster that a manager belongs to, for all managers that ever ran. */
   readonly #clusterOf = new RaftIdMap<WatchedCluster>();
   /** By host. */
@@ -64,6 +67,8 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #settings: Fault[] = [];
   /** The manager that is handling a Raft message. Half of all events are Raft messages. */
   #receiving: WatchedManager | undefined;
+  /** Set while a machine handles a message from another swarm: what it has sent. */
+  #sentToStranger: SwarmTypes['body'][] | undefined;
   #unsampled = 0;
   /** The messages and replies sent while the current event was handled. */
   readonly #output: Output = { messages: [], replies: [] };
@@ -81,12 +86,18 @@ class Watch implements Watcher<SwarmTypes> {
     for (const { input } of this.#swarm.world.journal) {
       if (input.kind === 'fault') this.#recordSetting(input.fault);
     }
-    const managers = this.#swarm.managers();
-    if (managers.length === 0) return;
-    const cluster = this.#addCluster(managers.map(([, manager]) => manager));
-    for (const [host, manager] of managers) {
-      this.#clusterOf.set(manager.raft.id, cluster);
-      this.#addManager(host, manager).watchLeadership(false);
+    const { world } = this.#swarm;
+    for (const swarmId of swarmsOf(world)) {
+      const managers = inSwarm(world, swarmId, () => this.#swarm.managers());
+      if (managers.length === 0) continue;
+      const cluster = this.#addCluster(
+        swarmId,
+        managers.map(([, manager]) => manager),
+      );
+      for (const [host, manager] of managers) {
+        this.#clusterOf.set(manager.raft.id, cluster);
+        this.#addManager(host, manager).watchLeadership(false);
+      }
     }
   }
 
@@ -99,11 +110,12 @@ class Watch implements Watcher<SwarmTypes> {
       this.#onUnchecked(suspendedChecks);
   }
 
-  #addCluster(managers: readonly ManagerState[]): WatchedCluster {
+  #addCluster(swarmId: string | undefined, managers: readonly ManagerState[]): WatchedCluster {
     const { world, machines } = this.#swarm;
     const old = Math.max(...managers.map(({ raft }) => lastIndex(raft.log)));
     const cluster = new WatchedCluster(this.#invariants, world, old, this.#onUnchecked);
     this.#clusters.push(cluster);
+    this.#newest.set(swarmId, cluster);
     const faults: Fault[] = [...this.#settings];
     for (const { name: host } of machines) {
       if (world.isPaused(host)) faults.push({ kind: 'pause', host });
@@ -118,8 +130,12 @@ class Watch implements Watcher<SwarmTypes> {
     if (note.kind === 'answer' && 'reply' in note) this.#controlReplies.push({ host, reply: note.reply });
   }
 
-  event({ body, to }: SimEvent<SwarmTypes>): void {
+  event(event: SimEvent<SwarmTypes>): void {
+    const { body, to } = event;
     this.#receiving = undefined;
+    const isStranger = event.kind === 'message' && isFromStranger(event, this.#swarm.memoryOf(to));
+    this.#sentToStranger = isStranger ? [] : undefined;
+    if (isStranger) return;
     switch (body.kind) {
       case 'raft':
         this.#receiving = this.#managers.get(to);
@@ -131,6 +147,7 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   sent(_host: string, _to: string, body: SwarmTypes['body']): void {
+    this.#sentToStranger?.push(body);
     switch (body.kind) {
       case 'raft':
         this.#output.messages.push(body.message);
@@ -160,7 +177,7 @@ class Watch implements Watcher<SwarmTypes> {
   #onFault(fault: Intervention<SwarmTypes>): void {
     if (fault.kind === 'write-files') this.#onRestore(fault.host, fault.files);
     else if (fault.kind === 'rephase' || fault.kind === 'reseed') {
-      const managers = this.#swarm.managers().map(([, manager]) => manager);
+      const managers = this.#swarm.allManagers().map(([, manager]) => manager);
       for (const { machineChecks } of this.#clusters)
         for (const check of machineChecks.rephased) check(managers);
     } else if (isFault(fault)) {
@@ -203,6 +220,12 @@ class Watch implements Watcher<SwarmTypes> {
 
   #onDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
     const { body, to: host } = event;
+    if (this.#sentToStranger !== undefined) {
+      const hasChanged = this.#managers.get(host)?.hasChanged() === true;
+      for (const check of this.#clusters[0]?.machineChecks.stranger ?? [])
+        check(event, node, this.#sentToStranger, hasChanged);
+      return;
+    }
     const watched = this.#receiving;
     if (
       watched !== undefined &&
@@ -232,7 +255,7 @@ class Watch implements Watcher<SwarmTypes> {
       for (const check of scope === 'network' ? checks.network : checks.node) check(node, host, body);
     }
     if (this.#controlReplies.length === 0) return;
-    // A manager may have received a reply from the leader of a cluster other than its own.
+    // After `--force-new-cluster`, a manager may have received a reply from the leader of the other cluster.
     const cluster = this.#managers.get(event.from === '' ? host : event.from)?.cluster;
     for (const { reply, host: at } of this.#controlReplies.splice(0)) {
       for (const check of cluster?.observers.byHook.controlReply ?? []) check(reply, at);
@@ -249,7 +272,10 @@ class Watch implements Watcher<SwarmTypes> {
     if (body.kind === 'node.init') {
       if (old !== undefined)
         for (const check of old.cluster.observers.byHook.forcedNewCluster) check(old.raftSummary, manager);
-      this.#clusterOf.set(manager.raft.id, this.#addCluster([manager]));
+      this.#clusterOf.set(
+        manager.raft.id,
+        this.#addCluster(swarmOfMachine(this.#swarm.world, host), [manager]),
+      );
     }
     return this.#addManager(host, manager);
   }
@@ -265,12 +291,13 @@ class Watch implements Watcher<SwarmTypes> {
   #addManager(host: string, manager: ManagerState): WatchedManager {
     this.#removeManager(host);
     const { id, log } = manager.raft;
-    const cluster = this.#clusterFor(manager);
+    const swarmId = swarmOfMachine(this.#swarm.world, host);
+    const cluster = this.#clusterFor(swarmId, manager);
     // A member of the old cluster erases its log when the new cluster says that it was removed. Members of
     // the old cluster that do not know this give it its old Raft ID back (R-R121, R-R151). It has then lost
     // its durable state, as it would in a real swarm, so Raft's guarantees no longer hold for its cluster.
     const lostLog = lastIndex(log) === 0 && cluster.disk(id).saved.lastIndex > 0;
-    if (lostLog && cluster !== this.#clusters.at(-1))
+    if (lostLog && cluster !== this.#newest.get(swarmId))
       this.#stopManagerChecks(cluster, `${host} rejoined without its log`);
     const watched = new WatchedManager(host, manager, cluster);
     this.#managers.set(host, watched);
@@ -283,15 +310,15 @@ class Watch implements Watcher<SwarmTypes> {
    * A new manager belongs to the cluster that made it a member. In a loaded world, the first manager may only
    * now be starting from its disk.
    */
-  #clusterFor(manager: ManagerState): WatchedCluster {
+  #clusterFor(swarmId: string | undefined, manager: ManagerState): WatchedCluster {
     const { id, log } = manager.raft;
-    if (this.#restored.delete(id)) this.#clusterOf.set(id, this.#addCluster([manager]));
+    if (this.#restored.delete(id)) this.#clusterOf.set(id, this.#addCluster(swarmId, [manager]));
     const assigned = this.#clusterOf.get(id);
     if (assigned !== undefined) return assigned;
     const known =
       this.#clusters.find(({ history }) => history.members.has(id)) ??
-      this.#clusters[this.#clusters.length - 1] ??
-      this.#addCluster([manager]);
+      this.#newest.get(swarmId) ??
+      this.#addCluster(swarmId, [manager]);
     this.#clusterOf.set(id, known);
     known.markUnobserved(lastIndex(log));
     return known;

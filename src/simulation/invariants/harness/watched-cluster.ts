@@ -17,7 +17,7 @@ export class WatchedCluster {
   /** The per-machine checks, which keep running after `stopManagerChecks`. */
   readonly machineChecks: Pick<
     HookRegistry['byHook'],
-    'fault' | 'rephased' | 'existingNode' | 'node' | 'network' | 'sampledMessage'
+    'fault' | 'rephased' | 'existingNode' | 'node' | 'network' | 'stranger' | 'sampledMessage'
   >;
   readonly world: SwarmWorld;
   /** Entries up to this index existed before watching began. */

@@ -110,6 +110,11 @@ export class WatchedManager {
     }
   }
 
+  /** Whether the Raft state has changed since the last event that was checked. */
+  hasChanged(): boolean {
+    return changedSince(this.raftSummary, this.manager) !== 0;
+  }
+
   /** Runs the `manager` checks if the Raft state has changed. */
   checkRaftState(message: RaftMessage | undefined, isForced = false): void {
     const { host, manager, cluster, raftSummary: before } = this;

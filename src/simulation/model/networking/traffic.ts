@@ -76,8 +76,8 @@ export type GossipMessage =
     }
   /** A full state sync. The receiver replies with its own full state. */
   | { readonly kind: 'gossip.sync'; readonly records: readonly NodeEndpoints[] }
-  /** A sync that only a node of the same swarm answers, and only if it knows endpoints. */
-  | { readonly kind: 'gossip.recall'; readonly managers: readonly string[] }
+  /** A sync that a node answers only if it knows endpoints. */
+  | { readonly kind: 'gossip.recall' }
   | { readonly kind: 'gossip.synced'; readonly records: readonly NodeEndpoints[] }
   /**
    * A UDP probe. `for` is the originating host of an indirect probe; `suspected` is the version under

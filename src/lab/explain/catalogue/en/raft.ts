@@ -130,6 +130,8 @@ export const raft = {
     `${host} leads with ${followers} of ${members} managers in its own member list.`,
   swarmsNeverMerge: () =>
     'The swarms never merge their state. To keep one, let the other machines leave, and join it.',
+  inOtherSwarm: (hosts: string, count: number) =>
+    `${hosts} ${count === 1 ? 'is' : 'are'} now in another swarm, which shares no votes, commands or routes with this one.`,
   stillClaimsToLead: (host: string) =>
     `${host} also takes itself for the leader, but cannot commit anything.`,
 };
