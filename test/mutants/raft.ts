@@ -5,6 +5,7 @@ import { managers } from './catalogue/managers.ts';
 import { members } from './catalogue/members.ts';
 import { nodes } from './catalogue/nodes.ts';
 import { replication } from './catalogue/replication.ts';
+import { swarms } from './catalogue/swarms.ts';
 import type { Mutant } from './mutant.ts';
 
 /** Sorted by number. */
@@ -14,6 +15,7 @@ export const raftMutants: readonly Mutant[] = [
   ...members,
   ...managers,
   ...nodes,
+  ...swarms,
 ].sort((a, b) => numberOf(a) - numberOf(b));
 
 function numberOf({ id }: Mutant): number {

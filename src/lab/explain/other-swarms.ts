@@ -6,6 +6,7 @@ import {
   swarmOfMachine,
   swarmsOf,
 } from '../../simulation/cluster/swarm-under-test.ts';
+import type { Service } from '../../simulation/model/objects.ts';
 import { committedState } from '../observe/raft/committed-state.ts';
 import { argumentsOf, msg } from './catalogue/message.ts';
 import type { Draft } from './draft.ts';
@@ -14,15 +15,21 @@ import { list } from './phrases.ts';
 import { hasQuorumLeader } from './raft/manager-reach.ts';
 import { leaderOf, type RunRecord } from './record.ts';
 
-/** The record of another swarm, if the subject names one of its services or tasks, and none of the swarm under test. */
+/** The record of another swarm, if the subject is a machine, service, task or port that only that swarm has. */
 export function recordOfSubject(record: RunRecord, subject: string): RunRecord {
   const { world, swarm } = record;
   const others = swarmsOf(world).filter((swarmId) => swarmId !== world.focus);
   if (others.length === 0) return record;
-  // The subject may be `web`, `web.1` or `placement web.1`.
-  const [name = ''] = subject.replace(/.* /, '').split('.');
-  const hasService = (): boolean => committedState(swarm)?.findByName('service', name) !== undefined;
-  const swarmId = hasService() ? undefined : others.find((each) => inSwarm(world, each, hasService));
+  const isStranger = world.hasHost(subject) && record.nodeId(subject) === undefined;
+  // The subject may also be `web.1`, `placement web.1` or `53/udp`.
+  const [name] = subject.replace(/.* /, '').split(/[./]/);
+  const isSubject = ({ spec, endpoint }: Service): boolean =>
+    spec.name === name || (endpoint?.ports ?? []).some(({ publishedPort }) => `${publishedPort}` === name);
+  const hasSubject = (): boolean =>
+    isStranger
+      ? swarmOfMachine(world, subject) === world.focus
+      : (committedState(swarm)?.list('service') ?? []).some(isSubject);
+  const swarmId = hasSubject() ? undefined : others.find((each) => inSwarm(world, each, hasSubject));
   return swarmId === undefined ? record : record.about(swarmId);
 }
 

@@ -1,28 +1,32 @@
 // Chooses the swarm under test by the services that conditions name (docs/reference/properties.md).
 
 import { inSwarm, swarmOfMachine, swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../base/wording.ts';
 import { committedState } from '../observe/raft/committed-state.ts';
+import { ContainerTracker } from '../observe/running.ts';
 import type { PropertyHost } from './host.ts';
 
-/** Another swarm that has one of the services, if the swarm under test has none of them. */
-function otherSwarmWith({ swarm, subjects }: PropertyHost, services: readonly string[]): string | undefined {
-  const hasOne = (): boolean => {
-    const state = committedState(swarm);
-    return services.some((name) => state?.findByName('service', name) !== undefined);
-  };
-  if (services.length === 0 || hasOne()) return undefined;
+/** The swarm whose managers have one of the services; the one under test if several have. */
+function swarmWith({ swarm, subjects }: PropertyHost, services: readonly string[]): string | undefined {
   // A service that was removed is missing, and not elsewhere.
   const wasRemoved = services.some((name) => subjects.state.removed.has(name));
-  if (wasRemoved && committedState(swarm) !== undefined) return undefined;
-  return swarmsOf(swarm.world).find((swarmId) => inSwarm(swarm.world, swarmId, hasOne));
+  if (wasRemoved && committedState(swarm) !== undefined) return swarm.world.focus;
+  return findSwarm(swarm.world, () =>
+    services.some((name) => committedState(swarm)?.findByName('service', name) !== undefined),
+  );
+}
+
+function findSwarm(world: SwarmWorld, isWanted: () => boolean): string | undefined {
+  if (isWanted()) return world.focus;
+  return swarmsOf(world).find((swarmId) => swarmId !== world.focus && inSwarm(world, swarmId, isWanted));
 }
 
 /** Makes the swarm that has the services of the properties the one under test. */
 export function followServices(host: PropertyHost, services: readonly string[]): void {
-  const swarmId = otherSwarmWith(host, services);
-  if (swarmId !== undefined) host.swarm.focusOn(swarmId);
+  const swarmId = services.length === 0 ? undefined : swarmWith(host, services);
+  if (swarmId !== undefined && swarmId !== host.swarm.world.focus) host.swarm.focusOn(swarmId);
 }
 
 /**
@@ -33,8 +37,11 @@ export function followServices(host: PropertyHost, services: readonly string[]):
 export function visitSwarmOf(host: PropertyHost, service: string | undefined): () => void {
   const { swarm } = host;
   const { world } = swarm;
-  const swarmId = service === undefined ? undefined : otherSwarmWith(host, [service]);
-  if (swarmId === undefined) return () => {};
+  if (service === undefined) return () => {};
+  // Containers keep running in a swarm that has lost all its managers.
+  const hasContainers = (): boolean => ContainerTracker.of(swarm).list(service).length > 0;
+  const swarmId = swarmWith(host, [service]) ?? findSwarm(world, hasContainers);
+  if (swarmId === undefined || swarmId === world.focus) return () => {};
   if (swarm.hasProperties) {
     const machines = world.hostNames().filter((name) => swarmOfMachine(world, name) === swarmId);
     throw new ScenarioFailure(

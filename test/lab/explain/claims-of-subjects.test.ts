@@ -63,9 +63,10 @@ describe('a subject that no manager knows', () => {
     expect(firstLine(why('manager1'))).toMatch(/^manager1 is ready/);
   });
 
-  test('is not well if only the leader of another swarm runs', async () => {
+  test('is explained by its own swarm if only the leader of another runs', async () => {
     const why = await explainerAfter(`${feed}; lab crash manager2; ${newSwarm}; sleep 60`, 3, 1);
-    expect(firstLine(why('worker1'))).toBe('worker1 is unknown to manager1. Running containers: feed.1.');
+    expect(firstLine(why('worker1'))).toBe('worker1 was last recorded as ready; there is no leader to check it.');
+    expect(why('worker1')).toContain('manager1 is in another swarm');
   });
 });
 

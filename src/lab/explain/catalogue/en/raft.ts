@@ -131,7 +131,7 @@ export const raft = {
   swarmsNeverMerge: () =>
     'The swarms never merge their state. To keep one, let the other machines leave, and join it.',
   inOtherSwarm: (hosts: string, count: number) =>
-    `${hosts} ${count === 1 ? 'is' : 'are'} now in another swarm, which shares no votes, commands or routes with this one.`,
+    `${hosts} ${count === 1 ? 'is' : 'are'} in another swarm, which shares no votes, commands or routes with this one.`,
   stillClaimsToLead: (host: string) =>
     `${host} also takes itself for the leader, but cannot commit anything.`,
 };

@@ -105,6 +105,6 @@ export const raft: typeof english = {
   leadsOwnGroup: (host, followers, members) =>
     zh`${host} 是领导者，它自己的成员列表中 ${members} 个管理节点有 ${followers} 个支持它。`,
   swarmsNeverMerge: () => '这些集群的状态不会合并。要保留其中一个，请让其他机器离开，再加入它。',
-  inOtherSwarm: (hosts) => zh`${hosts} 现在属于另一个集群，它与本集群不共享选票、命令和路由。`,
+  inOtherSwarm: (hosts) => zh`${hosts} 属于另一个集群，它与本集群不共享选票、命令和路由。`,
   stillClaimsToLead: (host) => zh`${host} 也认为自己是领导者，但无法提交任何内容。`,
 };
