@@ -33,7 +33,7 @@ test.each<[string, History['steps'], string]>([
   [
     'a new swarm',
     [{ code: `${newSwarm} docker('swarm init', 'manager3');`, wait: 30 }],
-    'line knownAsOldEntry',
+    'line leftAndListed',
   ],
 ])('every claim about %s is true', async (_, steps, kind) => {
   const { falseClaims, checked } = await findingsOf((each) => auditSubjects(each, { ...history, steps }));

@@ -34,6 +34,15 @@ export function addSwarmIdentities(session: Fields): void {
   for (const event of events)
     if (event.kind === 'message' && event.from !== event.to) event.credential = swarmIdOf(event.from);
 
+  // Routes that have crossed between swarms are dropped with all volatile state, and the programs restart.
+  const hasForeignRoute = (state: Fields, index: number): boolean => {
+    const own = swarmIdOf(hosts[index]?.name);
+    return gossipRecordsIn(state).some(
+      (record) => listOf(record, 'endpoints').length > 0 && (swarmIdOf(record.host) ?? own) !== own,
+    );
+  };
+  if (states.some(hasForeignRoute)) fieldsOf(session, 'swarm').memoryForm = 'crossed swarms';
+
   const [oldest] = disks
     .slice(0, hosts.length)
     .flatMap(({ cluster }) => cluster ?? [])
@@ -88,6 +97,11 @@ function readDisk(disk: unknown): DiskFacts {
 /** The identity of a running node, and the certificate of one that is joining. */
 function identitiesIn({ identity, joining }: Fields): readonly Fields[] {
   return [identity, isRecord(joining) ? joining.certificate : undefined].filter(isRecord);
+}
+
+function gossipRecordsIn({ daemon }: Fields): readonly Fields[] {
+  const records = isRecord(daemon) && isRecord(daemon.network) ? daemon.network.records : undefined;
+  return Array.isArray(records) ? records.filter(isRecord).filter(({ state }) => state === 'alive') : [];
 }
 
 function swarmIdsByNode(disks: readonly DiskFacts[]): ReadonlyMap<string, string> {

@@ -64,6 +64,14 @@ const willElect: Check = (_, { future }) => future().some(({ hasQuorum }) => has
 const isDown: Check = ([host], truth) => isListed(truth, host, 'down');
 const isOutside: Check = ([host], { docker }) =>
   docker(String(host), 'info -f {{.Swarm.LocalNodeState}}') !== 'active';
+/** It is in no swarm, or a manager lists its name with another ID than it has now. */
+const hasLeft: Check = (args, truth) => {
+  const { docker, hosts } = truth;
+  const id = docker(String(args[0]), 'info -f {{.Swarm.NodeID}}');
+  const listsAnother = (manager: string) =>
+    (docker(manager, `node inspect -f {{.ID}} ${args[0]}`) ?? id) !== id;
+  return isOutside(args, truth) || hosts.some(listsAnother);
+};
 const isReady: Check = ([host], truth) => {
   const { isOn, isFrozen } = machineOf(truth, host) ?? {};
   return isOn === true && !isFrozen && isListed(truth, host, 'ready');
@@ -144,8 +152,8 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
     containersOf(truth.now, host).length <= Number(tasks),
   nodeWasRemoved: ([host], truth) =>
     inSomeList(truth.nodeLists(), (rows) => rows.every(([name]) => name !== host)),
-  leftAndListed: (args, truth) => isOutside(args, truth) && isListed(truth, args[0], args[0]),
-  leftWithoutQuorum: (args, truth) => isOutside(args, truth) && hasNoLeader(args, truth),
+  leftAndListed: (args, truth) => hasLeft(args, truth) && isListed(truth, args[0], args[0]),
+  leftWithoutQuorum: (args, truth) => hasLeft(args, truth) && hasNoLeader(args, truth),
   notJoined: isOutside,
   machinesAre: ([machines, , state, isOver], truth) =>
     isOver === true || wordsIn(machines).every((host) => isInState(truth, host, state)),

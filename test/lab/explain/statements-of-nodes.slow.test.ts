@@ -87,7 +87,7 @@ test.each([
     observation: `for host in manager1 worker1; do docker -c $host node inspect -f '{{.ID}}' worker1; done | uniq | wc -l`,
     shows: /^2$/,
     subject: 'worker1',
-    says: /^Only an old entry of worker1 is known to manager1\./,
+    says: /^worker1 has left the swarm, and stays listed.*worker1 is in another swarm/s,
   },
   {
     title: 'is healthy, and has a leaked timer',

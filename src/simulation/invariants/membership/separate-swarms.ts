@@ -2,8 +2,15 @@
 // members of a Raft group have certificates of one swarm, and a node knows only the networks and endpoints of its own.
 
 import { swarmIdOf } from '../../cluster/membership/identity.ts';
+import type { SwarmTypes } from '../../cluster/types.ts';
 import { isRefusal } from '../harness/event-scope.ts';
 import { type Invariant, memoryOf } from '../harness/invariant.ts';
+
+/** Any other error shows that a handler has seen the call. */
+function refusesConnection(body: SwarmTypes['body']): boolean {
+  if (body.kind !== 'reply') return isRefusal(body);
+  return 'error' in body.reply && body.reply.error.code === 'Unavailable';
+}
 
 export const separateSwarms: Invariant = {
   id: 'membership/separate-swarms',
@@ -17,7 +24,7 @@ export const separateSwarms: Invariant = {
       stranger({ to, from, body }, { agent }, sent, hasChanged) {
         const what = `${body.kind === 'call' ? body.call.method : body.kind} from ${from}, which is in another swarm`;
         assert(!hasChanged, () => `${to} changes its Raft state after ${what}`);
-        assert(sent.every(isRefusal), () => `${to} responds to ${what}`);
+        assert(sent.every(refusesConnection), () => `${to} responds to ${what}`);
         for (const record of 'records' in body ? body.records : [])
           assert(agent?.network.records[record.index] !== record, () => `${to} keeps a record of ${what}`);
       },

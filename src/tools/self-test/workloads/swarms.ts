@@ -4,25 +4,22 @@
 import type { Workload } from './workload.ts';
 
 const leave = 'docker swarm leave --force';
+const startAnew = `${leave}; docker swarm init`;
+const unnoticed = (machine: string): string =>
+  `name=${machine}; lab isolate $name; ssh $name '${startAnew}'; lab heal`;
 const join = 'docker swarm join --token $(ssh $via docker swarm join-token -q {role}) $via:2377';
 
 export const severalSwarms: Pick<Workload, 'setup' | 'actions' | 'maxGap' | 'tables'> = {
   maxGap: 10,
-  setup: [`ssh {machine} '${leave}; docker swarm init'`],
+  setup: ['{split}'],
   actions: [
-    [4, 'machine', `${leave}; docker swarm init`],
+    [4, 'machine', startAnew],
     [2, 'machine', leave],
     [2, 'machine', 'docker swarm init'],
     [5, 'machine', `via={machine}; ${leave}; ${join}`],
     [2, 'machine', `via={machine}; ${join}`],
     [2, 'machine', 'docker swarm init --force-new-cluster'],
-    // The old swarm gets no farewell from a machine that is cut off or wiped.
-    [2, 'first', `name={machine}; lab isolate $name; ssh $name '${leave}; docker swarm init'; lab heal`],
-    [
-      2,
-      'first',
-      'name={machine}; lab crash $name; lab wipe $name; lab restart $name; ssh $name docker swarm init',
-    ],
+    [4, 'first', '{split}'],
     [5, 'machine', 'docker service create -d --name {service} --replicas 2 --publish {port}:80 nginx'],
     [2, 'machine', 'docker service rm {service}'],
     [3, 'machine', 'docker node promote {machine}'],
@@ -31,5 +28,15 @@ export const severalSwarms: Pick<Workload, 'setup' | 'actions' | 'maxGap' | 'tab
     [3, 'machine', 'lab load {machine}:{port} --rate 2 --for 3s'],
     [2, 'machine', 'systemctl restart docker'],
   ],
-  tables: {},
+  tables: {
+    split: [
+      [2, `ssh {machine} '${startAnew}'`],
+      'name={machine}; lab crash $name; lab wipe $name; lab restart $name; ssh $name docker swarm init',
+      // The old swarm gets no farewell from a machine that is cut off, so it still sends commands and requests there.
+      `${unnoticed('manager1')}; ssh {manager} docker node ls`,
+      `docker service create -d --name mesh --mode global --publish 8082:80 nginx; sleep 6; ${unnoticed('{machine}')}; lab load {machine}:8082 --rate 5 --for 1s`,
+      // The promoted machine is still trying to join the Raft group.
+      `name={worker}; lab close-port $name 2377; docker node promote $name; sleep 8; ${startAnew}; lab open-port $name 2377`,
+    ],
+  },
 };
