@@ -1,6 +1,12 @@
 // Chooses the swarm under test by the services that conditions name (docs/reference/properties.md).
 
-import { inSwarm, swarmOfMachine, swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import {
+  inSwarm,
+  isInOtherSwarm,
+  swarmOfMachine,
+  swarmsOf,
+} from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../base/wording.ts';
@@ -27,6 +33,13 @@ function findSwarm(world: SwarmWorld, isWanted: () => boolean): string | undefin
 export function followServices(host: PropertyHost, services: readonly string[]): void {
   const swarmId = services.length === 0 ? undefined : swarmWith(host, services);
   if (swarmId !== undefined && swarmId !== host.swarm.world.focus) host.swarm.focusOn(swarmId);
+}
+
+/** Call it when a manager has created a service. A test that deploys its services again elsewhere has rebuilt its swarm. */
+export function followRedeploy(swarm: Swarm, host: string, service: string): void {
+  if (!isInOtherSwarm(swarm.world, host) || swarm.managers().length > 0) return;
+  if (committedState(swarm)?.findByName('service', service) !== undefined)
+    swarm.focusOn(swarmOfMachine(swarm.world, host));
 }
 
 /**

@@ -105,3 +105,13 @@ lab expect 'web.running = 1'; lab expect web responds`);
     await expectPass(`${cluster}\n${create}\nlab property eventually converged web\n${startAnew}\n${create}`);
   });
 });
+
+test('a swarm whose managers are off stays under test, until its service is deployed in another', async () => {
+  await expectPass(`set -e; lab cluster --managers 1 --workers 1
+docker service create -q --name web nginx
+lab crash manager1; ssh worker1 '${startAnew}'
+ssh worker1 docker service create -q --name own nginx
+lab expect --not has quorum
+ssh worker1 docker service create -q --name web nginx
+lab expect has quorum; lab expect converged web`);
+});

@@ -8,6 +8,7 @@ import { unknownAddressText } from '../../observe/addresses.ts';
 import { type Commit, watchCommits } from '../../observe/events/change-feed.ts';
 import { entranceOf } from '../../observe/request-routes.ts';
 import { stackOf } from '../../observe/view-model/service-view.ts';
+import { followRedeploy } from '../tested-swarm.ts';
 import { addressIn, type Condition, nodeOf, serviceOf } from './condition.ts';
 
 /** The most names that a message lists. */
@@ -48,10 +49,13 @@ export class Subjects {
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
   }
 
-  #onCommit({ events }: Commit): void {
+  #onCommit({ host, events }: Commit): void {
     for (const event of events) {
       if (event.kind !== 'service') continue;
-      if (event.action === 'create') this.state.services.add(event.after.spec.name);
+      if (event.action === 'create') {
+        this.state.services.add(event.after.spec.name);
+        followRedeploy(this.#swarm, host, event.after.spec.name);
+      }
       if (event.action === 'remove') this.state.removed.set(event.before.spec.name, event.before.spec);
     }
   }
