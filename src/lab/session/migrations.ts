@@ -3,7 +3,18 @@
 
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { defaultSeed, legacySeed } from '../../simulation/sim/seed.ts';
-import { booleanOf, type Fields, fieldsOf, listOf, mapOf, numberOf, rowsOf, textOf } from './fields.ts';
+import {
+  booleanOf,
+  type Fields,
+  fieldsOf,
+  listOf,
+  mapOf,
+  numberOf,
+  objectsIn,
+  rowsOf,
+  textOf,
+} from './fields.ts';
+import { addSwarmIdentities } from './swarm-identities.ts';
 
 export type Migration = (session: Fields) => void;
 
@@ -44,6 +55,7 @@ export const migrations: readonly Migration[] = [
   () => {},
   markLegacySeeds,
   keepNewRacesHarmless,
+  addSwarmIdentities,
 ];
 
 /** Format 19 adds three races. An earlier session has taken their harmless sides, and so must a plan of its commands. */
@@ -318,16 +330,4 @@ function movedImage(
   const image = { digest, name: known?.name ?? name, references: [...references] };
   images.set(digest, image);
   return { file: `image/${digest}`, records: [{ kind: 'image', image }] };
-}
-
-/** Yields each object that is reachable from `root` once. */
-function* objectsIn(root: unknown): Generator<Fields> {
-  const seen = new Set<unknown>([root]);
-  for (const value of seen) {
-    if (typeof value !== 'object' || value === null) continue;
-    const inside =
-      value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : Object.values(value);
-    for (const item of inside) seen.add(item);
-    if (isRecord(value)) yield value;
-  }
 }
