@@ -10,6 +10,7 @@ import {
   advanceConnection,
   afterRefusal,
   afterSend,
+  hasFailed,
   idle,
   isStalled,
   isUsable,
@@ -64,6 +65,8 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
     peer.awaitingSince ??= context.now();
     if (message.kind === 'snapshot') peer.snapshotSent = true;
   }
+  // gRPC fails the request at once, so a new leader knows from the start that the old one refuses connections.
+  if (message.kind === 'vote' && peer !== undefined && hasFailed(peer.connection)) peer.active = false;
   if (!isSent) return;
   // The recipient of a vote request responds with a health check.
   if (expectsResponse(message) || message.kind === 'vote') awaitAcknowledgement(manager, message.to);
