@@ -42,7 +42,7 @@ function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
   const summary = manager ? yield* clusterInfo(engine) : undefined;
   return {
     NodeID: inSwarm ? (memory.identity?.nodeId ?? '') : '',
-    NodeAddr: inSwarm ? advertisedIp(configOf(engine), memory.identity) : '',
+    NodeAddr: inSwarm || awaitsRestart(memory) ? advertisedIp(configOf(engine), memory.identity) : '',
     LocalNodeState: state,
     ControlAvailable: manager,
     Error: summary?.error ?? startError(memory, engine.view),
