@@ -246,7 +246,7 @@ function knowsNoMembers(manager: ManagerState | undefined): boolean {
 
 /**
  * `--force-new-cluster` removes only the members that it knows. One that has just joined stays in the old cluster.
- * So does one that has already removed the leader: it sends the leader nothing, and never learns of its own removal.
+ * So does one that has already removed the leader, or has no log yet: it sends the leader nothing, and never learns of its own removal.
  */
 function isSplitByForce(swarm: Swarm, managers: Managers): boolean {
   const leader = managers.find(([, { leadership }]) => leadership !== undefined)?.[1];
@@ -254,7 +254,10 @@ function isSplitByForce(swarm: Swarm, managers: Managers): boolean {
     leader !== undefined &&
     managers.some(
       ([, { raft, removed }]) =>
-        !leader.members.has(raft.id) && (!leader.removed.has(raft.id) || removed.has(leader.raft.id)),
+        !leader.members.has(raft.id) &&
+        (!leader.removed.has(raft.id) ||
+          removed.has(leader.raft.id) ||
+          raft.configuration.voters.length === 0),
     ) &&
     swarm.world.journal.some(
       ({ input }) =>

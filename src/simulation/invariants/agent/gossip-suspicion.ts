@@ -60,11 +60,12 @@ export const gossipSuspicion: Invariant = {
     return {
       fault: (fault) => clocks.recordFault(fault),
       existingNode: ({ agent }) => agent && recordSuspicions(agent.network, Number.NEGATIVE_INFINITY),
-      network({ agent }, host, body) {
+      network({ agent, agentLife }, host, body) {
         if (agent === undefined) return;
         if (body.kind === 'gossip.news')
           for (const suspicion of body.suspicions) checkSuspicion(agent.network, host, suspicion);
-        if (body.kind === 'agent.network' && body.what === 'given-up')
+        // The timer of an earlier agent, from before the machine left its swarm, has no effect.
+        if (body.kind === 'agent.network' && body.what === 'given-up' && body.life === agentLife)
           checkTimeout(agent.network, host, body.host);
         recordSuspicions(agent.network, world.now);
       },

@@ -21,7 +21,7 @@ import type { Node, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { NONE } from '../../raft/index.ts';
 import type { Reader } from '../../store/reader.ts';
-import { type Invariant, memoryOf } from '../harness/invariant.ts';
+import { hasSplitFrom, type Invariant, memoryOf } from '../harness/invariant.ts';
 import { formatList, haveSameKeys, type Keyed } from '../harness/key-sets.ts';
 import { Backlog, immediately, type Work, within } from '../progress/backlog.ts';
 import { tasksOccupying } from '../scheduling/assigned-tasks.ts';
@@ -52,6 +52,8 @@ export const nodeMatchesStore: Invariant = {
             return undefined;
           const agent = memoryOf(world, host)?.agent;
           if (agent?.session.phase !== 'open' || agent.shuttingDown || world.isPaused(host)) return undefined;
+          // That agent has dropped its tasks, and its next heartbeat ends the session.
+          if (hasSplitFrom(manager, memoryOf(world, host))) return undefined;
           const { call, sequence, assignments, report } = agent.session;
           const isInSync =
             call === session.call &&

@@ -10,7 +10,7 @@ import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import { Disturbances } from '../harness/disturbances.ts';
-import { type Invariant, memoryOf } from '../harness/invariant.ts';
+import { hasSplitFrom, type Invariant, memoryOf } from '../harness/invariant.ts';
 import { formatList, haveSameKeys } from '../harness/key-sets.ts';
 import { Backlog, type Work, within } from '../progress/backlog.ts';
 import { ingressPorts } from '../scheduling/complete-allocation.ts';
@@ -32,7 +32,7 @@ export const serviceDiscovery: Invariant = {
     const disturbances = new Disturbances(world);
     /** By virtual IP, its service and ports; `shared` once it has had others, which breaks balancers (R-N8). */
     const owners = new Map<string, string>();
-    /** When a removed node was last seen running. It may keep its containers and its part in the gossip. */
+    /** When a removed node, or the other half of a split swarm, was last seen running. It may keep its containers and its part in the gossip. */
     let removedNodeSeenAt = Number.NEGATIVE_INFINITY;
     const removedNodes = new Set<string>();
     const isRemovedNode = (host: string): boolean =>
@@ -65,10 +65,28 @@ export const serviceDiscovery: Invariant = {
           return memory.shutdown === undefined && memory.leaving === undefined ? host : undefined;
         }
 
+        /** Both halves keep the swarm's gossip keys, and each assigns tasks and addresses of its own. */
+        function isSplit(): boolean {
+          const isRival = (host: string): boolean => {
+            const other = memoryOf(world, host)?.manager;
+            return other?.leadership !== undefined && manager.removed.has(other.raft.id);
+          };
+          return (
+            [...manager.members.values()].some(({ host }) => hasSplitFrom(manager, memoryOf(world, host))) ||
+            (manager.removed.size > 0 && world.hostNames().some(isRival))
+          );
+        }
+
         function isDisturbedByRemoval(): boolean {
           if (removedNodes.size > 0 && world.hostNames().some(isRemovedNode)) {
             removedNodeSeenAt = world.now;
             onUnchecked('the invariant of names and load balancers while a removed node was still running');
+          }
+          if (isSplit()) {
+            removedNodeSeenAt = world.now;
+            onUnchecked(
+              'the invariant of names and load balancers while --force-new-cluster had split a swarm',
+            );
           }
           return removedNodeSeenAt >= world.now - repairTime;
         }

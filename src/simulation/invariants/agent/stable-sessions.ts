@@ -8,7 +8,7 @@ import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { NodeDescription } from '../../model/objects.ts';
 import { Disturbances } from '../harness/disturbances.ts';
-import { type Invariant, memoryOf } from '../harness/invariant.ts';
+import { hasSplitFrom, type Invariant, memoryOf } from '../harness/invariant.ts';
 
 /** A message that a fault has lost is missed within a heartbeat period and a call's timeout. */
 const aftermath = 15 * second;
@@ -100,7 +100,8 @@ export const stableSessions: Invariant = {
               memoryOf(world, route[0])?.agent !== agent ||
               memoryOf(world, route[0])?.failure !== failure ||
               !equalData(description, call.description) ||
-              !route.slice(1).every(runsManager);
+              !route.slice(1).every(runsManager) ||
+              route.some((each) => hasSplitFrom(manager, memoryOf(world, each)));
             assert(
               hasReason,
               () => `${route[0]} gives up its session without a reason: ${agent.sessionError}`,

@@ -13,8 +13,10 @@ export class Disturbances {
 
   constructor(world: InvariantContext['world']) {
     this.#world = world;
-    // Watching may begin shortly after a fault, as in a world that was loaded.
-    const latest = world.journal.findLast(({ input }) => input.kind === 'fault' && isFault(input.fault));
+    // Watching may begin shortly after a fault, as in a world that was loaded or a cluster that was forced.
+    const latest = world.journal.findLast(({ input }) =>
+      input.kind === 'fault' ? isFault(input.fault) : input.body.kind === 'node.stop-daemon',
+    );
     this.#last = latest?.at ?? Number.NEGATIVE_INFINITY;
   }
 

@@ -168,6 +168,11 @@ export function memoryOf(world: InvariantContext['world'], host = ''): NodeMemor
   return state?.role === 'node' ? state : undefined;
 }
 
+/** Whether a machine runs a manager that has left a leader's Raft group by `--force-new-cluster`. */
+export function hasSplitFrom(leader: ManagerState, memory: NodeMemory | undefined): boolean {
+  return memory?.manager?.removed.has(leader.raft.id) === true;
+}
+
 export interface Invariant {
   /** The path of its file under `invariants/`, such as `raft/leader-lease`. */
   readonly id: string;

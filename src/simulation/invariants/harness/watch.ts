@@ -14,6 +14,7 @@ import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { allInvariants } from '../all.ts';
+import type { Managers } from './convergence.ts';
 import { controlCallOf, isFromStranger, isHeartbeat, scopeOf } from './event-scope.ts';
 import type { Invariant } from './invariant.ts';
 import { RaftIdMap } from './raft-id-map.ts';
@@ -48,6 +49,24 @@ export function watchInvariants(
   const watch = new Watch(swarm, invariants, onUnchecked);
   watch.begin();
   swarm.watch(watch);
+}
+
+/**
+ * Divides the managers of a swarm into its clusters, the oldest first. A manager that has forced a new cluster has
+ * removed the others, which do not know it yet.
+ */
+function clustersAmong(managers: Managers, wasForced: boolean): readonly Managers[] {
+  if (!wasForced) return managers.length === 0 ? [] : [managers];
+  const clusters: Managers[number][][] = [];
+  for (const entry of managers.toSorted(([, a], [, b]) => a.removed.size - b.removed.size)) {
+    const [, { raft, removed }] = entry;
+    const own = clusters.find((cluster) =>
+      cluster.every(([, other]) => !removed.has(other.raft.id) && !other.removed.has(raft.id)),
+    );
+    if (own === undefined) clusters.push([entry]);
+    else own.push(entry);
+  }
+  return clusters;
 }
 
 class Watch implements Watcher<SwarmTypes> {
@@ -87,16 +106,21 @@ class Watch implements Watcher<SwarmTypes> {
       if (input.kind === 'fault') this.#recordSetting(input.fault);
     }
     const { world } = this.#swarm;
+    const wasForced = world.journal.some(
+      ({ input }) =>
+        input.kind === 'command' && input.body.kind === 'node.init' && input.body.forceNewCluster,
+    );
     for (const swarmId of swarmsOf(world)) {
-      const managers = inSwarm(world, swarmId, () => this.#swarm.managers());
-      if (managers.length === 0) continue;
-      const cluster = this.#addCluster(
-        swarmId,
-        managers.map(([, manager]) => manager),
-      );
-      for (const [host, manager] of managers) {
-        this.#clusterOf.set(manager.raft.id, cluster);
-        this.#addManager(host, manager).watchLeadership(false);
+      const all = inSwarm(world, swarmId, () => this.#swarm.managers());
+      for (const managers of clustersAmong(all, wasForced)) {
+        const cluster = this.#addCluster(
+          swarmId,
+          managers.map(([, manager]) => manager),
+        );
+        for (const [host, manager] of managers) {
+          this.#clusterOf.set(manager.raft.id, cluster);
+          this.#addManager(host, manager).watchLeadership(false);
+        }
       }
     }
   }
