@@ -4,6 +4,7 @@
 
 import type { AgentState } from '../../agent/state.ts';
 import type { NodeFailure } from '../../cluster/membership/restart.ts';
+import type { ManagerState } from '../../manager/state.ts';
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { NodeDescription } from '../../model/objects.ts';
@@ -21,6 +22,8 @@ interface Heartbeat {
   /** The last failure of the swarm node. Each one closes the session, and has a new record. */
   readonly failure: NodeFailure | undefined;
   readonly route: readonly string[];
+  /** The managers that forward its calls. Their machines may soon run others, even of another swarm. */
+  readonly relays: readonly (ManagerState | undefined)[];
   /** The IDs of the heartbeat and of the session call, and how many messages had been sent in the session. */
   readonly id: number;
   readonly call: number;
@@ -32,9 +35,9 @@ export const stableSessions: Invariant = {
   name: 'an agent keeps its session while nothing disturbs it, and gives it up when a message is lost',
   watch(assert, { world }) {
     const disturbances = new Disturbances(world);
-    const runsManager = (host: string): boolean => {
+    const managerOn = (host: string): ManagerState | undefined => {
       const manager = memoryOf(world, host)?.manager;
-      return manager !== undefined && !manager.expelled;
+      return manager?.expelled ? undefined : manager;
     };
     return {
       fault: (fault) => disturbances.record(fault),
@@ -65,6 +68,7 @@ export const stableSessions: Invariant = {
             description: agent.description,
             failure,
             route,
+            relays: route.slice(1).map(managerOn),
             id,
             call,
             sequence,
@@ -93,14 +97,14 @@ export const stableSessions: Invariant = {
             const waiting = last?.agent.session;
             if (waiting?.phase !== 'opening' || waiting.pending.call !== call.id) upsetAt = world.now;
             if (last === undefined || manager.raft.role !== 'leader') return;
-            const { at, agent, description, failure, route } = last;
+            const { at, agent, description, failure, route, relays } = last;
             const hasReason =
               upsetAt > at - aftermath ||
               !disturbances.isCalmSince(at - aftermath, [...route, host]) ||
               memoryOf(world, route[0])?.agent !== agent ||
               memoryOf(world, route[0])?.failure !== failure ||
               !equalData(description, call.description) ||
-              !route.slice(1).every(runsManager) ||
+              route.slice(1).some((each, i) => relays[i] === undefined || relays[i] !== managerOn(each)) ||
               route.some((each) => hasSplitFrom(manager, memoryOf(world, each)));
             assert(
               hasReason,
