@@ -21,7 +21,7 @@ import type { Node, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { NONE } from '../../raft/index.ts';
 import type { Reader } from '../../store/reader.ts';
-import { hasSplitFrom, type Invariant, memoryOf } from '../harness/invariant.ts';
+import { type Invariant, memoryOf } from '../harness/invariant.ts';
 import { formatList, haveSameKeys, type Keyed } from '../harness/key-sets.ts';
 import { Backlog, immediately, type Work, within } from '../progress/backlog.ts';
 import { tasksOccupying } from '../scheduling/assigned-tasks.ts';
@@ -41,6 +41,7 @@ export const nodeMatchesStore: Invariant = {
         if (now.transferTarget !== NONE) transferTerms.add(now.term);
       },
       leadership({ state, manager, fullyObserved, components: { dispatcher } }) {
+        const beganAt = fullyObserved ? world.now : 0;
         /**
          * The node's agent if its session is idle: the agent has received all that the dispatcher has sent,
          * the dispatcher has no unsent changes, and no report is in flight. Otherwise undefined.
@@ -52,8 +53,6 @@ export const nodeMatchesStore: Invariant = {
             return undefined;
           const agent = memoryOf(world, host)?.agent;
           if (agent?.session.phase !== 'open' || agent.shuttingDown || world.isPaused(host)) return undefined;
-          // That agent has dropped its tasks, and its next heartbeat ends the session.
-          if (hasSplitFrom(manager, memoryOf(world, host))) return undefined;
           const { call, sequence, assignments, report } = agent.session;
           const isInSync =
             call === session.call &&
@@ -94,7 +93,24 @@ export const nodeMatchesStore: Invariant = {
             : (findUnstoredStatus(state, node, agent) ?? findPendingVolume(state, node, agent));
         }
 
-        const backlog = new Backlog(state, 'node', [{ node: [findDifference] }]);
+        /** Such a machine has dropped its tasks, although its session with this leader may go on. */
+        function hasForcedNewCluster({ description }: Node): boolean {
+          return world.journal.some(
+            ({ at, input }) =>
+              at > beganAt &&
+              input.kind === 'command' &&
+              input.host === description?.hostname &&
+              input.body.kind === 'node.init' &&
+              input.body.forceNewCluster,
+          );
+        }
+
+        function findWork(node: Node): Work | undefined {
+          const work = findDifference(node);
+          return work === undefined || hasForcedNewCluster(node) ? undefined : work;
+        }
+
+        const backlog = new Backlog(state, 'node', [{ node: [findWork] }]);
         return {
           // A node can diverge without any change of the store, so each heartbeat triggers a comparison too.
           served(call) {

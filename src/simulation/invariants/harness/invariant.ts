@@ -170,11 +170,7 @@ export function memoryOf(world: InvariantContext['world'], host = ''): NodeMemor
 
 /** Whether a machine runs a manager that has left a leader's Raft group by `--force-new-cluster`. */
 export function hasSplitFrom(leader: ManagerState, memory: NodeMemory | undefined): boolean {
-  if (memory?.manager === undefined) return false;
-  const { removed, members, raft } = memory.manager;
-  // A manager that had no log yet has removed nobody, and is simply alone.
-  const isAlone = members.size === 1 && members.has(raft.id) && raft.role === 'leader';
-  return removed.has(leader.raft.id) || (isAlone && raft !== leader.raft && leader.members.has(raft.id));
+  return memory?.manager?.removed.has(leader.raft.id) === true;
 }
 
 export interface Invariant {
