@@ -27,6 +27,8 @@ export interface Context<T extends WorldTypes> {
   readonly config: T['config'];
   /** The host that sent the message being handled; otherwise empty. */
   readonly from: string;
+  /** The credential with which another host sent the message being handled, if it had one. */
+  readonly credential: string | undefined;
   readonly addresses: AddressBook;
   /** The names of all hosts, in their order. */
   hosts(): readonly string[];
@@ -129,6 +131,11 @@ export interface Program<T extends WorldTypes> {
   portOf?(body: T['body'], state: T['state']): string;
   /** The port of a tunnel around the message, which a firewall must admit too. @param now by the receiver's clock */
   outerPortOf?(body: T['body'], state: T['state'], now: number): string | undefined;
+  /**
+   * What a host proves about itself with each message to another host.
+   * @param state undefined while the host boots, and after its program has exited
+   */
+  credentialOf?(state: T['state'] | undefined, disk: Disk<T['record']>): string | undefined;
   /** Whether a message gets past the rules of the receiver's own firewall. A closed port still stops it. */
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */
@@ -169,6 +176,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   #cause = 0;
   #now = 0;
   from = '';
+  credential: string | undefined;
   watched = false;
 
   constructor(world: WorldOperations<T>) {
@@ -180,6 +188,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     this.#now = event.at;
     this.#cause = event.seq;
     this.from = event.from;
+    this.credential = event.credential;
   }
 
   leave(): void {

@@ -13,6 +13,7 @@ import { type CallError, type CallMessage, callFrom } from '../../model/messages
 import { portOfAddress } from '../../model/networking/manager-port.ts';
 import { races } from '../../model/races.ts';
 import { defaultTicks, raftRequestTimeout } from '../../model/raft-ticks.ts';
+import { assert } from '../../sim/assert.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
 import { advertisedAddress, knownPeer } from './address.ts';
 import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
@@ -209,7 +210,9 @@ function proceed(
         failJoin(context, memory, joining, { code: 'Unknown', message });
         return;
       }
-      joining.certificate = { nodeId, role, managers, validity };
+      // A certificate belongs to the swarm that has issued it.
+      assert(context.credential !== undefined, 'a manager is in a swarm');
+      joining.certificate = { swarmId: context.credential, nodeId, role, managers, validity };
       if (role === 'manager') enterPhase(context, config, memory, joining, 'membership');
       else joined(context, config, memory, joining, joining.certificate);
       return;
@@ -304,9 +307,10 @@ function failManager(
   error: CallError,
   message: string,
 ): void {
+  // The agent needs the certificate, which the node loses when the join fails.
+  if (joining.command !== undefined) registerBriefly(context, config, memory, joining, error);
   failJoin(context, memory, joining, { code: 'Unknown', message });
   if (joining.command === undefined) failSwarmNode(context, config, memory, message);
-  else registerBriefly(context, config, memory, joining, error);
 }
 
 /**
@@ -369,10 +373,11 @@ export function refuseConnection(
   context: NodeContext,
   { addr }: NodeConfig,
   message: CallMessage<ManagerCall>,
+  error?: CallError,
 ): void {
   const { call } = message;
   if (!['swarm.root', 'swarm.join', 'raft.join', 'dispatcher.session'].includes(call.method)) return;
-  reject(context, message, connectionRefused(`${addr}:${message.port ?? defaultListenPort}`));
+  reject(context, message, error ?? connectionRefused(`${addr}:${message.port ?? defaultListenPort}`));
 }
 
 /** Reports the timeout to the client. The join continues. */

@@ -41,6 +41,7 @@ export const nodeMatchesStore: Invariant = {
         if (now.transferTarget !== NONE) transferTerms.add(now.term);
       },
       leadership({ state, manager, fullyObserved, components: { dispatcher } }) {
+        const beganAt = fullyObserved ? world.now : 0;
         /**
          * The node's agent if its session is idle: the agent has received all that the dispatcher has sent,
          * the dispatcher has no unsent changes, and no report is in flight. Otherwise undefined.
@@ -92,7 +93,24 @@ export const nodeMatchesStore: Invariant = {
             : (findUnstoredStatus(state, node, agent) ?? findPendingVolume(state, node, agent));
         }
 
-        const backlog = new Backlog(state, 'node', [{ node: [findDifference] }]);
+        /** Such a machine has dropped its tasks, although its session with this leader may go on. */
+        function hasForcedNewCluster({ description }: Node): boolean {
+          return world.journal.some(
+            ({ at, input }) =>
+              at > beganAt &&
+              input.kind === 'command' &&
+              input.host === description?.hostname &&
+              input.body.kind === 'node.init' &&
+              input.body.forceNewCluster,
+          );
+        }
+
+        function findWork(node: Node): Work | undefined {
+          const work = findDifference(node);
+          return work === undefined || hasForcedNewCluster(node) ? undefined : work;
+        }
+
+        const backlog = new Backlog(state, 'node', [{ node: [findWork] }]);
         return {
           // A node can diverge without any change of the store, so each heartbeat triggers a comparison too.
           served(call) {
