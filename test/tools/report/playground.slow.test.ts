@@ -145,7 +145,7 @@ test('`swarmlab play` takes the flags of a replay, and the plan of a project has
 test.each([
   ['never image image nginx', 'never image s_image nginx'],
   ['image responds from image within 5s', 's_image responds from s_image within 5s'],
-  ['in the end, converged image', 'in the end, converged s_image'],
+  ['eventually, converged image', 'eventually, converged s_image'],
   ['has quorum', 'has quorum'],
 ])('"%s" is stated in a plan as "%s"', (text, full) => {
   expect(fullText({ ...parseProperty(full), text })).toBe(full);

@@ -4,13 +4,18 @@ import { existsSync } from 'node:fs';
 import { UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { isProject } from '../../../tools/project/load/files.ts';
+import { reportingFailure } from '../report-failure.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 
 /**
  * @param files the arguments; empty if the stack files are given with `-c`
  * @returns the exit code
  */
-export async function checkCommand(files: readonly string[], flags: StackFlags): Promise<number> {
+export function checkCommand(files: readonly string[], flags: StackFlags): Promise<number> {
+  return reportingFailure(() => check(files, flags));
+}
+
+async function check(files: readonly string[], flags: StackFlags): Promise<number> {
   const [file] = files;
   if (file !== undefined && existsSync(file) && !isProject(file))
     throw new UsageError(

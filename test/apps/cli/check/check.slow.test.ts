@@ -17,9 +17,9 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const check = (...args: readonly string[]) => inProcess(['check', ...args]);
 
-test.each([[shop], [shop, '--seeds', '1..5'], ['sim-scenarios/tour.ts']])(
-  'a script or scenario is refused with the command that takes it: %s %s',
-  async (...args) => {
+test.each([[['sim-scenarios/by-hand.sh']], [[shop, '--seeds', '1..5']], [['sim-scenarios/tour.ts']]])(
+  'a script or scenario is refused with the command that takes it: %j',
+  async (args) => {
     const err = expect.stringContaining(`swarmlab campaign ${args[0]}`);
     expect(await check(...args)).toEqual({ code: 2, out: '', err });
   },
