@@ -48,7 +48,11 @@ export default {
     );
     lab.image('big:1', { pull: '2h' });
     lab.service.create('big', { image: 'big:1', constraints });
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', {
+      image: 'postgres:17',
+      env: ['POSTGRES_PASSWORD=example'],
+      constraints: ['node.labels.disk==ssd'],
+    });
     lab.wait('10s');
     lab.expectEqual('the state of big', states('big'), ['preparing']);
     lab.expectEqual('the state of db', states('db'), ['pending']);

@@ -231,13 +231,6 @@ const cases: readonly Case[] = [
     says: /went on"/,
   },
   {
-    name: 'a swarm need not be imported',
-    frontEnd: 'caveats',
-    seed: '5',
-    checks: 'caveat missing-variables',
-    says: /PASSWORD/,
-  },
-  {
     name: 'the stack check blames a policy only if it has given up',
     frontEnd: 'stack check',
     seed: '39',

@@ -15,7 +15,7 @@ import { sized } from './size.ts';
 const script = (workers: number): string => `lab cluster --managers 3 --workers ${workers}
 docker service create --name web --replicas 3 --publish 80:80 nginx
 docker service create --name api --replicas 2 --constraint node.role==worker shop/api
-docker service create --name db --constraint node.hostname==worker2 --mount src=data,dst=/var/lib/postgresql/data postgres:17
+docker service create --name db --constraint node.hostname==worker2 --mount src=data,dst=/var/lib/postgresql/data -e POSTGRES_PASSWORD=example postgres:17
 `;
 
 const searches: readonly (readonly [name: string, workers: number, options: SearchOptions])[] = [

@@ -9,7 +9,7 @@ import { defaultAddress } from '../../simulation/docker/address.ts';
 import { type ApiClient, createClient } from '../../simulation/docker/client.ts';
 import { docker } from '../../simulation/docker/docker.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
-import { emptyConfig, FileError } from '../../simulation/docker/process.ts';
+import { credentialsOf, emptyConfig, FileError } from '../../simulation/docker/process.ts';
 import { registryOf } from '../../simulation/docker/service/auth.ts';
 import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
@@ -71,7 +71,7 @@ export class DockerClients {
   condition: ConditionCall | undefined;
   readonly #driver: Driver;
   readonly #engines = new Map<string, Endpoint>();
-  /** The client configuration (`~/.docker`), shared by all machines. */
+  /** The client configuration (`~/.docker`), shared by all machines, apart from their logins. */
   config = emptyConfig();
   #isReadOnly = false;
   #isPolling = false;
@@ -89,13 +89,14 @@ export class DockerClients {
     return this.#driver.session.swarm;
   }
 
-  /** Logs in to the registry of an image. */
-  logIn(image: string): void {
+  /** Logs a machine in to the registry of an image. */
+  logIn(machine: string, image: string): void {
     // An invalid image reference has no registry. The command itself reports the error.
     const registry = attempt(ParseFailure, () => registryOf(image));
     if (registry === undefined) return;
-    if (!this.config.credentials.has(registry)) this.#driver.context.recorder?.implicitLogin(registry);
-    this.config.credentials.set(registry, { username: 'operator', password: '' });
+    const credentials = credentialsOf({ config: this.config, machine });
+    if (!credentials.has(registry)) this.#driver.context.recorder?.implicitLogin(machine, registry);
+    credentials.set(registry, { username: 'operator', password: '' });
   }
 
   /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */
@@ -326,6 +327,7 @@ export class DockerClients {
       },
       interrupted: () => interruptAt !== undefined && world.now >= interruptAt,
       config: this.config,
+      machine: host,
     });
     const exitCode = this.#drive(
       this.#isReadOnly ? client : commands.run(this.#driver.senderOf(['docker', ...words]), client),

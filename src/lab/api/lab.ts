@@ -187,7 +187,7 @@ export class Lab extends LabAssertions {
   /** Defines how an image behaves, on every node or only `on` one. Existing containers are not affected. */
   image<Pull extends string = string>(
     name: string,
-    script: ImageScript & { readonly pull?: CheckedPull<Pull> },
+    script: ImageScript & { readonly pull?: CheckedPull<Pull> } = {},
     where: { readonly on?: string } = {},
   ): void {
     checkOn('image', where);

@@ -108,7 +108,7 @@ export class Operator {
       const flags = serviceFlags('service.create', given, undefined);
       const { image } = given;
       if (image === undefined) throw new ScenarioFailure(`service ${name} needs an image`);
-      if (given.withRegistryAuth === true) this.#clients.logIn(image);
+      if (given.withRegistryAuth === true) this.#clients.logIn(this.host, image);
       this.#clients.typedServices.add(name);
       return this.#run([
         'service',
@@ -134,7 +134,8 @@ export class Operator {
       if (given.networks !== undefined) {
         throw new ScenarioFailure(`service ${name}: networks are given when a service is created`);
       }
-      if (given.withRegistryAuth === true) this.#clients.logIn(given.image ?? before.task.container.image);
+      if (given.withRegistryAuth === true)
+        this.#clients.logIn(this.host, given.image ?? before.task.container.image);
       this.#run(['service', 'update', '--detach', ...flags, name]);
     },
     /** `docker service scale --detach NAME=REPLICAS`. */

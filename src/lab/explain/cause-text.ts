@@ -33,6 +33,7 @@ import { rolloutOf } from '../observe/quiescence.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { lackClause, lackDetails } from './lack-text.ts';
 import { fitLine, list, quantity, quote } from './phrases.ts';
+import { refusalText } from './refusal-text.ts';
 
 export interface CauseText {
   /** One sentence. */
@@ -211,6 +212,10 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
       ];
     }
     case 'not serving':
+      if (cause.how === 'port') {
+        const { clause, remedies } = refusalText(spec.task.container.image, cause.closed);
+        return [clause, ...remedies];
+      }
       return cause.how === 'proxy' ? proxyTexts(cause.hop) : [msg('notServing', cause.how)];
     case 'unreachable':
       return [outagesClause(cause.outages)];
@@ -272,9 +277,11 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const who = names.length > 3 ? quantity(names.length, 'task') : list(names);
   const n = names.length;
   const whyLost = loss && lossClause(loss, first);
+  const remedies = loss?.kind === 'refusal' ? lossDetails(loss, cause) : [];
   const obstacleFirst = (clause: Message, ...details: Message[]): Parts => [
     clause,
     ...(whyLost && loss.kind !== 'update' ? [msg('previousEnded', whyLost)] : []),
+    ...remedies,
     ...details,
   ];
   const lossFirst = (clause: Message, ...details: Message[]): Parts =>
@@ -473,6 +480,8 @@ export function lossClause(loss: Loss, who: string | Message): Message {
       return msg('runsOutOfMemory', who, limitOf(loss));
     case 'exit':
       return msg('commandEnds', who, loss.times > 1, loss.code);
+    case 'refusal':
+      return refusalText(loss.task.spec.container.image, loss.refusal).clause;
     case 'removed file':
       return msg('needsRemovedFile', who, loss.file, loss.name);
     case 'lack':
@@ -498,6 +507,7 @@ function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return loss.by ? updateDetails(loss.by, cause) : [];
   if (loss.kind === 'new leader') return [msg('keepsOnlyNewTask')];
   if (loss.kind === 'lack') return lackDetails(loss.lack, loss.task);
+  if (loss.kind === 'refusal') return refusalText(loss.task.spec.container.image, loss.refusal).remedies;
   if (loss.kind === 'unhealthy') return unhealthyDetails(loss);
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];
 }

@@ -19,6 +19,8 @@ export function lackClause(lack: Lack, { spec }: Task, who: string | Message): M
       return lack.unpushed
         ? msg('neverPushed', lack.unpushed.name, list(lack.unpushed.machines, 2))
         : msg('lacksImage', lack.machine, image);
+    case 'push':
+      return msg('notInOwnRegistry', image);
     case 'memory':
       return msg('lacksMemory', lack.machine, who);
   }
@@ -36,6 +38,8 @@ export function lackDetails(lack: Lack, { spec }: Task): readonly Message[] {
       return [heldBy(shortImage(spec.container.image)), msg('loginStaysLocal')];
     case 'image':
       return lack.unpushed ? [] : [heldBy(shortImage(spec.container.image))];
+    case 'push':
+      return [msg('pushOrDeclare', shortImage(spec.container.image))];
   }
 }
 

@@ -134,14 +134,6 @@ function entryOfNote(note: SwarmTypes['note']): NotSimulatedEntry | undefined {
     }
     case 'container.omission':
       return { kind: 'command', ...note.omission };
-    case 'container.missing-variables':
-      return {
-        kind: 'simplification',
-        id: 'missing-variables',
-        subject: note.name,
-        what: `${note.name} keeps running, but the real image exits on an empty data directory`,
-        remedy: `give one of ${note.variables.join(', ')} a value`,
-      };
     case 'container.internet':
       return {
         kind: 'simplification',

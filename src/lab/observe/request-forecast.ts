@@ -2,6 +2,7 @@
 // sending it. Only simple cases are predicted. If the outcome depends on chance or on a change in progress,
 // the forecast is undefined, and the probe has to be sent.
 
+import { servesPort } from '../../simulation/agent/commands/listening.ts';
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';
 import {
   balancerOfAddress,
@@ -10,7 +11,7 @@ import {
   probedTask,
 } from '../../simulation/agent/network/balancers.ts';
 import { membersOf } from '../../simulation/agent/network/dependencies.ts';
-import { findByAddress, hostOf, isShadowed } from '../../simulation/agent/network/forward.ts';
+import { findByAddress, hostOf, isShadowed, targetPort } from '../../simulation/agent/network/forward.ts';
 import { networkOfAddress, resolveName } from '../../simulation/agent/network/names.ts';
 import { fixedAddressOf } from '../../simulation/agent/network/outgoing.ts';
 import { maxCallDepth } from '../../simulation/agent/network/query-ids.ts';
@@ -27,7 +28,7 @@ import { millisecond } from '../../simulation/model/duration.ts';
 import type { Need } from '../../simulation/model/images/needs.ts';
 import { type ProbeMark, probedAmong, sharedAmong } from '../../simulation/model/networking/probe.ts';
 import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
-import type { ProxyRoute } from '../../simulation/model/proxy/table.ts';
+import { byName, type ProxyRoute } from '../../simulation/model/proxy/table.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { isSteady } from '../../simulation/sim/network.ts';
 
@@ -51,7 +52,7 @@ export function forecastOf(
   probe: ProbeMark,
 ): Forecast | undefined {
   const walk = new RouteWalk(world);
-  const request = { probe, depth: 0, http: target.http };
+  const request = { probe, port: target.port, depth: 0, http: target.http };
   const forecast =
     target.kind === 'port' ? walk.toPort(from, target, request) : walk.fromTask(from, target, request);
   return walk.duration <= maxDuration ? forecast : undefined;
@@ -64,6 +65,8 @@ interface Node {
 
 interface Request {
   readonly probe: ProbeMark;
+  /** The destination port at the next hop. */
+  readonly port: number;
   /** How many services the request has passed through. */
   readonly depth: number;
   readonly http: HttpRequest | undefined;
@@ -99,10 +102,16 @@ class RouteWalk {
     const container = findByHostPort(agent, port, 'tcp', /* isLocalClient */ false);
     if (container !== undefined) {
       const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
-      return isHidden ? undefined : this.#serve(node, container, request);
+      return isHidden
+        ? undefined
+        : this.#serve(node, container, { ...request, port: targetPort(container, port, 'tcp') });
     }
     if (!hasJoinedGossip(node) || hidesSender(agent.network.ingressAddress)) return undefined;
-    return this.#balance(node, balancerOfPort(agent.network, port, 'tcp'), request);
+    const balancer = balancerOfPort(agent.network, port, 'tcp');
+    return this.#balance(node, balancer, {
+      ...request,
+      port: balancer ? targetPort(balancer, port, 'tcp') : port,
+    });
   }
 
   fromTask(
@@ -157,14 +166,15 @@ class RouteWalk {
   #serve(node: Node, container: Container, request: Request): Forecast | undefined {
     const { serves, needs, proxy } = container.behaviour;
     const now = readClock(this.#world.hostOf(node.host).clock, this.#world.now);
-    const refusal = refusalReason(now, container, /* client */ '', /* isPortOpen */ true);
+    const isPortOpen = servesPort(node.agent, container, request.port);
+    const refusal = refusalReason(now, container, /* client */ '', isPortOpen);
     if (container.stopping !== undefined || hangs(now + maxDuration, container)) return undefined;
     // Give no forecast if the answer changes during the request, as when the program finishes starting.
-    if (refusal !== refusalReason(now + maxDuration, container, '', true)) return undefined;
+    if (refusal !== refusalReason(now + maxDuration, container, '', isPortOpen)) return undefined;
     if (refusal !== undefined) return { kind: 'refused' };
     if ((serves?.fails?.num ?? 0) > 0 || request.depth >= maxCallDepth) return undefined;
 
-    const next = { probe: request.probe, depth: request.depth + 1, http: undefined };
+    const next = { probe: request.probe, port: request.port, depth: request.depth + 1, http: undefined };
     if (proxy !== undefined && request.http?.site !== undefined) {
       if (container.proxy === undefined) return undefined;
       const route = routeFor(node.agent, container, request.http);
@@ -183,14 +193,14 @@ class RouteWalk {
   #pass(node: Node, proxy: Container, route: ProxyRoute | undefined, request: Request): Forecast | undefined {
     const { authServices = [], backends = [], attempts = 1 } = route ?? {};
     for (const service of authServices) {
-      const forecast = this.#call(node, proxy, service, request);
+      const forecast = this.#call(node, proxy, service, { ...request, port: byName(service).port });
       if (forecast?.kind !== 'served') return callResult(proxy, service, forecast);
     }
     if (proxy.proxy !== undefined && healthyBackends(proxy.proxy, route).length < backends.length)
       return undefined;
     const backend = probedAmong(backends, request.probe, request.depth);
     if (backend === undefined) return { kind: 'no backend', hasPolled: proxy.proxy?.failures === 0 };
-    const forecast = this.#call(node, proxy, backend.to, request);
+    const forecast = this.#call(node, proxy, backend.to, { ...request, port: backend.port });
     const mayRetry = attempts > 1 && forecast?.kind !== 'served';
     return mayRetry ? undefined : callResult(proxy, backend.service, forecast);
   }
@@ -200,8 +210,8 @@ class RouteWalk {
     let { atLeast: missing = 1 } = need;
     if (missing === 0) return { kind: 'served' };
     let failure: Forecast = { kind: 'unknown name' };
-    for (const { name } of membersOf(node.agent, container, need)) {
-      const forecast = this.#call(node, container, name, request);
+    for (const { name, port } of membersOf(node.agent, container, need)) {
+      const forecast = this.#call(node, container, name, { ...request, port });
       if (forecast === undefined) return undefined;
       if (forecast.kind === 'served') missing -= 1;
       else if (failure.kind !== 'lost') failure = forecast;

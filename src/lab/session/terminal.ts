@@ -113,5 +113,6 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
     interrupted,
     ...(terminal.clearInterrupt && { clearInterrupt: terminal.clearInterrupt }),
     config: session.docker,
+    machine: machineAt(terminal, session),
   };
 }

@@ -19,6 +19,7 @@ import { encodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { tryParseImage } from '../../simulation/model/images/image.ts';
+import { buildOf } from '../../simulation/model/images/known-images.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
 import { areAllConverged, ConvergenceCache } from '../observe/converged.ts';
@@ -46,6 +47,7 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
 
 function deployContent(swarm: Swarm, content: SwarmContent): void {
   const services = (content.services ?? []).map(readSpec);
+  scriptStandIns(swarm, services);
   scriptJobImages(swarm, services);
   for (const [name, program] of Object.entries(content.programs ?? {}))
     swarm.setProgram(name, serviceProgram(program));
@@ -102,6 +104,16 @@ function readSpec(service: ApiObject, index: number): api.ServiceSpec {
     throw new ScenarioFailure(
       `cluster.content.services[${index}] is not a valid service spec: ${error.message}`,
     );
+  }
+}
+
+/** The real services have passwords, data and pushed images that an export lacks, so stand-ins take their place. */
+function scriptStandIns(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
+  for (const image of new Set(services.map(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Image ?? ''))) {
+    const domain = tryParseImage(image)?.domain;
+    if (domain === undefined) continue;
+    const { requires, refuses } = buildOf(image) ?? {};
+    if (domain !== 'docker.io' || (requires ?? refuses) !== undefined) swarm.scriptImage(image, {});
   }
 }
 

@@ -10,6 +10,7 @@ import {
 } from '../model/images/image-behaviour.ts';
 import { type ImageConfig, imageConfig, serverOf, withServerCommand } from '../model/images/image-config.ts';
 import { runsOn } from '../model/images/platforms.ts';
+import type { StartRefusal } from '../model/images/refusals.ts';
 import { type ProgramInput, programBehaviour } from '../model/images/service-program.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
@@ -62,6 +63,8 @@ export interface Container extends ContainerRun {
   readonly imageId: string;
   readonly image: ImageConfig;
   readonly behaviour: ImageBehaviour;
+  /** Its image is a well-known server, neither rebuilt nor described by the user, so the table says what it does. */
+  readonly isOriginal?: boolean;
   /** This and the next three are the config's values with the defaults applied. */
   readonly healthCheck: HealthCheck | undefined;
   readonly hostname: string;
@@ -153,6 +156,8 @@ export interface ContainerRun {
    * When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due.
    */
   killAt: number | undefined;
+  /** Why its well-known server exits at its start. */
+  refusal?: StartRefusal | undefined;
   /** How many requests the program has accepted. */
   served?: number | undefined;
   /** Undefined while the CPU time can be calculated from the start of the run alone. */
@@ -185,6 +190,11 @@ export function createContainer(
     (program === undefined
       ? script
       : programBehaviour(program, invocationOf(config, image, fileTargets), script));
+  const isOriginal =
+    image.server !== undefined &&
+    local?.built === undefined &&
+    !program?.alwaysWorks &&
+    !isStandIn(described, context.hasProfile(config.image) || context.hasProfile(image.server));
   const healthCheck = effectiveHealthCheck(
     config.healthCheck,
     builtCheck ?? scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
@@ -198,6 +208,7 @@ export function createContainer(
     imageId: imageIdOf(local?.digest ?? imageDigest(config.image)),
     image,
     behaviour,
+    isOriginal,
     healthCheck,
     // By default the engine takes the first digits of the ID.
     hostname: config.hostname === '' ? id.slice(0, 12) : config.hostname,
@@ -225,6 +236,14 @@ export function createContainer(
     timers: new Map(),
     ...newRun({ behaviour, healthCheck }),
   };
+}
+
+/** A description of only an image's pull, its platforms or its one-off commands says nothing about its server. */
+function isStandIn(
+  { pull, platforms, oneOffExit: _, ...program }: ImageBehaviour,
+  isDescribed: boolean,
+): boolean {
+  return Object.keys(program).length > 0 || (isDescribed && (pull ?? platforms) === undefined);
 }
 
 /** The kernel cannot run the program of a local image for another platform. Undefined for any other image. */
@@ -292,6 +311,7 @@ export function newRun({
     signalled: false,
     quitCode: undefined,
     killAt: undefined,
+    refusal: undefined,
     served: undefined,
     cpu: undefined,
   };

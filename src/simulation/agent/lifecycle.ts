@@ -3,6 +3,7 @@
 import { millisecond, minute, second } from '../model/duration.ts';
 import { attachTimeout, attachTimeoutError, connectNetworks, isPending, release } from './attachments.ts';
 import { freeBridgeNumber } from './bridge.ts';
+import { wrongTargetPort } from './commands/listening.ts';
 import { runCommands } from './commands/run.ts';
 import { isOnMachine } from './config.ts';
 import { type Container, diskKey, isStandalone, isUp, newRun, taskContainerKey } from './container.ts';
@@ -10,6 +11,7 @@ import { saveStandalone } from './container-record.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
 import { claimMemory, memoryKills } from './memory.ts';
 import { mountVolumes, removeAnonymousVolumes } from './mounts.ts';
+import { logClosedPort } from './network/serve.ts';
 import { bindPorts } from './ports.ts';
 import {
   clearTimer,
@@ -102,7 +104,10 @@ export function handleTimer(
   else if (container.paused !== undefined && !stopMoments.includes(what)) container.paused.due.push(what);
   else if (what === 'commands') runCommands(context, state, container);
   else handleContainerTimer(context, container, what);
-  if (what === 'started') claimMemory(context, state, container);
+  if (what !== 'started') return;
+  claimMemory(context, state, container);
+  const closed = container.refusal === undefined ? wrongTargetPort(state, container) : undefined;
+  if (closed !== undefined) logClosedPort(context, state, container, closed);
 }
 
 /** `docker start`, which also resets the restart policy's count and back-off. */

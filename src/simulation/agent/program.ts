@@ -31,6 +31,7 @@ import {
   probeResult,
   recordProbe,
 } from './health.ts';
+import { refusalLines, startKnownServer } from './known-server.ts';
 
 /** The exit code of a program whose dependency is unavailable. */
 export const dependencyExitCode = 1;
@@ -38,6 +39,8 @@ export const dependencyExitCode = 1;
 export const drainTime = 2 * second;
 /** A command begins this long after its container, so that the agent sees the container run first. */
 const execTime = millisecond;
+/** The entrypoint of a well-known server takes this long to find that it cannot start. */
+const entrypointTime = 100 * millisecond;
 /** A container keeps this many of its last lines. */
 const logLimit = 1_000;
 /** The delay before a program first calls its dependencies, and between retries. */
@@ -211,7 +214,9 @@ export function handleContainerTimer(
 
 function started(context: AgentContext, container: Container): void {
   const { start, run } = container.behaviour;
-  const error = start?.kind === 'error' ? start.text : startMainCommand(context, container);
+  const refusal = startKnownServer(context, container);
+  const error =
+    start?.kind === 'error' ? start.text : refusal ? undefined : startMainCommand(context, container);
   if (error !== undefined) {
     container.startError = error;
     endContainer(context, container, exitCodeOfError(error));
@@ -222,6 +227,15 @@ function started(context: AgentContext, container: Container): void {
   container.pid = 1_000 + context.random(`container/${context.host}`, 31_000);
   if (container.commands !== undefined) wakeCommands(context, container, execTime);
   scheduleOutput(context, container);
+  if (refusal !== undefined) {
+    // It is on its way out: it accepts no connection, and a signal changes nothing.
+    container.refusal = refusal;
+    container.signalled = true;
+    container.quitCode = 1;
+    writeLines(context, container, refusalLines(container, refusal));
+    setTimer(context, container, 'quit', entrypointTime);
+    return;
+  }
   if (!runsSimulatedCommand(container) && isOneOff(context, container)) {
     container.quitCode = assumeOneOffExit(context, container);
     setTimer(context, container, 'quit', execTime);

@@ -1,5 +1,6 @@
 // The simulated registry. It answers a pull after the image's pull time, or with an error. It has an image
-// for every name that is not known to be missing. A repository that was pushed to has only the pushed images.
+// for every name that is not known to be missing. A repository that was pushed to has only the pushed images, and so has
+// a registry on one of the machines.
 
 import { decodeBase64 } from '../model/encoding/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -15,6 +16,7 @@ import {
   repositoryOf,
 } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
+import { buildOf } from '../model/images/known-images.ts';
 import { goArchitecture, runsOn } from '../model/images/platforms.ts';
 import type {
   LookedUpMessage,
@@ -23,6 +25,7 @@ import type {
   PullReplyMessage,
   PullStartedMessage,
 } from '../model/messages.ts';
+import { isLoopback } from '../model/networking/ip.ts';
 import type { Platform } from '../model/spec.ts';
 
 /** Plain data, changed by commands from outside the world. */
@@ -64,6 +67,8 @@ export interface RegistryContext {
   behaviour(host: string, image: string): ImageBehaviour;
   /** Whether a script declares that an image exists. */
   isDeclared(image: string): boolean;
+  /** Whether a host name or an address is that of a machine. */
+  isMachine(name: string): boolean;
 }
 
 /** The state in which an image does not exist until it is pushed. Docker Hub hides missing repositories. */
@@ -102,9 +107,10 @@ export function handlePull(
 ): void {
   const { id, image } = pull;
   const behaviour = context.behaviour(from, image);
+  const stored = storedName(context, state, image);
   const error =
     lookupError(context, state, behaviour, pull) ||
-    platformError(platformsOf(state, image, behaviour), pull.platform);
+    platformError(platformsOf(state, stored, behaviour), pull.platform);
   if (error !== '') {
     context.send(from, { kind: 'registry.pulled', id, image, error, digest: '' });
     return;
@@ -113,7 +119,7 @@ export function handlePull(
     behaviour.pull?.kind === 'time'
       ? behaviour.pull.time
       : randomDuration(defaultPullTime, (bound) => context.random(`pull/${from}`, bound));
-  const digest = digestOf(state, image, behaviour);
+  const digest = digestOf(state, stored, behaviour);
   context.send(from, { kind: 'registry.pulling', id, image, digest, time });
   context.later(time, { kind: 'registry.done', to: from, pull, digest });
 }
@@ -129,8 +135,9 @@ export function answerLookUp(
   const behaviour = context.behaviour(from, image);
   const error = lookupError(context, state, behaviour, lookUp);
   if (error !== '') return { kind: 'registry.looked-up', id, error, digest: '', platforms: [] };
-  const platforms = platformsOf(state, image, behaviour) ?? [];
-  const digest = digestOf(state, image, behaviour);
+  const stored = storedName(context, state, image);
+  const platforms = platformsOf(state, stored, behaviour) ?? [];
+  const digest = digestOf(state, stored, behaviour);
   return { kind: 'registry.looked-up', id, digest, platforms };
 }
 
@@ -139,6 +146,40 @@ export function digestOf(state: RegistryState, image: string, { content }: Image
   return (
     (content === undefined ? findPushed(state, image)?.digest : undefined) ?? imageDigest(image, content)
   );
+}
+
+type Machines = Pick<RegistryContext, 'isMachine'>;
+
+/** The port of an image's registry, if that is on one of the machines. */
+function ownPort(machines: Machines, image: string): string | undefined {
+  const { domain } = parseImage(image);
+  if (domain === 'docker.io') return undefined;
+  const [server = '', port = '80'] = domain.split(':');
+  return server === 'localhost' || isLoopback(server) || machines.isMachine(server) ? port : undefined;
+}
+
+/** A registry on one of the machines has many names. This is the reference under which an image was pushed to it. */
+function storedName(machines: Machines, state: RegistryState, image: string): string {
+  const port = state.pushed && ownPort(machines, image);
+  if (port === undefined) return image;
+  const rest = image.slice(image.indexOf('/'));
+  const names = [...(state.pushed?.keys() ?? [])].flatMap((key) =>
+    ownPort(machines, key) === port ? parseImage(key).domain + rest : [],
+  );
+  return [image, ...names].find((name) => findPushed(state, name) !== undefined) ?? image;
+}
+
+/**
+ * Whether an image is in the name of a registry on one of the machines, and was never pushed there. That registry may be a
+ * mirror of Docker Hub, which has the official and the well-known images.
+ */
+export function lacksOwnImage(machines: Machines, state: RegistryState, image: string): boolean {
+  if (ownPort(machines, image) === undefined) return false;
+  const { path, tag, digest } = parseImage(image);
+  if (path.startsWith('library/') || buildOf(image) !== undefined) return false;
+  // A service keeps the digest that the registry has given out.
+  if (tag !== undefined && digest === imageDigest(imageName(image))) return false;
+  return findPushed(state, storedName(machines, state, image)) === undefined;
 }
 
 /** A reference with a digest names that digest, wherever its tag points now. */
@@ -154,7 +195,7 @@ export function handleRegistryTimer(
   state: RegistryState,
   { to, pull: { id, image }, digest }: RegistryTimer,
 ): void {
-  const origin = findPushed(state, image, digest)?.origin;
+  const origin = findPushed(state, storedName(context, state, image), digest)?.origin;
   const end: Pick<PullReplyMessage, 'error' | 'digest' | 'origin'> = state.down
     ? { error: 'unexpected EOF', digest: '' }
     : { digest, ...(origin && { origin }) };
@@ -183,8 +224,13 @@ function platformError(platforms: readonly Platform[] | undefined, node: Platfor
  * Whether the repository (`denied`) or only the tag (`unknown`) of an image is missing, unless a script
  * declares it.
  */
-function absenceOf(state: RegistryState, image: string): 'denied' | 'unknown' | undefined {
-  if (findPushed(state, image) !== undefined) return undefined;
+function absenceOf(
+  machines: Machines,
+  state: RegistryState,
+  image: string,
+): 'denied' | 'unknown' | undefined {
+  if (lacksOwnImage(machines, state, image)) return 'unknown';
+  if (findPushed(state, storedName(machines, state, image)) !== undefined) return undefined;
   const name = imageName(image);
   const prefix = `${repositoryOf(image)}@`;
   if (![...(state.pushed ?? [])].some(([key, pushed]) => key.startsWith(prefix) && !pushed.isDeclared))
@@ -206,7 +252,7 @@ function lookupError(
   if (behaviour.pull?.kind === 'error') return behaviour.pull.text;
   const { kind = 'time' } = behaviour.pull ?? {};
   const isOpen = kind === 'time' || (kind === 'private' && !needsLogin(behaviour, auth));
-  const absence = context.isDeclared(image) ? undefined : absenceOf(state, image);
+  const absence = context.isDeclared(image) ? undefined : absenceOf(context, state, image);
   const missing = isOpen ? absence : kind;
   if (missing === 'denied' || missing === 'private') {
     const reason = 'denied: requested access to the resource is denied';

@@ -63,6 +63,8 @@ export interface DockerHost {
   readonly clearInterrupt?: () => void;
   /** The contents of `~/.docker`. The caller keeps them between commands. */
   readonly config: DockerConfig;
+  /** The machine that runs the client, whichever engine it talks to. Absent outside the simulation. */
+  readonly machine?: string;
 }
 
 export interface AwaitedService {
@@ -110,8 +112,8 @@ export interface DockerConfig {
   readonly contexts: Map<string, ContextRecord>;
   /** Default formats by their key in `config.json`: `servicesFormat`, `nodesFormat` ... */
   readonly formats: Map<string, string>;
-  /** By registry, as it is written in `config.json`. */
-  readonly credentials: Map<string, Credential>;
+  /** By the machine on which the client has logged in, and then by registry, as it is written in `config.json`. */
+  readonly logins: Map<string, Map<string, Credential>>;
 }
 
 export interface ContextRecord {
@@ -131,5 +133,15 @@ export class FileError extends Error {
 }
 
 export function emptyConfig(): DockerConfig {
-  return { currentContext: '', contexts: new Map(), formats: new Map(), credentials: new Map() };
+  return { currentContext: '', contexts: new Map(), formats: new Map(), logins: new Map() };
+}
+
+/** The credentials in the `config.json` of the client's machine, by registry. */
+export function credentialsOf({
+  config,
+  machine = '',
+}: Pick<DockerHost, 'config' | 'machine'>): Map<string, Credential> {
+  const credentials = config.logins.get(machine) ?? new Map<string, Credential>();
+  config.logins.set(machine, credentials);
+  return credentials;
 }

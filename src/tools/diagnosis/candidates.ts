@@ -168,6 +168,7 @@ function lackChanges(lack: Lack, { spec }: Service, edit: ServiceCandidates, ses
     case 'memory':
       return [reservationsFor(lack.users, session)];
     case 'image':
+    case 'push':
       return [];
   }
 }

@@ -246,5 +246,6 @@ function loginForm({ name, task }: ServiceSpec, form: typeof updateCommand, { do
       : form === fileKeys
         ? `docker stack deploy ${flag}`
         : `docker service update ${flag} ${name}`;
-  return docker.credentials.has(registryOf(image)) ? command : `${loginCommand(image)}, then ${command}`;
+  const isLoggedIn = [...docker.logins.values()].some((credentials) => credentials.has(registryOf(image)));
+  return isLoggedIn ? command : `${loginCommand(image)}, then ${command}`;
 }

@@ -43,7 +43,7 @@ test.skipIf(!isThere)(
       'node update --availability drain gamma',
       'network create -d overlay shop',
       'service create -d --name web --replicas 3 --network shop -p 8080:80 nginx:1.27',
-      'service create -d --name db --network shop --constraint node.hostname==db1 postgres:16',
+      'service create -d --name db --network shop --constraint node.hostname==db1 -e POSTGRES_PASSWORD=example postgres:16',
       'service create -d --name agent --mode global monitor:3',
     ]) {
       type(first.session, `docker ${line}`);

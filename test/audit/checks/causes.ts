@@ -44,6 +44,8 @@ const losses: Table<Loss> = {
   exit: (loss, state) =>
     (containerOf(loss, state)?.phase === 'exited' && containerOf(loss, state)?.exitCode === loss.code) ||
     (loss.code === 0 && taskOf(loss, state)?.state === 'complete'),
+  refusal: (loss, state) =>
+    containerOf(loss, state)?.exitCode === 1 || containerOf(loss, state)?.phase === 'running',
   'given up': (loss, state) => isUnwanted(loss, state) || containerOf(loss, state)?.runs !== true,
   'new leader': (loss, state) => state.leader === loss.leader && isUnwanted(loss, state),
   dependency: (loss, state) => containerOf(loss, state)?.lacks === loss.address,

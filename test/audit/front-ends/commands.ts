@@ -83,11 +83,6 @@ const caveatScripts: readonly (readonly [
       lab expect 'update shop_web paused'`,
     /without its stack/,
   ],
-  [
-    'password.sh',
-    () => 'docker service create -q --name db postgres:16; lab expect db.running = 1',
-    /imported/,
-  ],
 ];
 
 /** @returns the script and its caveats */

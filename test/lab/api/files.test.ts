@@ -25,6 +25,7 @@ test('a container has the files and variables of its service, with templates exp
   const { texts } = passes(small, (lab) => {
     lab.secret.create('password', 'one');
     lab.config.create('motd', 'hello');
+    lab.image('postgres:17');
     lab.service.create('db', {
       image: 'postgres:17',
       replicas: 3,

@@ -10,7 +10,9 @@ const cluster = { managers: 1, workers: 2 };
 function deploy(lab: Lab, without: 'exits' | 'waits', replicas = 1): void {
   lab.image('app', { needs: ['db:5432'], without });
   lab.docker('network create --driver overlay inner');
-  lab.docker('service create -d --name db --network inner --constraint node.hostname==worker1 postgres:16');
+  lab.docker(
+    'service create -d --name db --network inner --constraint node.hostname==worker1 -e POSTGRES_PASSWORD=example postgres:16',
+  );
   lab.docker(
     `service create -d --name app --network inner -p 8080:80 --replicas ${replicas} --constraint node.hostname==worker2 app`,
   );

@@ -198,7 +198,11 @@ describe('under faults', () => {
   test('R-N7: a connection to a virtual IP that is idle for 900 s dies silently, one to a task does not', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       lab.network.create('back');
-      lab.service.create('db', { image: 'postgres', networks: ['back'] });
+      lab.service.create('db', {
+        image: 'postgres',
+        env: ['POSTGRES_PASSWORD=example'],
+        networks: ['back'],
+      });
       lab.service.create('api', { image: 'nginx', networks: ['back'] });
       lab.untilConverged();
       lab.wait('2s');

@@ -358,7 +358,7 @@ describe('setup', () => {
 
   test('load from a container, to the name of a service', () => {
     stage.docker('network create -d overlay inside');
-    stage.docker('service create -d --name db --network inside postgres');
+    stage.docker('service create -d --name db --network inside -e POSTGRES_PASSWORD=example postgres');
     stage.docker('service create -d --name web --network inside nginx');
     // Gossip brings the address of db to the other nodes a moment later.
     quietly('wait converged', 'wait 1s');

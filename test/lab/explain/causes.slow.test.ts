@@ -36,7 +36,7 @@ test('exit code 137 is explained by the out-of-memory kill', async () => {
 test('a request to a service on another network names both networks', async () => {
   const why = await explainAfter(
     `docker network create -d overlay back; docker network create -d overlay front
-    docker service create -d --name db --network back postgres
+    docker service create -d --name db --network back -e POSTGRES_PASSWORD=example postgres
     docker service create -d --name proxy --network front nginx
     lab wait converged; sleep 3; lab load --from proxy --for 1s db:5432`,
     'request',
@@ -51,7 +51,7 @@ test('a port that is closed on every machine is named', async () => {
   const why = await explainAfter(
     `for n in manager1 worker1 worker2; do lab close-port $n 4789/udp; done
     docker network create -d overlay app
-    docker service create -d --name db --network app --constraint node.hostname==worker2 postgres
+    docker service create -d --name db --network app --constraint node.hostname==worker2 -e POSTGRES_PASSWORD=example postgres
     docker service create -d --name api --network app --constraint node.hostname==worker1 nginx
     lab wait converged; sleep 15; lab load --from api --for 1s db:5432`,
     'request',

@@ -167,7 +167,11 @@ test('an error response that a dependency still causes is not said to succeed no
   const played = play(cluster, (lab) => {
     lab.network.create('back');
     lab.image('api', { needs: ['db:5432'] });
-    lab.service.create('db', { image: 'postgres', networks: ['back'] });
+    lab.service.create('db', {
+      image: 'postgres',
+      env: ['POSTGRES_PASSWORD=example'],
+      networks: ['back'],
+    });
     lab.untilConverged();
     lab.service.create('api', { image: 'api', networks: ['back'], publish: ['8080:80'] });
     lab.untilConverged();

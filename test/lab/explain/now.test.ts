@@ -187,7 +187,7 @@ test('a scaled-away task is explained by the scale command, and a removed servic
     web(2)(lab);
     lab.service.scale('web', 3);
     lab.untilConverged('web');
-    lab.service.create('db', { image: 'postgres:17' });
+    lab.service.create('db', { image: 'postgres:17', env: ['POSTGRES_PASSWORD=example'] });
     lab.service.scale('web', 2);
     lab.wait('30s');
     lab.service.remove('db');
@@ -265,7 +265,9 @@ test('ports that stay closed are reported as an engine bug, with the fixed versi
 test('aliases from an update that no node knows are reported as an engine bug', () => {
   const { world } = play({ managers: 1, workers: 1 }, (lab) => {
     lab.network.create('back');
-    lab.docker('service create -d --name db --replicas 2 --network name=back,alias=old postgres:17');
+    lab.docker(
+      'service create -d --name db --replicas 2 --network name=back,alias=old -e POSTGRES_PASSWORD=example postgres:17',
+    );
     lab.untilConverged('db');
     lab.docker('service update -d --network-rm back --network-add name=back,alias=new db');
     lab.untilUpdate('db', 'completed');

@@ -56,7 +56,7 @@ beforeAll(() => {
   type(session, 'docker config create site -', 'listen 80;');
   type(
     session,
-    'docker service create -d --name db --network back --secret key --config site --env PASSWORD=sesame --constraint node.labels.zone==a postgres:16',
+    'docker service create -d --name db --network back --secret key --config site --env POSTGRES_PASSWORD=sesame --constraint node.labels.zone==a postgres:16',
   );
   const { ID } = JSON.parse(type(session, "docker node inspect db --format '{{json .}}'"));
   type(session, `docker service create -d --name pinned --constraint node.id==${ID} redis:7`);

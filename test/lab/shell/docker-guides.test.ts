@@ -100,7 +100,7 @@ test('the guide to secrets', async () => {
       quiet docker service create --name mysql --replicas 1 --network mysql_private \\
         --mount type=volume,source=mydata,destination=/var/lib/mysql \\
         --secret source=mysql_root_password,target=mysql_root_password --secret source=mysql_password,target=mysql_password \\
-        -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:latest
+        -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:latest
       quiet docker service create --name wordpress --replicas 1 --network mysql_private --publish published=30000,target=80 \\
         --mount type=volume,source=wpdata,destination=/var/www/html --secret source=mysql_password,target=wp_db_password \\
         -e WORDPRESS_DB_HOST=mysql:3306 wordpress:latest

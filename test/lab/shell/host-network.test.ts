@@ -5,7 +5,7 @@ import { runWith } from './run.ts';
 
 const twoServices = `
   docker network create -d overlay app > /dev/null
-  docker service create -d --name db --network app --constraint node.hostname==worker2 postgres > /dev/null
+  docker service create -d --name db --network app --constraint node.hostname==worker2 -e POSTGRES_PASSWORD=example postgres > /dev/null
   docker service create -d --name api --network app -p 80:80 --constraint node.hostname==worker1 nginx > /dev/null
   lab wait converged; sleep 15
   failed() { lab load --from api --for 1s db:5432 | awk '$1 == "failed" { print "failed", $2 }'; }`;

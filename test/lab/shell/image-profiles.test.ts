@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { explainerAfter } from '../explain/explainer.ts';
-import { runWith, sessionAfter } from './run.ts';
+import { runWith } from './run.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 0';
 
@@ -15,18 +15,24 @@ test.each([
   expect((await runWith(script, {}, { invariants: true })).out).toBe(`${replicas}\n`);
 });
 
+const push = (image: string) => `docker pull nginx; docker tag nginx ${image}; docker push ${image}`;
+
 test.each([
-  ['127.0.0.1:5000/app', 'true', 1],
-  ['manager1:5000/app', 'true', 1],
-  ['127.0.0.1:5000/app', 'docker tag registry:2 $image; docker push $image', 0],
-  ['127.0.0.1:5000/app', 'lab image $image', 0],
-  ['registry.example/app', 'true', 0],
-])('%s after `%s` is listed as never pushed %i times', async (image, before, count) => {
-  const { session } = await sessionAfter(`${cluster}; image=${image}
-    docker run -d -p 5000:5000 registry:2; sleep 5; ${before}; docker service create -q $image`);
-  expect(session.notSimulated.entries.filter(({ what }) => what.includes('never pushed'))).toHaveLength(
-    count,
-  );
+  ['127.0.0.1:5000/app', 'true', 0],
+  ['manager1:5000/app', 'true', 0],
+  ['localhost:5000/app:2', push('localhost:5000/app:1'), 0],
+  ['localhost:5001/app', push('localhost:5000/app'), 0],
+  ['127.0.0.1:5000/app', push('$image'), 1],
+  ['manager1:5000/app', push('localhost:5000/app'), 1],
+  ['127.0.0.1:5000/app', 'lab image $image', 1],
+  ['registry.example/app', 'true', 1],
+])('%s after `%s` runs %i tasks on a machine that has to pull it', async (image, before, count) => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 1; image=${image}
+    { docker service create -q -p 5000:5000 registry:2; ${before}
+      docker service create -d --name app --constraint node.role==worker $image; } >/dev/null
+    sleep 20; docker service ls -f name=app --format '{{.Replicas}}'; lab explain app`);
+  expect(out).toMatch(new RegExp(`^${count}/1\n`));
+  expect(/was never pushed to its registry.*`lab image /s.test(out)).toBe(count === 0);
 });
 
 const build = (image: string) => `printf 'FROM nginx\\nHEALTHCHECK --interval=7s CMD true\\n' >Dockerfile

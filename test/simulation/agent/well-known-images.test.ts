@@ -88,7 +88,7 @@ test('a registry lists what was pushed to it, for as long as it has its data', a
 
 test('the volume that an image declares hides a mount of its parent', async () => {
   const { out } = await run(`for version in 16 18; do
-      docker service create -q --name db$version --mount src=rows$version,dst=/var/lib/postgresql postgres:$version > /dev/null
+      docker service create -q --name db$version --mount src=rows$version,dst=/var/lib/postgresql -e POSTGRES_PASSWORD=x postgres:$version > /dev/null
       docker exec $(docker ps -q -f name=db$version) sh -c 'mkdir -p /var/lib/postgresql/data; touch /var/lib/postgresql/data/row'
       docker service update -q --force db$version > /dev/null
       echo $version: $(docker exec $(docker ps -q -f name=db$version) ls /var/lib/postgresql/data)
@@ -100,7 +100,7 @@ test('the volume that an image declares hides a mount of its parent', async () =
 test('only the declared volumes that hold data count for `keeps its data`', async () => {
   const { out } = await run(`for each in 'docs /data/db mongo' 'rows /var/lib/postgresql postgres:16'; do
       set -- $each
-      docker service create -q --name $1 --mount src=$1,dst=$2 $3 > /dev/null
+      docker service create -q --name $1 --mount src=$1,dst=$2 -e POSTGRES_PASSWORD=x $3 > /dev/null
       docker service update -q --force $1 > /dev/null
       if lab expect "$1 keeps its data" > /dev/null; then echo kept; else echo lost; fi
     done`);
@@ -134,18 +134,6 @@ test('a task waits for the health check of its image, which passes without runni
     lab story --all >&2`);
   expect(out).toBe('1/1 0/1\n1/1 1/1\n30s\n');
   expect(all).not.toContain('not simulated');
-});
-
-test('the story says once which database would exit without a password', async () => {
-  const { out } = await run(`create() { docker service create -q --replicas 2 --name "$@" > /dev/null; }
-    create bare mysql; create empty -e POSTGRES_PASSWORD= postgres:16 -c fsync=off
-    create file -e POSTGRES_PASSWORD_FILE=/run/secrets/p postgres; create older -e MYSQL_ROOT_PASSWORD=x mariadb
-    create client postgres sleep 1d
-    lab story --all`);
-  expect(out.match(/keeps \w+ running.*?set: \w+/g)?.map((line) => line.replace(/running.*: /, ''))).toEqual([
-    'keeps bare MYSQL_ROOT_PASSWORD',
-    'keeps empty POSTGRES_PASSWORD',
-  ]);
 });
 
 test('ip and ifconfig show the addresses that docker inspect shows', async () => {

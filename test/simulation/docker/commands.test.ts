@@ -71,7 +71,7 @@ function hostOf(): { readonly host: Parameters<typeof parseCommandLine>[3] } {
       endpoint: { request: never },
       ...{ connect: never, now: never, sleep: never, stdin: never, readFile: never, out: never, err: never },
       ...{ env: new Map<string, string>(), cwd: '/', interrupted: never },
-      config: { currentContext: '', contexts: new Map(), formats: new Map(), credentials: new Map() },
+      config: { currentContext: '', contexts: new Map(), formats: new Map(), logins: new Map() },
     },
   };
 }

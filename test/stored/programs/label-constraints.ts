@@ -35,7 +35,11 @@ export default {
     lab.expect('a task of api runs on manager1', nodesOf('api').includes('manager1'));
 
     lab.say('No node has a label disk. The task of db waits.');
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', {
+      image: 'postgres:17',
+      env: ['POSTGRES_PASSWORD=example'],
+      constraints: ['node.labels.disk==ssd'],
+    });
     lab.until('the scheduler to say why', () => newest('db')?.error.startsWith('no suitable') === true);
     lab.expectEqual('the error of db.1', newest('db')?.error, noNode);
     lab.say('A minute later it still waits, Pending: that is no failure, and there is no time limit.');

@@ -22,7 +22,7 @@ for zone in a b; do
   ((expected == found)) || { echo "zone $zone: $found nodes, not $expected" >&2; exit 1; }
 done
 
-docker service create -d --name db --constraint node.labels.disk==hdd postgres:16 >/dev/null
+docker service create -d --name db --constraint node.labels.disk==hdd -e POSTGRES_PASSWORD=example postgres:16 >/dev/null
 docker service create -d --name web --replicas 2 --placement-pref spread=node.labels.zone --constraint node.role==worker nginx >/dev/null
 lab wait converged
 lab expect tasks db 1 worker3

@@ -29,7 +29,11 @@ export default {
     lab.say('Beside it a service whose image takes hours, and one that no node may run.');
     lab.image('big:1', { pull: '2h' });
     lab.service.create('big', { image: 'big:1', constraints });
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', {
+      image: 'postgres:17',
+      env: ['POSTGRES_PASSWORD=example'],
+      constraints: ['node.labels.disk==ssd'],
+    });
     lab.wait('30m');
 
     lab.say(`web: ${states('web').join(', ')}.`);

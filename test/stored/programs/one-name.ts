@@ -9,7 +9,13 @@ import type { Lab, Scenario } from 'swarmlab';
 
 function deploy(lab: Lab, endpointMode: 'vip' | 'dnsrr'): void {
   lab.network.create('back');
-  lab.service.create('db', { image: 'postgres:17', replicas: 3, networks: ['back'], endpointMode });
+  lab.service.create('db', {
+    image: 'postgres:17',
+    env: ['POSTGRES_PASSWORD=example'],
+    replicas: 3,
+    networks: ['back'],
+    endpointMode,
+  });
   lab.service.create('api', { image: 'api:1', networks: ['back'] });
   lab.untilConverged();
   lab.wait('1s');

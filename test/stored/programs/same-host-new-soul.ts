@@ -11,7 +11,11 @@ export default {
 
   script(lab) {
     const entries = () => lab.node.ls().filter(({ name }) => name === 'worker1');
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', {
+      image: 'postgres:17',
+      env: ['POSTGRES_PASSWORD=example'],
+      constraints: ['node.labels.disk==ssd'],
+    });
     lab.untilConverged('db');
     const [before] = entries();
 

@@ -10,7 +10,7 @@ docker network create -d overlay backend
 docker service create --name web --replicas 2 -p 80:80 --network backend --config greeting myregistry/web:1
 docker service create -d --name agent --mode global redis:7
 docker service create -d --name frugal --reserve-memory 256M --reserve-cpu 0.5 --constraint node.role==worker nginx
-docker service create -d --name data --mount type=volume,source=db,target=/var/lib/db postgres:16
+docker service create -d --name data --mount type=volume,source=db,target=/var/lib/db -e POSTGRES_PASSWORD=example postgres:16
 lab wait converged
 docker service ls
 

@@ -18,6 +18,7 @@ services:
         delay: 5s
   db:
     image: postgres:16
+    environment: [POSTGRES_PASSWORD=example]
     networks: [inside]
     deploy:
       placement:

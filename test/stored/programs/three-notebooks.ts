@@ -28,7 +28,12 @@ export default [
 
     script(lab) {
       const rows = () => lab.volume(node(lab), 'pg').read('rows');
-      lab.service.create('db', { image: 'postgres:17', mounts, constraints: ['node.role==worker'] });
+      lab.service.create('db', {
+        image: 'postgres:17',
+        env: ['POSTGRES_PASSWORD=example'],
+        mounts,
+        constraints: ['node.role==worker'],
+      });
       lab.untilConverged('db');
       lab.volume(node(lab), 'pg').write('rows', '42');
       lab.wait('1s');
@@ -65,7 +70,11 @@ export default [
       lab.wait('1s');
       lab.node.update('manager1', { availability: 'drain' });
       lab.node.update('worker2', { availability: 'pause' });
-      lab.service.create('db', { image: 'postgres:17', mounts: ['/srv/pg:/data'] });
+      lab.service.create('db', {
+        image: 'postgres:17',
+        env: ['POSTGRES_PASSWORD=example'],
+        mounts: ['/srv/pg:/data'],
+      });
       lab.untilConverged('db');
       lab.node.update('worker2', { availability: 'active' });
 
@@ -84,7 +93,12 @@ export default [
     cluster: { managers: 1, workers: 3, nodes: { worker2: { labels: { pg: 'here' } } } },
 
     script(lab) {
-      lab.service.create('db', { image: 'postgres:17', mounts, constraints: ['node.labels.pg==here'] });
+      lab.service.create('db', {
+        image: 'postgres:17',
+        env: ['POSTGRES_PASSWORD=example'],
+        mounts,
+        constraints: ['node.labels.pg==here'],
+      });
       lab.untilConverged('db');
       lab.volume('worker2', 'pg').write('rows', '42');
       lab.wait('1s');

@@ -86,7 +86,7 @@ test('an old task that runs beside its replacement is told apart from it', async
 test('the services of a chapter are drawn together once they exist, and a rejection is no failure', async () => {
   const steps = await stepsOf(`lab cluster --managers 1 --workers 0
     lab say Both; docker node update --label-add disk=ssd manager1; docker service create --name web nginx
-    docker service create --name db --constraint node.labels.disk==ssd postgres
+    docker service create --name db --constraint node.labels.disk==ssd -e POSTGRES_PASSWORD=example postgres
     docker node update --label-rm disk manager1; sleep 1`);
   const drawn = steps.filter(({ event }) => event.what === 'started').map(({ subjects }) => subjects);
   expect(drawn.map((each) => each.map(({ name }) => name))).toEqual([['web'], ['web', 'db']]);
@@ -117,7 +117,7 @@ test('a run without chapters has steps, also as a saved session', async () => {
 
 test('a task on a dead node, the outage of a service and a task that runs twice each get a sentence', async () => {
   const steps = await stepsOf(`lab cluster --managers 1 --workers 2
-    docker service create --name db --constraint node.hostname==worker1 postgres
+    docker service create --name db --constraint node.hostname==worker1 -e POSTGRES_PASSWORD=example postgres
     docker service create --name web --replicas 2 --constraint node.role==worker nginx
     lab say Crash; lab crash worker1; docker service scale -d web=4; sleep 30
     lab say Split; lab restart worker1; sleep 10; lab isolate worker2; sleep 30`);
@@ -133,7 +133,7 @@ test('a task on a dead node, the outage of a service and a task that runs twice 
 test('a caption shows the services that it mentions, once they exist', async () => {
   const steps = await stepsOf(`lab cluster --managers 1 --workers 0
     lab say 'web comes first.'; docker service create --name web nginx
-    lab say 'db starts beside web.'; docker service create --name db postgres; sleep 5`);
+    lab say 'db starts beside web.'; docker service create --name db -e POSTGRES_PASSWORD=example postgres; sleep 5`);
   const captions = steps.filter(({ event }) => event.what === 'opening' || event.what === 'caption');
   expect(captions.slice(-2).map(({ subjects }) => subjects.map(({ name }) => name))).toEqual([
     [],

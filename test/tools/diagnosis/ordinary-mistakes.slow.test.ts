@@ -267,7 +267,7 @@ test.each([
     'a connection that was idle',
     [
       'lab cluster --managers 1 --workers 0; docker network create -d overlay back',
-      `${create} db --network back postgres:17; ${create} api --network back api:1`,
+      `${create} db --network back -e POSTGRES_PASSWORD=example postgres:17; ${create} api --network back api:1`,
       'lab load --from api --keep-alive --every 20m --for 25m --max-failed 0 db:5432',
     ],
     /why The request to db:5432 timed out: its connection had been idle.* advice .*keepalive/,

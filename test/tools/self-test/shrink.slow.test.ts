@@ -23,7 +23,7 @@ const eventful = planOf([
   ['0s', "lab promise 'web.running >= 3'"],
   ['4.3s', 'docker network create -d overlay net'],
   ['5.1s', 'docker service create -d --name web --publish 80:80 --replicas 5 --network net nginx'],
-  ['7s', 'docker service create -d --name db --replicas 2 postgres', 'worker4'],
+  ['7s', 'docker service create -d --name db --replicas 2 -e POSTGRES_PASSWORD=example postgres', 'worker4'],
   ['22.4s', 'lab crash worker1 worker2; sleep 3; lab pause worker3'],
   ['33s', 'lab heal'],
   ['41.7s', 'lab crash manager2 worker4'],

@@ -70,6 +70,8 @@ const special = [
     'role',
     'severity',
     'shareOrPin',
+    'whyImageExits',
+    'howImageStarts',
   ],
 ];
 

@@ -58,7 +58,7 @@ function generated({ managers, workers, replicas, placement, detach }: Record<st
   return write(
     'generated.sh',
     `lab cluster --managers ${managers} --workers ${workers}`,
-    'docker service create -q --name db --mount src=data,dst=/var/lib/postgresql/data postgres:17',
+    'docker service create -q --name db --mount src=data,dst=/var/lib/postgresql/data -e POSTGRES_PASSWORD=example postgres:17',
     `docker service create ${detach} --name web -p 80:80 --replicas ${replicas} ${placement} nginx`,
   );
 }

@@ -18,7 +18,8 @@ const { tolerance } = libraryWith('odds');
 const { write } = temporaryFolder();
 
 const small = 'lab cluster --managers 1 --workers 2';
-const pinned = 'docker service create -d --name db --constraint node.hostname==worker2 postgres:17';
+const pinned =
+  'docker service create -d --name db --constraint node.hostname==worker2 -e POSTGRES_PASSWORD=example postgres:17';
 const web = 'docker service create -q --name web --constraint node.role==worker nginx:1.26';
 const once = { seeds: ['1'], upTo: 1 };
 

@@ -14,6 +14,7 @@ import { nodes } from './zh/nodes.ts';
 import { phases } from './zh/phases.ts';
 import { raft } from './zh/raft.ts';
 import { reasons } from './zh/reasons.ts';
+import { refusalTexts } from './zh/refusals.ts';
 import { scheduler } from './zh/scheduler.ts';
 import { services } from './zh/services.ts';
 import { tasks } from './zh/tasks.ts';
@@ -34,6 +35,7 @@ export const chinese: Catalogue = {
   ...phases,
   ...raft,
   ...reasons,
+  ...refusalTexts,
   ...scheduler,
   ...services,
   ...tasks,

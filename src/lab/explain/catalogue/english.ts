@@ -1,5 +1,6 @@
 // The English catalogue. It defines the ID and the parameters of every message.
 
+import { refusalTexts } from '../../../simulation/model/images/refusal-text.ts';
 import { advice } from './en/advice.ts';
 import { allocator } from './en/allocator.ts';
 import { causes } from './en/causes.ts';
@@ -33,6 +34,7 @@ export const english = {
   ...phases,
   ...raft,
   ...reasons,
+  ...refusalTexts,
   ...scheduler,
   ...services,
   ...tasks,

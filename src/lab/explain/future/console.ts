@@ -95,6 +95,7 @@ export class TrialConsole {
       err: () => {},
       interrupted: () => false,
       config: this.#config,
+      machine: host,
     });
   }
 }

@@ -9,6 +9,7 @@ import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { type Note, type RunRecord, stateOf } from '../record.ts';
+import { refusalText } from '../refusal-text.ts';
 import { pastCausesOf } from './past-causes.ts';
 import type { Request } from './recorded-requests.ts';
 
@@ -22,7 +23,7 @@ export function explainRefusal(
   record: RunRecord,
   request: Request,
   outcome: Message,
-): Pick<Draft, 'line' | 'chain' | 'rule' | 'ifOnly'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule' | 'ifOnly' | 'youCan'> | undefined {
   const { ended, ending, time = 0 } = request;
   if (ending.kind !== 'refused') return undefined;
   const causes = new Set<number>();
@@ -40,13 +41,15 @@ export function explainRefusal(
   if (refused?.note.kind !== 'container.refused') return undefined;
   const { note } = refused;
   const name = record.taskNameOf(note.container);
-  const reason = msg('notListening', name, note.reason);
+  const known = note.closed && refusalText(record.imageOf(note.container), note.closed);
+  const reason = known?.clause ?? msg('notListening', name, note.reason);
   // The managers may not have known of the stop yet.
   const past = note.reason === 'stopped' ? pastCausesOf(record, request) : undefined;
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: [...(past?.chain ?? []), ...reasonLinks(record, refused, note, name)],
     rule: sourceRule('R-O8', msg('ruleRunningIsNotListening')),
+    ...(known && { youCan: known.remedies.map((text) => ({ text })) }),
     ...(past?.ifOnly && { ifOnly: past.ifOnly }),
   };
 }

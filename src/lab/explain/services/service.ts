@@ -8,7 +8,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import type { ServiceCause, Shortfall, Surplus } from '../../observe/cause/cause.ts';
-import { causeOf, isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
+import { causeOf, closedPortOfService, isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
 import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../observe/cause/facts.ts';
 import { releaseFailure } from '../../observe/cause/no-rollback.ts';
 import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
@@ -34,7 +34,7 @@ import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
-import { withMistake } from '../tasks/mistakes.ts';
+import { withMistake, withRefusal } from '../tasks/mistakes.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
@@ -115,6 +115,17 @@ function explainTasks(record: RunRecord, service: Service): Draft {
       : undefined) ??
     withLinks(explainUpdate(record, service, summary), volumeLinks(record, running)) ??
     explainConverged(record, service, summary, running);
+  const closed = closedPortOfService(scope, running);
+  if (closed !== undefined && present.isWell) {
+    const { isWell: _, ...draft } = present;
+    const chain = chainOf(running.slice(0, 1).flatMap((task) => specLinks(record, task).slice(0, 1)));
+    return withRefusal(
+      { ...draft, chain },
+      msg('refusesConnections', name),
+      service.spec.task.container.image,
+      closed,
+    );
+  }
   if (present.isWell) return withHindsight(record, cause, summary, present, volumeLinks(record, running));
   // A task that its machine keeps killing runs for a moment.
   const loop = cause.kind === 'replaced' && cause.loss.times > 1 && cause.loss.kind === 'lack' ? cause : {};

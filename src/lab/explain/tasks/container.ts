@@ -1,6 +1,7 @@
 // Explains a standalone container (`docker run`): why it runs, or why it does not.
 
 import { attachTimeout, attachTimeoutError } from '../../../simulation/agent/attachments.ts';
+import { wrongTargetPort } from '../../../simulation/agent/commands/listening.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -14,6 +15,7 @@ import { linkAt, rootLink, timerLink } from '../origins/links.ts';
 import { fitLine, quote, repeats } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';
+import { withRefusal } from './mistakes.ts';
 import { isIdOf } from './task.ts';
 
 const restartRule: CitedRule = sourceRule('R-D10', msg('ruleContainerRestart'));
@@ -53,6 +55,17 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
       ...(youCan && { youCan }),
     };
   }
+  if (container.refusal !== undefined)
+    return withRefusal(base, name, container.config.image, container.refusal);
+  const agent = container.phase === 'running' ? record.swarm.memoryOf(host)?.daemon : undefined;
+  const closed = agent && wrongTargetPort(agent, container);
+  if (closed !== undefined)
+    return withRefusal(
+      { subject: name, chain },
+      msg('refusesConnections', name),
+      container.config.image,
+      closed,
+    );
   const isStopped = ['created', 'exited'].includes(container.phase) && !isRestarting(container);
   if (!isStopped) return { ...base, line: activeLine(container, host) };
   const youCan = verifiedAdvice(record, [startAdvice(record, found)], {

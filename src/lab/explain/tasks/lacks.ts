@@ -46,7 +46,7 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
     return pushAdvice(record, service, lack.unpushed) ?? [{ text: msg('pushElsewhere') }];
   if (lack.kind === 'credentials')
     return verifiedAdvice(record, [sendLogin(service)], { serviceId: service.id });
-  if (lack.kind === 'path') return undefined;
+  if (lack.kind === 'path' || lack.kind === 'push') return undefined;
   const repairs = nodeRepairs(record, service);
   if (lack.kind === 'image') return verifiedAdvice(record, repairs, { serviceId: service.id });
   const steps = neededReservations(lack.users).map(({ serviceId, edit }, i, all) => {

@@ -1,6 +1,7 @@
 // Names a mistake that keeps a task from ever running, and its repair. Docker's own messages show neither.
 
 import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
+import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/refusals.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { edits } from '../../fixes/catalogue.ts';
@@ -10,6 +11,7 @@ import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
+import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
 
 /**
@@ -24,6 +26,7 @@ export function withMistake(
   { loss, obstacle }: { readonly loss?: Loss; readonly obstacle?: Obstacle },
 ): Draft {
   if (loss?.kind === 'lack') return withLack(record, draft, service, who, loss);
+  if (loss?.kind === 'refusal') return withRefusal(draft, who, loss.task.spec.container.image, loss.refusal);
   const mistake =
     (obstacle?.kind === 'health check' ? obstacle.mistake : undefined) ??
     (loss?.kind === 'unhealthy' ? loss.mistake : undefined);
@@ -34,6 +37,17 @@ export function withMistake(
     rule: sourceRule('R-O8', msg('ruleHealthTest')),
     youCan: testAdvice(record, service) ?? [{ text: msg('testForms') }],
   };
+}
+
+/** Gives a draft the line and the advice for a well-known image that exits, or refuses connections. */
+export function withRefusal(
+  draft: Omit<Draft, 'line'>,
+  who: string | Message,
+  image: string,
+  refusal: StartRefusal | ClosedPort,
+): Draft {
+  const { clause, remedies } = refusalText(image, refusal);
+  return { ...draft, line: msg('because', who, clause), youCan: remedies.map((text) => ({ text })) };
 }
 
 /** The flag `--health-cmd` can only set a test for a shell. */

@@ -4,6 +4,7 @@
 // has a "gap": a "loss" (why its last task ended) and an "obstacle" (what holds up the next task). A
 // "shortfall" is a group of slots with the same kind of gap, and a "surplus" is an extra running container.
 
+import { wrongTargetPort } from '../../../simulation/agent/commands/listening.ts';
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
@@ -12,6 +13,7 @@ import { meetsConstraints } from '../../../simulation/manager/orchestrator/place
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { unmountedData } from '../../../simulation/model/images/known-images.ts';
+import type { ClosedPort } from '../../../simulation/model/images/refusals.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -127,6 +129,8 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
   const shortfall = shortfallOf(scope, slots);
   const stopped = stoppedUpdate(scope, slots);
   if (stopped && about === 'update' && (stopped.loss || !shortfall)) return { ...count, ...stopped };
+  const closed = about === 'requests' ? closedPortOfService(scope, running) : undefined;
+  if (closed) return { ...count, kind: 'not serving', how: 'port', closed };
   const how = about === 'requests' ? whyNotServing(scope, running) : undefined;
   // While other tasks serve, a slot that stays empty fails no request.
   if (
@@ -392,6 +396,17 @@ function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
   const allowed = state.list('node').filter((node) => meetsConstraints(constraints, node));
   const names = allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings);
   return { allowed: names, outages: outagesOf(swarm, allowed), ...(typo && { typo }) };
+}
+
+/** The port that a service publishes, and on which its well-known image does not listen. */
+export function closedPortOfService(scope: ServiceScope, tasks: readonly Task[]): ClosedPort | undefined {
+  for (const task of tasks.filter(shouldRun)) {
+    const container = containerOf(scope, task);
+    const agent = container && scope.swarm.memoryOf(machineOf(scope, task))?.agent;
+    const closed = agent && wrongTargetPort(agent, container);
+    if (closed !== undefined) return closed;
+  }
+  return undefined;
 }
 
 function whyNotServing(scope: ServiceScope, running: readonly Task[]) {

@@ -5,6 +5,7 @@
 import type { CountedFailure, RestartRefusal, UpdateVerdict } from '../../../simulation/cluster/waits.ts';
 import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { TestMistake } from '../../../simulation/model/health-test.ts';
+import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/refusals.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
@@ -56,6 +57,8 @@ export type ServiceCause = ServiceCount &
         readonly kind: 'not serving';
         readonly how: 'loopback' | 'early' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
       }
+    /** Its published port leads to one on which its well-known image does not listen. */
+    | { readonly kind: 'not serving'; readonly how: 'port'; readonly closed: ClosedPort }
     /** A proxy has no way to its tasks. If the proxy cannot read the services, it is the service itself. */
     | { readonly kind: 'not serving'; readonly how: 'proxy'; readonly hop: Hop }
     /** Requests fail, and machines that run its tasks are cut off. */
@@ -159,6 +162,8 @@ export type Loss = { readonly task: Task; readonly times: number } & (
   /** Its machine lacks the image, and the registry is down. `before`: the loss of the last task that had an image. */
   | { readonly kind: 'registry'; readonly before: Loss | undefined }
   | { readonly kind: 'exit'; readonly code: number }
+  /** Its well-known image does not start with its settings. */
+  | { readonly kind: 'refusal'; readonly refusal: StartRefusal }
   /** The task was stopped for a reason that no longer applies. `restart`: of its machine or engine. */
   | { readonly kind: 'given up'; readonly machine: string; readonly why?: 'node down' | 'drain' | 'restart' }
   /** The leader has taken over an update, and has stopped the task before its successor ran. */

@@ -16,13 +16,15 @@ import { diskContent } from '../../../simulation/sim/disk.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
-import { findUnpushed, type UnpushedImage } from '../unpushed.ts';
+import { findUnpushed, isNeverPushed, type UnpushedImage } from '../unpushed.ts';
 import { containerOf, machineOf, type ServiceScope } from './slots.ts';
 
 export type Lack = { readonly machine: string } & (
   | (Held & { readonly kind: 'path'; readonly path: string })
   | (Held & { readonly kind: 'credentials' })
   | (Held & { readonly kind: 'image'; readonly unpushed?: UnpushedImage })
+  /** The user's own registry lacks the image, and no machine has built it. */
+  | (Held & { readonly kind: 'push' })
   /** `users`: the killed task first, and then the others that the machine is to run, the largest first. */
   | { readonly kind: 'memory'; readonly bytes: number; readonly users: readonly MemoryUser[] }
 );
@@ -72,6 +74,7 @@ function imageLack(swarm: SwarmState, { spec }: Task, machine: string): Lack | u
   if (needsLogin(behaviour, registryAuth)) return { kind: 'credentials', machine, holders };
   const unpushed = findUnpushed(swarm.world, image);
   if (unpushed !== undefined) return { kind: 'image', machine, holders, unpushed };
+  if (isNeverPushed(swarm.world, image)) return { kind: 'push', machine, holders };
   // A scripted error says more, and a registry that was down has the image.
   const isMissing = behaviour.pull?.kind === 'denied' || behaviour.pull?.kind === 'unknown';
   return holders.length > 0 && isMissing ? { kind: 'image', machine, holders } : undefined;

@@ -54,6 +54,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     const early = check && { shortStartPeriod: check.startPeriod };
     return { ...base, kind: 'unhealthy', ...healthTestOf(task, container), ...early, lacks: container.lacks };
   }
+  if (container?.refusal !== undefined) return { ...base, kind: 'refusal', refusal: container.refusal };
   const lack = lackOf(scope, task);
   if (container?.outOfMemory)
     return lack ? { ...base, kind: 'lack', lack } : { ...base, kind: 'out of memory' };

@@ -77,6 +77,7 @@ export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obst
   const { state, err } = task.status;
   const container = containerOf(scope, task);
   if (isStoppedWithEngine(scope, task)) return { kind: 'not noticed' };
+  if (container?.refusal !== undefined) return restartObstacle(scope, task);
   if (container !== undefined && runs(scope, task)) return containerObstacle(scope, task, container);
   if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
   if (state === TaskState.Pending && isUnqueued(scope.swarm, task)) return { kind: 'not retried' };

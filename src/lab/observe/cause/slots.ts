@@ -46,9 +46,10 @@ export function containerOf(scope: ServiceScope, task: Task): Container | undefi
   return machine === '' ? undefined : scope.swarm.memoryOf(machine)?.daemon.containers.get(task.id);
 }
 
-/** Whether the task's container runs. A container on a frozen machine does not count. */
+/** Whether the task's container runs. A container on a frozen machine does not count, nor one that refuses its settings. */
 export function runs(scope: ServiceScope, task: Task): boolean {
-  return containerOf(scope, task)?.phase === 'running' && !scope.swarm.world.isPaused(machineOf(scope, task));
+  const { phase, refusal } = containerOf(scope, task) ?? {};
+  return phase === 'running' && refusal === undefined && !scope.swarm.world.isPaused(machineOf(scope, task));
 }
 
 /** The command of a health check, which is empty if it comes from the image, and the mistake in its form. */

@@ -1,17 +1,11 @@
 // The simplifications that let a running container do better than a real one would (docs/fidelity.md).
 
-import { defaultPorts } from '../../../simulation/agent/commands/listening.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
-import { imageIdOf } from '../../../simulation/agent/local-images.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
-import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
-import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../../simulation/cluster/types.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
-import { hasBehaviour, imageDigest } from '../../../simulation/model/images/image-behaviour.ts';
 import { buildOf } from '../../../simulation/model/images/known-images.ts';
-import { isLoopback } from '../../../simulation/model/networking/ip.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 
@@ -25,14 +19,7 @@ export interface Site {
 type Check = (site: Site) => Simplification | undefined;
 
 /** For a container that has just started. */
-export const startChecks: readonly Check[] = [
-  wrongPort,
-  ingressPort,
-  foreignPlatform,
-  remoteLogs,
-  missingSubpath,
-  unpushedImage,
-];
+export const startChecks: readonly Check[] = [ingressPort, foreignPlatform, remoteLogs, missingSubpath];
 /** For such a container too, and for every container after a change of the network. */
 export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption, movedMachine];
 
@@ -45,21 +32,6 @@ function overlaysOf({ swarm, container }: Site): readonly NetworkSpec[] {
   return container.networks
     .flatMap(({ networkId }) => swarm.state()?.get('network', networkId)?.spec ?? [])
     .filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
-}
-
-function wrongPort({ memory, container }: Site): Simplification | undefined {
-  const usual = container.behaviour.serves === undefined ? defaultPorts(container) : undefined;
-  const published = memory.daemon.tasks.get(container.key)?.task.endpoint?.ports ?? container.config.ports;
-  const targets = published.filter(({ protocol }) => protocol === 'tcp').map(({ targetPort }) => targetPort);
-  // Further ports, such as 443 beside 80, are often published before they are configured.
-  if (usual === undefined || targets.length === 0 || targets.some((port) => usual.includes(port)))
-    return undefined;
-  return {
-    id: 'wrong-target-port',
-    subject: imageOf(container),
-    what: `${imageOf(container)} responds on port ${targets[0]}, but the real image listens on ${usual.join(', ')}`,
-    remedy: 'correct the target port',
-  };
 }
 
 /**
@@ -100,24 +72,6 @@ function foreignPlatform({ swarm, host, container }: Site): Simplification | und
     subject: image,
     what: `${image} runs on ${os}/${architecture}, because its platforms are not known`,
     remedy: 'state them with `lab image IMAGE --platform` or `lab.image(IMAGE, { platforms })`',
-  };
-}
-
-/** The simulated registry makes up an image for any name, also in the place of one that the user runs. */
-function unpushedImage({ swarm: { world }, container }: Site): Simplification | undefined {
-  const image = imageOf(container);
-  const [server = ''] = tryParseImage(image)?.domain.split(':') ?? [];
-  if (server === 'docker.io') return undefined;
-  if (server !== 'localhost' && !isLoopback(server) && machineNamed(world, server) === undefined)
-    return undefined;
-  const registry = world.configOf(registryHost);
-  const isDeclared = registry.role === 'registry' && hasBehaviour(registry.images, image);
-  if (isDeclared || container.imageId !== imageIdOf(imageDigest(image))) return undefined;
-  return {
-    id: 'image-never-pushed',
-    subject: image,
-    what: `${image} runs although it was never pushed, but a real registry of your own would not have it`,
-    remedy: `push it, or declare it with \`lab image ${image}\` or \`lab.image('${image}')\``,
   };
 }
 

@@ -8,9 +8,11 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { behaviourOf, type ImageBehaviour } from '../../../simulation/model/images/image-behaviour.ts';
 import { imageConfig } from '../../../simulation/model/images/image-config.ts';
+import { refusalsOf, startSettings } from '../../../simulation/model/images/refusals.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { isNeverPushed } from '../../observe/unpushed.ts';
 
 const failedStates: readonly TaskState[] = [TaskState.Complete, TaskState.Failed, TaskState.Rejected];
 
@@ -39,6 +41,8 @@ export function mayFail({ swarm, state }: LedSwarm, spec: TaskSpec): boolean {
     container.secrets.some(({ id }) => state.get('secret', id) === undefined) ||
     container.configs.some(({ id }) => state.get('config', id) === undefined) ||
     runsCommand(swarm, spec) ||
+    refusalsOf(container.image, startSettings(container)).length > 0 ||
+    isNeverPushed(swarm.world, container.image) ||
     // A container that becomes healthy only after a while may be killed before then.
     behavioursOf(swarm, spec).some(
       (it) => isBroken(it) || (it.health?.kind === 'passes' ? it.health.after : (it.serves?.after ?? 0)) > 0,

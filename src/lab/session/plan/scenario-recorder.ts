@@ -66,8 +66,9 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   /** The login that `withRegistryAuth` implies. It takes no time, so a replay runs it in the background. */
-  implicitLogin(registry: string): void {
-    this.#lab(`docker login -u operator -p x ${quoted(registry)} >/dev/null 2>&1 &`);
+  implicitLogin(host: string, registry: string): void {
+    const line = `docker login -u operator -p x ${quoted(registry)} >/dev/null 2>&1 &`;
+    this.#session.history?.add(this.#world.now, host, line);
   }
 
   /** The latest docker command has read a file, which the plan has to write first. */

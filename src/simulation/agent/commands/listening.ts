@@ -1,7 +1,10 @@
 // The ports on which a container accepts the connections of commands.
 
+import { echoPort } from '../../container/host.ts';
 import { mainSession } from '../../container/system.ts';
 import { serverOf } from '../../model/images/image-config.ts';
+import { type ClosedPort, programPath } from '../../model/images/refusals.ts';
+import type { PublishedPort } from '../../model/networking/traffic.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
 
@@ -16,35 +19,78 @@ export function runsSimulatedCommand({ commands }: Container): boolean {
   return commands?.table.sessions.has(mainSession) === true;
 }
 
+/** What a service is called on if no port is named, as in `--needs db`. */
+const unnamedPort = 80;
+
 /**
- * Whether a server listens on a port. Its real ports are mostly unknown, so this is false only where a
+ * Whether a server accepts the connection of a command. Its real ports are mostly unknown, so this is false only where a
  * connection would almost certainly be refused.
  */
 export function hasPort(state: AgentState, container: Container, port: number): boolean {
-  const { config, image, key } = container;
-  const published = state.tasks.get(key)?.task.endpoint?.ports ?? config.ports;
-  if (published.some(({ targetPort }) => targetPort === port) || image.exposedPorts.includes(`${port}/tcp`))
+  if (isClosedPort(state, container, port)) return false;
+  if (port >= firstUnprivilegedPort || standardPorts.includes(port)) return true;
+  const isPublished = publishedPorts(state, container).some(({ targetPort }) => targetPort === port);
+  return isPublished || container.image.exposedPorts.includes(`${port}/tcp`);
+}
+
+/** Whether a server accepts the request of a client or of another program. */
+export function servesPort(state: AgentState, container: Container, port: number): boolean {
+  if (!container.isOriginal) return true;
+  if (port === unnamedPort && !publishedPorts(state, container).some(({ targetPort }) => targetPort === port))
     return true;
-  const usual = defaultPorts(container);
-  if (usual !== undefined) return usual.includes(port);
-  return port >= firstUnprivilegedPort || standardPorts.includes(port);
+  return !isClosedPort(state, container, port);
+}
+
+/** Whether a well-known server is known not to listen on a port. The table has no UDP ports. */
+export function isClosedPort(state: AgentState, container: Container, port: number): boolean {
+  if (!container.isOriginal || container.image.exposedPorts.includes(`${port}/tcp`)) return false;
+  return (
+    knownPorts(container) !== undefined &&
+    !publishedPorts(state, container).some((each) => each.targetPort === port && each.protocol !== 'tcp')
+  );
+}
+
+/**
+ * The first published target of a well-known server that listens on none of them. A further port, such as 443 beside
+ * 80, is often published before it is configured.
+ */
+export function wrongTargetPort(state: AgentState, container: Container): ClosedPort | undefined {
+  if (!container.isOriginal) return undefined;
+  const targets = publishedPorts(state, container).map(({ targetPort }) => targetPort);
+  return targets.every((port) => isClosedPort(state, container, port))
+    ? closedPortOf(container, targets[0])
+    : undefined;
+}
+
+/** Undefined for a ping, and unless the server's ports are known. */
+export function closedPortOf(container: Container, port: number | undefined): ClosedPort | undefined {
+  const open = knownPorts(container);
+  return open === undefined || port === undefined || port === echoPort ? undefined : { port, open };
+}
+
+function publishedPorts({ tasks }: AgentState, { key, config }: Container): readonly PublishedPort[] {
+  return tasks.get(key)?.task.endpoint?.ports ?? config.ports;
 }
 
 /** The ports of a well-known server; undefined for another program, or if something may configure them. */
-export function defaultPorts({ config, image, files, mounts }: Container): readonly number[] | undefined {
-  const isConfigured =
-    config.cmd.length + image.cmd.length + config.entrypoint.length + files.length > 0 ||
-    mayConfigurePorts(mounts, config.env);
-  return isConfigured || image.commandKnown ? undefined : serverOf(image)?.ports;
+function knownPorts(container: Container): readonly number[] | undefined {
+  const { isOriginal, config, image, behaviour, files, mounts, layer } = container;
+  if (!isOriginal || behaviour.proxy !== undefined || config.cmd.length + config.entrypoint.length > 0)
+    return undefined;
+  const written = [...(layer?.get('/')?.keys() ?? [])].map((path) => `/${path}`);
+  const paths = [...mounts.map(({ target }) => target), ...files.map(({ path }) => path), ...written];
+  return mayConfigurePorts(paths, config.env) ? undefined : serverOf(image)?.ports;
 }
 
-export function mayConfigurePorts(
-  mounts: readonly { readonly target: string }[],
-  env: readonly string[],
-): boolean {
+const settingsPath =
+  /conf|\/etc(?!\/(?:localtime|timezone)$)(?:\/|$)|entrypoint\.d|^\/(?:opt|usr\/local)(?:\/[^/]+)?\/?$|\.(?:cfg|cnf|ini|ya?ml|toml|properties)$/;
+const portVariable = /^(?:TRAEFIK_|[^=]*(?:PORT|ADDR|LISTEN|BIND|CONF|PLUGIN|OPTS|OPTIONS|ARGS))/;
+
+/** @param paths the files and folders that the image does not have, or has with other contents */
+export function mayConfigurePorts(paths: readonly string[], env: readonly string[]): boolean {
   return (
-    mounts.some(({ target }) => /conf|^\/etc\//.test(target)) ||
-    env.some((entry) => /^\w*(?:PORT|ADDR)/.test(entry))
+    paths.some((path) => settingsPath.test(path) || programPath.test(path)) ||
+    env.some((entry) => portVariable.test(entry))
   );
 }
 

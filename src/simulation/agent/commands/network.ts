@@ -75,7 +75,7 @@ export function sendRequest(
   }
   if (machine !== undefined) sendToMachine(context, machine, { id, port, http });
   else if (local !== undefined) {
-    serve(context, state, local, request, false, hasPort(state, local, port));
+    serve(context, state, local, request, false, hasPort(state, local, port) ? undefined : port);
   } else if (port === echoPort && isEchoed) sendAnswer(context, request, { kind: 'refused' });
   else if (isPublic) throw new NotSimulated('a connection to the internet');
   else requestFrom(context, state, { id, http }, { taskId: container.key, to: address, port });

@@ -14,8 +14,6 @@ import type { User } from '../../container/state.ts';
 import { mainSession } from '../../container/system.ts';
 import { hasChange } from '../../model/engine-versions.ts';
 import { mistakeIn } from '../../model/health-test.ts';
-import { serverOf } from '../../model/images/image-config.ts';
-import { missingVariables } from '../../model/images/known-images.ts';
 import type { Omission } from '../../model/not-simulated.ts';
 import { argvOf, type Container, isStandalone, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -60,7 +58,6 @@ export function unknownUserError({ user }: Pick<SessionSpec, 'user'>): string {
  */
 export function startMainCommand(context: AgentContext, container: Container): string | undefined {
   const argv = argvOf(container);
-  noteMissingVariables(context, container, argv);
   // Flags go to the image's own entry point.
   if (argv.length === 0 || (argv[0]?.startsWith('-') && hasUnknownEntrypoint(container))) return undefined;
   const { config, behaviour, hostname } = container;
@@ -184,13 +181,4 @@ export function noteNotSimulated(
 
 export function noteRefused(context: AgentContext, container: Container, omission: Omission): void {
   context.note({ kind: 'container.omission', omission: { ...omission, subject: ownerOf(container) } });
-}
-
-function noteMissingVariables(context: AgentContext, container: Container, args: readonly string[]): void {
-  const { image, config, env, behaviour } = container;
-  const server = serverOf(image);
-  if (server === undefined || image.commandKnown || config.entrypoint.length > 0) return;
-  const variables = behaviour.run === undefined ? missingVariables(server, args, env) : [];
-  if (variables.length > 0)
-    context.note({ kind: 'container.missing-variables', name: ownerOf(container), variables });
 }

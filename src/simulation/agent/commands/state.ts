@@ -3,6 +3,7 @@
 import type { ConnectionReport } from '../../container/host.ts';
 import { createProcessTable, type SessionSpec } from '../../container/sessions.ts';
 import type { ProcessTable } from '../../container/state.ts';
+import type { ClosedPort } from '../../model/images/refusals.ts';
 import type { LogStream } from '../../model/messages.ts';
 import type { NotSimulatedNote, Omission } from '../../model/not-simulated.ts';
 import type { Container } from '../container.ts';
@@ -66,13 +67,6 @@ export type CommandNote =
       /** -1 for a health check that has timed out or could not be started. */
       readonly exitCode: number;
     }
-  /** The real server would exit, because none of these variables is set. The simulated one keeps running. */
-  | {
-      readonly kind: 'container.missing-variables';
-      /** The name of its service, or its own. */
-      readonly name: string;
-      readonly variables: readonly string[];
-    }
   | ({
       readonly kind: 'container.connection';
       readonly container: string;
@@ -84,6 +78,7 @@ export type CommandNote =
       readonly container: string;
       readonly reason: RefusalReason;
       readonly listensAfter: number;
+      readonly closed: ClosedPort | undefined;
     }
   /** A stand-in has answered a ping to the internet. */
   | { readonly kind: 'container.internet'; readonly address: string }

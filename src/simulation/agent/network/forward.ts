@@ -2,11 +2,17 @@
 // round robin), and forwards the request over the overlay network to the container's node.
 
 import { second } from '../../model/duration.ts';
-import type { OverlayAnswer, OverlayRequest, PortRequest, Protocol } from '../../model/networking/traffic.ts';
+import type {
+  OverlayAnswer,
+  OverlayRequest,
+  PortRequest,
+  Protocol,
+  PublishedPort,
+} from '../../model/networking/traffic.ts';
 import { isTerminal } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
 import { isInBlock } from '../../sim/firewall.ts';
-import { hasPort, isCommandRequest } from '../commands/listening.ts';
+import { hasPort, isClosedPort, isCommandRequest, servesPort } from '../commands/listening.ts';
 import { type ContainerNetwork, isOnMachine } from '../config.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -34,6 +40,7 @@ export function serveOnHostPort(context: AgentContext, state: AgentState, reques
   const container = findByHostPort(state, port, protocol, route[0] === context.host);
   if (container === undefined) return false;
   const networks = state.tasks.get(container.taskId)?.task.networks ?? [];
+  const target = targetPort(container, port, protocol);
   if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0])))
     noteStop(context, request, 'subnet overlap');
   else
@@ -43,6 +50,7 @@ export function serveOnHostPort(context: AgentContext, state: AgentState, reques
       container,
       { id, route, overlay: false, client, mtu: undefined, http, probe },
       confirm,
+      isClosedPort(state, container, target) ? target : undefined,
     );
   return true;
 }
@@ -175,7 +183,12 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
   return taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
 }
 
-function targetPort({ ports }: Balancer, published: number, protocol: Protocol): number {
+/** The port of a container behind a published one. */
+export function targetPort(
+  { ports }: { readonly ports: readonly PublishedPort[] },
+  published: number,
+  protocol: Protocol,
+): number {
   const port = ports.find((each) => each.publishedPort === published && each.protocol === protocol);
   assert(port !== undefined, 'a request goes to a container of the service that publishes the port');
   return port.targetPort;
@@ -244,15 +257,15 @@ export function deliver(
 ): void {
   const found = findByAddress(state, networkId, address);
   // Any answer to a ping counts as its echo, so it is refused like a closed port.
-  const isClosed =
-    found?.container !== undefined && isCommandRequest(id) && !hasPort(state, found.container, port);
+  const accepts = isCommandRequest(id) ? hasPort : servesPort;
+  const isOpen = found?.container === undefined || accepts(state, found.container, port);
   serve(
     context,
     state,
     found?.container,
     { id, route, overlay, client, mtu: found?.mtu, http, probe },
     confirm,
-    !isClosed,
+    isOpen ? undefined : port,
   );
 }
 

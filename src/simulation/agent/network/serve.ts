@@ -2,13 +2,17 @@
 // when a container exits.
 
 import { millisecond } from '../../model/duration.ts';
+import type { ClosedPort } from '../../model/images/refusals.ts';
 import { isLoopback } from '../../model/networking/ip.ts';
 import { type Answer, defaultMtu, serverPing, vxlanOverhead } from '../../model/networking/traffic.ts';
 import { taskName } from '../../model/task-name.ts';
 import { assert } from '../../sim/assert.ts';
-import { runsSimulatedCommand } from '../commands/listening.ts';
+import { closedPortOf, runsSimulatedCommand } from '../commands/listening.ts';
 import { type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
+import { closedPortLines } from '../known-server.ts';
+import { publishNewLines } from '../logs.ts';
+import { writeLines } from '../program.ts';
 import type { AgentState } from '../state.ts';
 import { countRequest } from '../usage.ts';
 import { handleHttp } from './http.ts';
@@ -33,7 +37,7 @@ export type IncomingRequest = Omit<Serving, 'taskId' | 'timer' | 'acceptedAt' | 
 /**
  * Delivers a request to a container. It is refused if the container is gone or does not listen.
  * @param confirm notify the sender when the connection is established
- * @param isPortOpen false if the container is known not to listen on the request's port
+ * @param closedPort the request's port, if the container is known not to listen on it
  */
 export function serve(
   context: AgentContext,
@@ -41,16 +45,21 @@ export function serve(
   container: Container | undefined,
   arrival: IncomingRequest,
   confirm = false,
-  isPortOpen = true,
+  closedPort?: number,
 ): void {
   const key = requestKey(arrival);
   // The network may duplicate a request, and clients retransmit. A repeat is a duplicate segment of the same
   // connection.
   if (!state.network.serving.has(key)) {
-    const reason = container && refusalReason(context.now(), container, arrival.client, isPortOpen);
+    const reason =
+      container && refusalReason(context.now(), container, arrival.client, closedPort === undefined);
     if (container !== undefined && reason !== undefined) {
       const listensAfter = container.behaviour.serves?.after ?? 0;
-      context.note({ kind: 'container.refused', container: container.key, reason, listensAfter });
+      const closed = reason === 'port' ? closedPortOf(container, closedPort) : undefined;
+      context.note({ kind: 'container.refused', container: container.key, reason, listensAfter, closed });
+      // A probe only measures, and must not change the container.
+      if (closed !== undefined && arrival.probe === undefined)
+        logClosedPort(context, state, container, closed);
     }
     if (container === undefined || reason !== undefined) {
       noteDelivery(context, arrival, container, false);
@@ -61,6 +70,19 @@ export function serve(
   }
   noteDelivery(context, arrival, container, true);
   if (confirm) sendConnected(context, arrival);
+}
+
+/** Says in the log of a well-known server why it refuses connections to a port, once for each port. */
+export function logClosedPort(
+  context: AgentContext,
+  state: AgentState,
+  container: Container,
+  closed: ClosedPort,
+): void {
+  const lines = closedPortLines(container, closed);
+  if (lines.length === 0) return;
+  writeLines(context, container, lines);
+  publishNewLines(context, state, container);
 }
 
 function noteDelivery(

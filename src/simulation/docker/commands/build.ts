@@ -12,8 +12,7 @@ import { bool, type Flag, int, labels, list, string, strings, text } from '../co
 import { CommandFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
 import { hiddenFlags, refuseFlags } from '../plugins/limits.ts';
-import type { DockerConfig } from '../process.ts';
-import { omit } from '../process.ts';
+import { credentialsOf, type DockerHost, omit } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
 import { imagePush } from './push.ts';
 
@@ -150,7 +149,7 @@ function* buildImage({ args: [context = ''], flags, client, host }: Invocation):
     Target: flags.text('target'),
     Platforms: platforms.flatMap((each) => each.split(',')).filter((each) => each !== ''),
     Pull: flags.on('pull'),
-    RegistryAuth: authByDomain(host.config),
+    RegistryAuth: authByDomain(host),
   };
   const quiet = flags.on('quiet');
   const response = yield* call(client, { method: 'POST', path: '/build', body });
@@ -178,11 +177,11 @@ function readPairs(
 }
 
 /** The base images are not known yet, so the engine gets the credentials of every registry. */
-function authByDomain(config: DockerConfig): Readonly<Record<string, string>> {
-  const domains = [...config.credentials.keys()].filter((key) =>
+function authByDomain(host: DockerHost): Readonly<Record<string, string>> {
+  const domains = [...credentialsOf(host).keys()].filter((key) =>
     /^[a-z0-9]+([.-]+[a-z0-9]+)*(:\d+)?$/.test(key),
   );
   return Object.fromEntries(
-    ['docker.io', ...domains].map((domain) => [domain, registryAuth(`${domain}/image`, config)]),
+    ['docker.io', ...domains].map((domain) => [domain, registryAuth(`${domain}/image`, host)]),
   );
 }

@@ -17,6 +17,7 @@ import { CommandFailure, failureText } from '../failure.ts';
 import { binarySize, compareText } from '../output/format.ts';
 import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
 import type { DockerHost } from '../process.ts';
+import { credentialsOf } from '../process.ts';
 import { dockerFunctions } from '../template/functions.ts';
 import { toJson } from '../template/json.ts';
 import { typed } from '../template/typed.ts';
@@ -60,7 +61,7 @@ function* run({ flags, client, host, context, debug }: Invocation): Fiber<number
 Server:
 `);
   if (found !== undefined) {
-    const user = host.config.credentials.get(found.IndexServerAddress)?.username ?? '';
+    const user = credentialsOf(host).get(found.IndexServerAddress)?.username ?? '';
     host.out(`${serverLines(found, debug, user).join('\n')}\n\n`);
     for (const warning of found.Warnings ?? []) host.err(`${warning}\n`);
     return 0;

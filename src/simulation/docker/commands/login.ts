@@ -8,7 +8,7 @@ import { atMost, type Command, type Invocation } from '../command-line/command.t
 import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
 import { immediate } from '../immediate.ts';
-import { type Credential, type DockerHost, omit } from '../process.ts';
+import { type Credential, credentialsOf, type DockerHost, omit } from '../process.ts';
 
 /** Where Docker Hub's credentials are kept. */
 const hub = 'https://index.docker.io/v1/';
@@ -47,12 +47,12 @@ export const logout: Command = {
   run: immediate(({ args: [server], host }) => {
     if (server === undefined || server === '') {
       host.out(`Removing login credentials for ${hub}\n`);
-      host.config.credentials.delete(hub);
+      credentialsOf(host).delete(hub);
       return 0;
     }
     const name = hostnameOf(server);
     host.out(`Removing login credentials for ${name}\n`);
-    for (const key of [server, name]) host.config.credentials.delete(key);
+    for (const key of [server, name]) credentialsOf(host).delete(key);
     return 0;
   }),
 };
@@ -82,7 +82,7 @@ function* runLogin(invocation: Invocation): Fiber<number> {
   if (flags.changed('password')) {
     host.err('WARNING! Using --password via the CLI is insecure. Use --password-stdin.\n');
   }
-  const stored = host.config.credentials.get(registry);
+  const stored = credentialsOf(host).get(registry);
   const isBare = flags.text('username') === '' && flags.text('password') === '';
   const credential = isBare && stored !== undefined ? stored : yield* readCredential(invocation, registry);
   if (isBare && stored !== undefined) {
@@ -97,7 +97,7 @@ function* runLogin(invocation: Invocation): Fiber<number> {
     serveraddress: registry,
   };
   const { Status: status } = yield* postJson<AuthResponse>(client, '/auth', request);
-  host.config.credentials.set(registry, credential);
+  credentialsOf(host).set(registry, credential);
   // Unchanged credentials are not saved again, so docker prints no warning.
   const isUnchanged = credential.username === stored?.username && credential.password === stored?.password;
   if (!isUnchanged) warnUnencryptedStorage(host);
@@ -123,7 +123,7 @@ function* readCredential({ flags, host }: Invocation, registry: string): Fiber<C
       err('Failed to start web-based login - falling back to command line login...\n\n');
     }
     if (registry === hub) out(hubHints);
-    const known = host.config.credentials.get(registry)?.username;
+    const known = credentialsOf(host).get(registry)?.username;
     out(known === undefined ? 'Username: ' : `Username (${known}): `);
     username = (yield* ask()).trim() || (known ?? '');
     if (username === '') throw new CommandFailure('Error: Non-null Username Required');

@@ -65,7 +65,7 @@ export function* pullImage(
     platform: flags.text('platform') || undefined,
     tag: image.digest ?? image.tag,
   };
-  const headers = new Map([['x-registry-auth', registryAuth(repository, host.config)]]);
+  const headers = new Map([['x-registry-auth', registryAuth(repository, host)]]);
   const response = yield* call(client, { method: 'POST', path: '/images/create', query, headers });
   yield* eachLine(response, (line) => printProgress(parseResponse(line), out));
 }

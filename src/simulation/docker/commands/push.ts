@@ -46,7 +46,7 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
   const wanted = all ? image : withDefaultTag(image);
   if (!all && isBare && !quiet) host.out('Using default tag: latest\n');
   const path = `/images/${canonicalImage({ domain: image.domain, path: image.path })}/push`;
-  const headers = new Map([['x-registry-auth', registryAuth(name, host.config)]]);
+  const headers = new Map([['x-registry-auth', registryAuth(name, host)]]);
   const response = yield* call(client, {
     method: 'POST',
     path,

@@ -352,7 +352,7 @@ function* deployService(
 ): Fiber<string> {
   const name = spec.Name ?? '';
   const image = spec.TaskTemplate.ContainerSpec?.Image ?? '';
-  const auth = withAuth ? registryAuth(image, host.config) : undefined;
+  const auth = withAuth ? registryAuth(image, host) : undefined;
   if (service === undefined) {
     host.out(`Creating service ${name}\n`);
     const created = createService(client, spec, { auth, queryRegistry: resolve !== 'never' });

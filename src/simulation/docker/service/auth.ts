@@ -4,7 +4,7 @@ import type { ServiceSpec } from '../../engine/api.ts';
 import { encodeBase64 } from '../../model/encoding/base64.ts';
 import { parseImage } from '../../model/images/image.ts';
 import type { Invocation } from '../command-line/command.ts';
-import type { DockerConfig } from '../process.ts';
+import { credentialsOf, type DockerHost } from '../process.ts';
 
 /** The key of Docker Hub's credentials. */
 const hubCredentials = 'https://index.docker.io/v1/';
@@ -15,16 +15,16 @@ const hubCredentials = 'https://index.docker.io/v1/';
  */
 export function authOf({ TaskTemplate }: ServiceSpec, { flags, host }: Invocation): string | undefined {
   if (!flags.on('with-registry-auth')) return undefined;
-  return registryAuth(TaskTemplate.ContainerSpec?.Image ?? '', host.config);
+  return registryAuth(TaskTemplate.ContainerSpec?.Image ?? '', host);
 }
 
 /**
  * The value of `X-Registry-Auth`: URL-safe base64 of JSON, `{}` without credentials.
  * @throws ParseFailure for an invalid image reference
  */
-export function registryAuth(image: string, { credentials }: DockerConfig): string {
+export function registryAuth(image: string, host: DockerHost): string {
   const registry = registryOf(image);
-  const credential = credentials.get(registry);
+  const credential = credentialsOf(host).get(registry);
   const sent =
     credential === undefined
       ? {}

@@ -1,6 +1,7 @@
 // Routes that attach to a container's main process, and resize its TTY.
 
 import { type Container, isStandalone } from '../../agent/container.ts';
+import { runsKnownServer } from '../../agent/known-server.ts';
 import { mainSession } from '../../container/system.ts';
 import { onCommandNote } from '../containers/command-notes.ts';
 import { findContainer, isGone, stateOf } from '../containers/local-containers.ts';
@@ -44,7 +45,8 @@ function attach(engine: Engine, call: RouteCall): Reply {
   const { config, exits, behaviour } = container;
   const abandoned = timesAbandoned(container);
   const isStreaming = boolParameter(query, 'stream');
-  const followsLog = isStreaming && (!isStandalone(container) || behaviour.logs !== undefined);
+  const followsLog =
+    isStreaming && (!isStandalone(container) || behaviour.logs !== undefined || runsKnownServer(container));
   const stream = new ProcessStream(engine, {
     container,
     session: mainSession,

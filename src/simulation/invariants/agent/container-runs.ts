@@ -65,7 +65,8 @@ export const containerRuns: Invariant = {
     ): string | undefined {
       const { run } = container.behaviour;
       let expected: Exit | undefined;
-      if (isOwnEnd && run !== undefined && run.kind !== 'forever')
+      if (isOwnEnd && container.refusal !== undefined) expected = refusalExit;
+      else if (isOwnEnd && run !== undefined && run.kind !== 'forever')
         expected = { code: run.kind === 'exit' ? run.code : killedExitCode, after: [run.after, run.after] };
       else if (stoppedAt !== undefined && stoppedAt > since) expected = exitOnStop(container);
       else if (stoppedAt === undefined) return 'exits for no reason';
@@ -148,7 +149,7 @@ export const containerRuns: Invariant = {
         timer !== undefined &&
         !memoryKills.some((kill) => kill === timer)
       )
-        violation ??= findWrongExit(host, container, run, timer === 'ended');
+        violation ??= findWrongExit(host, container, run, timer === (container.refusal ? 'quit' : 'ended'));
       run.phase = phase;
       run.since = world.now;
       return violation;
@@ -199,6 +200,9 @@ interface Exit {
   readonly code: number;
   readonly after: Span;
 }
+
+/** How a well-known server ends that does not accept its settings. */
+const refusalExit: Exit = { code: 1, after: [100 * millisecond, 100 * millisecond] };
 
 /** How a running program ends when its task stops it; undefined if it is unhealthy, and so may not react. */
 function exitOnStop({ behaviour: { stop }, grace, networked, health }: Container): Exit | undefined {

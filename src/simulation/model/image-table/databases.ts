@@ -102,6 +102,7 @@ export const databases: Rows = {
         cmd: ['postgres'],
         ports: [5432],
         requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD',
+        dataFile: 'PG_VERSION',
         refuses: postgresRefusals,
         healthCommand: 'pg_isready -h 127.0.0.1 -p {port}',
         variants: [
@@ -174,6 +175,7 @@ export const databases: Rows = {
         ports: [3306, 33_060],
         volumes: mysql.data,
         requires: mysqlPasswords,
+        dataFile: 'ibdata1',
         refuses: mysqlRefusals,
         healthCommand: 'mysqladmin ping -h 127.0.0.1 -P {port}',
       },
@@ -202,6 +204,7 @@ export const databases: Rows = {
         ports: [3306],
         volumes: mysql.data,
         requires: `MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_HASH MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD ${mysqlPasswords}`,
+        dataFile: 'ibdata1',
         refuses: mariadbRefusals,
         healthTool: 'bash',
       },

@@ -60,6 +60,8 @@ export interface Build {
   readonly requires?: string | undefined;
   /** The server needs one of the variables in `requires` even if it has data. */
   readonly requiresAlways?: true;
+  /** A file that the server creates in its data directory at its first start. */
+  readonly dataFile?: string;
   readonly refuses?: readonly RefusalRule[];
   /** Overrides `persistsWith` of the row. */
   readonly persistsWith?: RegExp;

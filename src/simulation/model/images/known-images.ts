@@ -40,23 +40,15 @@ export function buildOf(image: string): Build | undefined {
   return variant === undefined ? build : { ...build, ...variant[1] };
 }
 
-/**
- * An entrypoint checks its settings only before it starts the server.
- * @param args the arguments of the image's own entrypoint
- */
-export function checksSettings({ cmd }: Build, [first]: readonly string[]): boolean {
-  return first === undefined || first.startsWith('-') || first === cmd?.[0];
+/** The row of an image. Empty for an unknown one. */
+export function rowOfImage(image: string): Partial<ImageKind> {
+  return knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
 }
 
-/** The variables of which a build needs one, if none of them is set; otherwise empty. Each may also name a file. */
-export function missingVariables(
-  build: Build,
-  args: readonly string[],
-  env: readonly string[],
-): readonly string[] {
-  const names = (checksSettings(build, args) && build.requires?.split(' ')) || [];
-  const given = env.flatMap((entry) => /^(\w+?)(?:_FILE)?=./s.exec(entry)?.[1] ?? []);
-  return names.some((name) => given.includes(name)) ? [] : names;
+/** @param options space-separated flags and variables */
+export function optionValue(settings: string, options: string): string | undefined {
+  const names = options.replaceAll('.', '\\.').replaceAll(' ', '|');
+  return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
 }
 
 /**
@@ -64,7 +56,7 @@ export function missingVariables(
  * @param options its arguments and variables. One that moves the data directory leaves all of them unused.
  */
 export function sideVolumes(image: string, options: readonly string[]): readonly string[] {
-  const known: Partial<ImageKind> = knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
+  const known = rowOfImage(image);
   const { data = [], dataOf = [] } = known;
   const paths = movesData(known, options) ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
   const holdsData = (volume: string): boolean => paths.some((path) => isIn(path, volume));
@@ -73,7 +65,7 @@ export function sideVolumes(image: string, options: readonly string[]): readonly
 
 /** The data directories of an image of a kind, unless its options move them. Undefined if they are not known. */
 export function dataDirectories(
-  known: ImageKind | undefined,
+  known: Partial<ImageKind> | undefined,
   repository: string,
   tag: string,
 ): readonly string[] | undefined {
@@ -114,7 +106,7 @@ function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly s
   );
 }
 
-function isIn(path: string, directory: string): boolean {
+export function isIn(path: string, directory: string): boolean {
   return `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 }
 

@@ -81,7 +81,7 @@ function runOf(program: ServiceProgram, invocation: ProgramInput): ImageBehaviou
   return endsAfter === undefined ? { kind: 'forever' } : { kind: 'exit', after: endsAfter, code: 0 };
 }
 
-type Settings = Pick<ProgramInput, 'argv' | 'env' | 'mounts'>;
+export type Settings = Pick<ProgramInput, 'argv' | 'env' | 'mounts'>;
 
 function refusesToStart({ requires, refuses }: ServiceProgram, settings: Settings): boolean {
   if (requires.some((name) => namesVariable(settings.env, name))) return false;

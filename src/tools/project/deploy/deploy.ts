@@ -21,7 +21,7 @@ import { dependents, rejectedStack, withOtherMistakes } from '../load/skipped.ts
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
 import { type OpenProject, openProject, type Project, stackFilesOf } from '../project.ts';
 import { routedServices } from '../routes/routes.ts';
-import { programOf } from '../services/behaviour.ts';
+import { programOf, standIns } from '../services/behaviour.ts';
 import type { StackService } from '../services/services.ts';
 import { boundDevice, type Storage } from '../services/storage.ts';
 import { type Directories, deployLine, directoryLines, ingressLines, pushLine, stackLines } from './lines.ts';
@@ -213,7 +213,7 @@ function typeDeployment(
   };
   const directories: Directories = new Map(machines.map(({ name }) => [name, pathsOn(name)]));
   for (const line of directoryLines(directories)) enter(line);
-  for (const image of new Set(services.map(({ image }) => image))) enter({ type: pushLine(image) });
+  for (const image of standIns(services)) enter({ type: pushLine(image) });
   definePrograms(session, services);
   for (const line of stacks.length > 0 ? ingressLines(settings) : []) {
     enter({ type: line });

@@ -16,7 +16,7 @@ export function directoryLines(directories: Directories): readonly Line[] {
     .map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` }));
 }
 
-/** Puts an image into its registry. */
+/** Puts a stand-in for an image into its registry. */
 export function pushLine(image: string): string {
   return `lab image ${quoted(image)}`;
 }

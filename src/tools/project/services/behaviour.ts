@@ -2,6 +2,7 @@
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { refusalsOf, startSettings } from '../../../simulation/model/images/refusals.ts';
 import { routingScript } from '../routes/routes.ts';
 import { memoryOf } from './memory.ts';
 import { unkeptPath } from './persistence.ts';
@@ -14,7 +15,11 @@ export const jobTime = '5s';
 
 export function programOf(service: StackService, all: readonly StackService[]): ProgramScript {
   const { profile, storage, role } = service;
-  const { requires = [], refuses = [] } = certainRefusal(service) ?? {};
+  const refusal = certainRefusal(service);
+  // The container of a well-known image finds the refusals of the table itself.
+  const isStated =
+    refusal?.reason === 'settings file' || (refusal !== undefined && standIns(all).has(service.image));
+  const { requires = [], refuses = [] } = (isStated && refusal) || {};
   const data = storage.filter(({ holdsData }) => holdsData);
   return {
     listensAfter: profile.respondsAfter,
@@ -31,6 +36,20 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     sharedData: data.filter(({ scope }) => scope === 'shared').map(({ target }) => target),
     peers: role === 'quorum member' ? clusterOf(service, all).map(({ fullName }) => fullName) : [],
   };
+}
+
+/** The images that a project describes with `lab image`. All others are well known, and do what the table says. */
+export function standIns(all: readonly StackService[]): ReadonlySet<string> {
+  return new Set(all.filter(needsStandIn).map(({ image }) => image));
+}
+
+/** Whether the real service may have an image, variables or data that its simulated container lacks. */
+function needsStandIn(service: StackService): boolean {
+  const { image, profile, spec, hasEnvFile, hasLocalImage } = service;
+  const { build, stated } = profile;
+  if (build === undefined || build.runsCommand || stated.base !== undefined || hasLocalImage || hasEnvFile)
+    return true;
+  return !certainRefusal(service) && refusalsOf(image, startSettings(spec.task.container)).length > 0;
 }
 
 /**

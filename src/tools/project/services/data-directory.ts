@@ -1,5 +1,6 @@
 // Where a service keeps its data, as far as its command, environment and mounts show.
 
+import { optionValue } from '../../../simulation/model/images/known-images.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
 import { type ImageProfile, rowOf } from './images.ts';
 import { isDataTarget } from './storage.ts';
@@ -7,12 +8,6 @@ import { isDataTarget } from './storage.ts';
 /** The command and the environment as one string. Flags come first, because they override variables. */
 export function settingsOf({ command, args, env }: ContainerSpec): string {
   return [...command, ...args, ...env].join(' ');
-}
-
-/** @param options space-separated flags and variables */
-export function optionValue(settings: string, options: string): string | undefined {
-  const names = options.replaceAll('.', '\\.').replaceAll(' ', '|');
-  return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
 }
 
 /**

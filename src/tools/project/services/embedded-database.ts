@@ -1,7 +1,8 @@
 // Finds the SQLite database of a service, or a similar one in a file, which only one container at a time may use.
 
+import { optionValue } from '../../../simulation/model/images/known-images.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
-import { optionValue, settingsOf } from './data-directory.ts';
+import { settingsOf } from './data-directory.ts';
 import { type ImageProfile, rowOf } from './images.ts';
 import { isIn } from './storage.ts';
 

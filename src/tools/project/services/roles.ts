@@ -2,9 +2,10 @@
 // findings apply to the service, and which fixes are safe.
 
 import { second } from '../../../simulation/model/duration.ts';
+import { optionValue } from '../../../simulation/model/images/known-images.ts';
 import type { ContainerSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
-import { optionValue, settingsOf, withDataDirectory } from './data-directory.ts';
+import { settingsOf, withDataDirectory } from './data-directory.ts';
 import { withEmbeddedDatabase } from './embedded-database.ts';
 import { columnOf, type ImageProfile, rowOf } from './images.ts';
 import { runsClientTool, runsOnce, startsServer } from './programs.ts';

@@ -41,7 +41,7 @@ export const networkTrips: Readonly<Record<string, RoundTrip>> = {
     'docker service ps --format {{.CurrentState}} patient => Running*',
     'docker service logs --raw patient => cannot reach db:5432*',
     'curl -fs -m 3 $node:8081 || echo failed => failed',
-    `${create} db --network net postgres; sleep 20`,
+    `${create} db --network net -e POSTGRES_PASSWORD=example postgres; sleep 20`,
     'lab load $node:8080 $other:8081 --for 1s --max-failed 0',
     'docker service scale db=0; sleep 10',
     'curl -s -m 20 -o /dev/null -w %{http_code} $node:8080 => 5??',

@@ -31,7 +31,10 @@ function usualPorts({ profile, spec, hasEnvFile }: StackService): readonly numbe
     profile.isRebuilt ||
     profile.stated.base !== undefined ||
     command.length + args.length + configs.length + secrets.length > 0 ||
-    mayConfigurePorts(mounts, env);
+    mayConfigurePorts(
+      mounts.map(({ target }) => target),
+      env,
+    );
   return isConfigured ? undefined : profile.build?.ports;
 }
 

@@ -54,7 +54,7 @@ export function neverUp(service: StackService, trouble: Trouble, swarm: Surround
     };
   }
   const refusal = certainRefusal(service);
-  if (refusal !== undefined && loss === 'error')
+  if (refusal !== undefined && (loss === 'refusal' || loss === 'error'))
     return {
       ...symptom,
       name: 'never-comes-up',

@@ -27,6 +27,7 @@ services:
     deploy: {replicas: 3, resources: {reservations: {memory: 512M}}}
   database:
     image: postgres:16
+    environment: [POSTGRES_PASSWORD=example]
     volumes: ["data:/var/lib/postgresql/data"]
     deploy: {placement: {constraints: [node.labels.disk==ssd]}}
   cache:

@@ -25,7 +25,7 @@ const images =
 const web = 'docker service create -d --name web --replicas 5 nginx:1';
 const shop = [
   web,
-  'docker service create -d --name db --constraint node.hostname==worker2 postgres',
+  'docker service create -d --name db --constraint node.hostname==worker2 -e POSTGRES_PASSWORD=example postgres',
   'docker service create -d --name agent --mode global agent',
 ].join('; ');
 

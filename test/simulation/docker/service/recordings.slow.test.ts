@@ -109,7 +109,9 @@ function configOf({ config = {} }: Recording): Partial<DockerConfig> {
   const { credentials = {}, ...formats } = config;
   return {
     formats: new Map(Object.entries(formats).map(([key, format]) => [key, String(format)])),
-    credentials: new Map(Object.entries(credentials ?? {}).map(([key, value]) => [key, credentialOf(value)])),
+    logins: new Map([
+      ['', new Map(Object.entries(credentials ?? {}).map(([key, value]) => [key, credentialOf(value)]))],
+    ]),
   };
 }
 

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../../../src/simulation/docker/command-line/command.ts';
 import type { Flag } from '../../../../src/simulation/docker/command-line/flag.ts';
-import { emptyConfig } from '../../../../src/simulation/docker/process.ts';
+import { credentialsOf, emptyConfig } from '../../../../src/simulation/docker/process.ts';
 import { root } from '../../../../src/simulation/docker/root.ts';
 import type { Endpoint, Response } from '../../../../src/simulation/engine/http.ts';
 import { defaultRelease, isOlder } from '../../../../src/simulation/model/engine-versions.ts';
@@ -40,7 +40,7 @@ let archive = '';
 function run(args: readonly string[], endpoint: Endpoint): ProcessOutput {
   const config = emptyConfig();
   config.contexts.set('other', { description: '', host: 'tcp://other:2375' });
-  config.credentials.set('https://index.docker.io/v1/', { username: 'ada', password: 'word' });
+  credentialsOf({ config }).set('https://index.docker.io/v1/', { username: 'ada', password: 'word' });
   const connect = (address: string): Endpoint => ({
     request: (request) =>
       endpoint.request({ ...request, headers: new Map([...request.headers, ['host', address]]) }),
@@ -54,7 +54,10 @@ function run(args: readonly string[], endpoint: Endpoint): ProcessOutput {
     now: epoch + 600 * second,
   };
   const output = runProcess(args, { ...options, endpoint, connect, config });
-  return { ...output, stdout: output.stdout + JSON.stringify([...config.contexts, ...config.credentials]) };
+  return {
+    ...output,
+    stdout: output.stdout + JSON.stringify([...config.contexts, ...credentialsOf({ config })]),
+  };
 }
 
 interface Exchange {

@@ -14,7 +14,9 @@ export default {
   },
   script(lab) {
     lab.say('A constraint is a hard rule: db may run only on an SSD.');
-    lab.docker('service create -d --name db --replicas 2 --constraint node.labels.disk==ssd postgres:16');
+    lab.docker(
+      'service create -d --name db --replicas 2 --constraint node.labels.disk==ssd -e POSTGRES_PASSWORD=example postgres:16',
+    );
     lab.untilConverged('db');
 
     lab.say('A preference is soft: web is spread evenly over the zones, not over the nodes.');

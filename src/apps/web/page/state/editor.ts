@@ -24,6 +24,7 @@ const example = `services:
       replicas: 3
   db:
     image: postgres:16
+    environment: [POSTGRES_PASSWORD=example]
     volumes:
       - data:/var/lib/postgresql/data
 volumes:

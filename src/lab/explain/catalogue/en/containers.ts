@@ -49,6 +49,10 @@ export const containers = {
     `${name} runs image ${image}, which listens only after ${after}.`,
   imageWaitsForDependency: (name: string, image: string) =>
     `${name} runs image ${image}, which waits for a dependency before it listens.`,
+  refusesConnections: (service: string) => `${service} refuses connections`,
+  notInOwnRegistry: (image: string) => `${image} was never pushed to its registry`,
+  pushOrDeclare: (image: string) =>
+    `Build and push it, or describe a stand-in first: \`lab image ${image}\`.`,
   imageListensElsewhere: (name: string, image: string) =>
     `${name} runs image ${image}, whose server listens on another port.`,
   imageRunsNoServer: (name: string, image: string) =>

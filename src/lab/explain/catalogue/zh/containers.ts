@@ -41,6 +41,9 @@ export const containers: typeof english = {
   imageListensOnLoopback: (name, image) => zh`${name} 运行镜像 ${image}，它只监听回环地址。`,
   imageListensLate: (name, image, after) => zh`${name} 运行镜像 ${image}，它要 ${after}后才开始监听。`,
   imageWaitsForDependency: (name, image) => zh`${name} 运行镜像 ${image}，它要等到依赖的服务才开始监听。`,
+  refusesConnections: (service) => zh`${service} 拒绝连接`,
+  notInOwnRegistry: (image) => zh`${image} 从未推送到它的镜像仓库`,
+  pushOrDeclare: (image) => zh`请构建并推送它，或者先描述一个替身：${`\`lab image ${image}\``}。`,
   imageListensElsewhere: (name, image) => zh`${name} 运行镜像 ${image}，其中的服务器监听的是另一个端口。`,
   imageRunsNoServer: (name, image) => zh`${name} 运行镜像 ${image}，它的命令不打开任何端口。`,
 };

@@ -1,5 +1,7 @@
 // English messages for advice on findings without a verified fix.
 
+import { refusalTexts } from '../../../../simulation/model/images/refusal-text.ts';
+
 export type Store = 'volume' | 'directory';
 
 export const advice = {
@@ -8,14 +10,7 @@ export const advice = {
   correctTest: () =>
     'correct the test. It runs inside the container, so it needs the target port, not the published one',
   testForms: () => 'write the test as ["CMD", "PROGRAM", "ARGUMENT"], or as ["CMD-SHELL", "COMMAND LINE"]',
-  setVariable: (names: string) => `set one of ${names}`,
-  removeSetting: (settings: string) =>
-    `remove ${settings}, and use what this version has instead, such as its settings file`,
-  nameOtherUser: (setting: string) => `remove ${setting}, or name another user. root exists anyway`,
-  keepFileVariable: (variables: string) => `remove ${variables}, and keep the variable that ends in _FILE`,
-  setBoth: (missing: string, given: string) => `set ${missing}, or remove ${given}`,
-  pinTagOrMountAt: (path: string) =>
-    `if the mount has data, give the image the tag of the version that wrote it. Otherwise mount it at ${path}`,
+  howImageStarts: refusalTexts.howImageStarts,
   useFullName: (host: string, fullName: string) =>
     `connect to ${fullName} instead of ${host}, or give the service a name that no other stack uses`,
   useServiceName: (host: string, name: string) =>

@@ -1,6 +1,7 @@
 // English messages for findings about starts, updates and recovery.
 
 import type { TestMistake } from '../../../../simulation/model/health-test.ts';
+import { refusalTexts } from '../../../../simulation/model/images/refusal-text.ts';
 import type { SettingsMistake } from '../../../project/proxy-files/types.ts';
 import { seconds } from '../../report/format.ts';
 
@@ -9,16 +10,7 @@ export const outages = {
   checkGivesUp: (timeout: string) =>
     `its health check gives up after ${timeout}, before the program responds, so every container is killed`,
   exitsAtStartup: (name: string) => `${name} exits at startup`,
-  needsVariable: (image: string, variable: string) =>
-    `${image} creates its data only if ${variable} or one of its alternatives is set`,
-  removedSetting: (image: string, settings: string) => `${image} no longer accepts ${settings}`,
-  optionOfVersion1: (image: string, settings: string) =>
-    `${image} is version 2 or later, and exits with options of version 1: ${settings}`,
-  rootUser: (image: string, setting: string) => `${image} does not create its data with ${setting}`,
-  alsoInFile: (image: string, variable: string) =>
-    `${image} accepts ${variable} or ${variable}_FILE, but not both`,
-  unpairedVariable: (image: string, given: string, missing: string) =>
-    `${image} accepts ${given} only together with ${missing}`,
+  whyImageExits: refusalTexts.whyImageExits,
   refusedSettings: (image: string, place: string, name: string, kind: SettingsMistake['kind']) =>
     `${image} refuses ${place}: ${
       {
@@ -30,8 +22,6 @@ export const outages = {
         undefined: `${name} needs a definition that the files lack`,
       }[kind]
     }`,
-  oldDataDirectory: (image: string, path: string) =>
-    `${image} refuses a mount at ${path}, where versions before 18 kept their data`,
   sharedName: (host: string, network: string, services: string, isSameNetwork: boolean) =>
     isSameNetwork
       ? `on the network ${network}, ${host} resolves to ${services}, and each connection may go to any of them`

@@ -1,5 +1,6 @@
 // Chinese messages for advice on findings without a verified fix.
 
+import { refusalTexts } from '../../../../lab/explain/catalogue/zh/refusals.ts';
 import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
 import type { advice as english } from '../en/advice.ts';
 
@@ -7,13 +8,7 @@ export const advice: typeof english = {
   shortenDelay: (canOverlap) => zh`缩短 restart_policy 中的 delay${canOverlap ? '，或者多运行一个副本' : ''}`,
   correctTest: () => '改正检查命令。它在容器内运行，所以要用目标端口，而不是发布端口',
   testForms: () => '把检查写成 ["CMD", "PROGRAM", "ARGUMENT"] 或 ["CMD-SHELL", "COMMAND LINE"]',
-  setVariable: (names) => zh`设置 ${names} 中的一个`,
-  removeSetting: (settings) => zh`移除 ${settings}，改用这个版本提供的方式，例如配置文件`,
-  nameOtherUser: (setting) => zh`移除 ${setting}，或者换一个用户名。root 本来就存在`,
-  keepFileVariable: (variables) => zh`移除 ${variables}，保留以 _FILE 结尾的变量`,
-  setBoth: (missing, given) => zh`设置 ${missing}，或者移除 ${given}`,
-  pinTagOrMountAt: (path) =>
-    zh`如果挂载中已有数据，就把镜像标签改为写入这些数据的版本；否则改为挂载到 ${path}`,
+  howImageStarts: refusalTexts.howImageStarts,
   useFullName: (host, fullName) =>
     zh`连接 ${fullName} 而不是 ${host}，或者给这个服务起一个其他堆栈都不用的名称`,
   useServiceName: (host, name) =>

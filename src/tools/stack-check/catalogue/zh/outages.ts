@@ -1,5 +1,6 @@
 // Chinese messages for findings about starts, updates and recovery.
 
+import { refusalTexts } from '../../../../lab/explain/catalogue/zh/refusals.ts';
 import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
 import type { outages as english } from '../en/outages.ts';
 import { seconds } from './seconds.ts';
@@ -8,13 +9,7 @@ export const outages: typeof english = {
   neverComesUp: (name) => zh`${name} 始终无法启动`,
   checkGivesUp: (timeout) => zh`健康检查在 ${timeout} 后就判定失败，此时程序还没有响应，所以每个容器都被终止`,
   exitsAtStartup: (name) => zh`${name} 一启动就退出`,
-  needsVariable: (image, variable) => zh`只有设置了 ${variable} 或它的替代变量，${image} 才会初始化数据`,
-  removedSetting: (image, settings) => zh`${image} 不再接受 ${settings}`,
-  optionOfVersion1: (image, settings) =>
-    zh`${image} 是版本 2 或更新的版本，带上版本 1 的选项就会退出：${settings}`,
-  rootUser: (image, setting) => zh`设置了 ${setting} 时，${image} 不会初始化数据`,
-  alsoInFile: (image, variable) => zh`${image} 只接受 ${variable} 和 ${`${variable}_FILE`} 中的一个`,
-  unpairedVariable: (image, given, missing) => zh`${image} 要求 ${given} 与 ${missing} 同时设置`,
+  whyImageExits: refusalTexts.whyImageExits,
   refusedSettings: (image, place, name, kind) =>
     zh`${image} 不接受 ${place}：${
       {
@@ -26,7 +21,6 @@ export const outages: typeof english = {
         undefined: `文件里缺少 ${name} 所需的定义`,
       }[kind]
     }`,
-  oldDataDirectory: (image, path) => zh`${image} 不接受挂载到 ${path}，那是 18 之前的版本存放数据的位置`,
   sharedName: (host, network, services, isSameNetwork) =>
     isSameNetwork
       ? zh`在网络 ${network} 上，${host} 解析为 ${services}，每次连接都可能到达其中任何一个`

@@ -1,0 +1,39 @@
+// Says why a well-known image exits or refuses a connection, and what to change. The container's log, `lab explain` and
+// the stack check use the same English words.
+
+import type { ClosedPort, StartRefusal } from './refusals.ts';
+
+export function parentOf(path: string): string {
+  return path.slice(0, path.lastIndexOf('/'));
+}
+
+export const refusalTexts = {
+  whyImageExits: (image: string, { reason, refuses, requires, isOnlyWithoutData }: StartRefusal): string =>
+    ({
+      missing: `${image} exits without ${requires[0]}${isOnlyWithoutData ? ', unless it has data already' : ''}`,
+      removed: `${image} no longer accepts ${refuses.join(', ')}`,
+      'version 1': `${image} is version 2 or later, and exits with options of version 1: ${refuses.join(', ')}`,
+      'root user': `${image} does not create its data with ${refuses[0]}`,
+      'also in a file': `${image} accepts ${refuses[0]} or ${refuses[0]}_FILE, but not both`,
+      unpaired: `${image} accepts ${refuses.join(', ')} only together with ${requires[0]}`,
+      'old data directory': `${image} refuses a mount at ${refuses[0]}, where versions before 18 kept their data`,
+    })[reason],
+  howImageStarts: ({ reason, refuses, requires }: StartRefusal): string =>
+    ({
+      missing: `set ${requires.length > 1 ? 'one of ' : ''}${requires.join(', ')}`,
+      removed: `remove ${refuses.join(', ')}, and use what this version has instead, such as its settings file`,
+      'version 1':
+        'give Traefik the tag of the version that its options and labels are written for, or convert them',
+      'root user': `remove ${refuses[0]}, or name another user. root exists anyway`,
+      'also in a file': `remove ${refuses.join(', ')}, and keep the variable that ends in _FILE`,
+      unpaired: `set ${requires[0]}, or remove ${refuses.join(', ')}`,
+      'old data directory': `if the mount has data, give the image the tag of the version that wrote it. Otherwise mount it at ${parentOf(refuses[0] ?? '')}`,
+    })[reason],
+  whyPortIsClosed: (image: string, { port, open }: ClosedPort): string =>
+    `${image} listens on port ${open.join(', ')}, and not on ${port}`,
+  howPortOpens: ({ open }: ClosedPort): string =>
+    `use ${open.length > 1 ? 'one of ' : ''}${open.join(', ')} as the target port`,
+  remedySentence: (remedy: string): string => `${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}.`,
+  orStandIn: (image: string): string =>
+    `For a stand-in that simply runs, describe the image first: \`lab image ${image}\`.`,
+};
