@@ -21,7 +21,7 @@ export function markInitialisedVolumes(session: Fields): void {
     for (const { source, key } of records.flatMap(dataFilesOf)) {
       for (const volume of records) {
         if (volume.kind !== 'volume' || !source.test(textOf(volume, 'name'))) continue;
-        if (listOf(volume, 'entries').length === 0) volume.entries = [[key, '']];
+        if (listOf(volume, 'entries').length === 0) Object.assign(volume, { entries: [[key, '']] });
         const entries = open instanceof Map ? open.get(volume.name) : undefined;
         if (entries instanceof Map && entries.size === 0) entries.set(key, '');
       }

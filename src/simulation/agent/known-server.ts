@@ -10,6 +10,7 @@ import { type ClosedPort, refusalsOf, type StartRefusal, startsServer } from '..
 import type { LogLine } from '../model/messages.ts';
 import type { Mount } from '../model/spec.ts';
 import { cleanPath } from '../model/volume-options.ts';
+import { mayConfigurePorts } from './commands/listening.ts';
 import type { Container } from './container.ts';
 import type { AgentContext } from './context.ts';
 import { imageIdOf } from './local-images.ts';
@@ -83,14 +84,30 @@ function dataMounts(
   return lasting.flatMap((mount) => (mount.type === 'volume' ? { mount, prefix: '' } : []));
 }
 
-/** Any file stands for the server's data. The files of a volume plugin or of a system directory are unknown. */
+/** Any file stands for the server's data. */
 function mayHaveData(context: AgentContext, { mount, prefix }: DataMount): boolean {
-  const isKnown =
-    mount.type === 'bind'
-      ? isSimulatedPath(mount.source)
-      : (context.findVolume(mount.source)?.driver ?? 'local') === 'local';
-  const keys = isKnown ? mountFiles(context, mount)?.list() : undefined;
+  const keys = hasKnownFiles(context, mount) ? mountFiles(context, mount)?.list() : undefined;
   return keys?.some((key) => key.startsWith(prefix) && !key.endsWith(folderMark)) ?? true;
+}
+
+/** The files of a volume plugin or of a system directory are not simulated. */
+function hasKnownFiles(context: AgentContext, { type, source }: Mount): boolean {
+  if (type === 'bind') return isSimulatedPath(source);
+  return type !== 'cluster' && (context.findVolume(source)?.driver ?? 'local') === 'local';
+}
+
+/** Whether a well-known server keeps its data at the usual path, in files that are simulated. */
+export function hasKnownStorage(context: AgentContext, container: Container): boolean {
+  const { image, config, env, mounts, files } = container;
+  if (image.server === undefined || !container.isOriginal || config.cmd.length > 0) return false;
+  const { dataOptions, statelessWith, data = [] } = rowOfImage(image.server);
+  const options = env.join(' ');
+  if (statelessWith?.test(options) || (dataOptions && optionValue(options, dataOptions))) return false;
+  if (mayConfigurePorts([...mounts.map(({ target }) => target), ...files.map(({ path }) => path)], []))
+    return false;
+  return mounts.every(
+    (mount) => hasKnownFiles(context, mount) || !data.some((directory) => isIn(directory, mount.target)),
+  );
 }
 
 type Lines = readonly Omit<LogLine, 'at'>[];

@@ -150,12 +150,16 @@ export function digestOf(state: RegistryState, image: string, { content }: Image
 
 type Machines = Pick<RegistryContext, 'isMachine'>;
 
+export function isLocalhost(server: string): boolean {
+  return server === 'localhost' || isLoopback(server);
+}
+
 /** The port of an image's registry, if that is on one of the machines. */
 function ownPort(machines: Machines, image: string): string | undefined {
   const { domain } = parseImage(image);
   if (domain === 'docker.io') return undefined;
   const [server = '', port = '80'] = domain.split(':');
-  return server === 'localhost' || isLoopback(server) || machines.isMachine(server) ? port : undefined;
+  return isLocalhost(server) || machines.isMachine(server) ? port : undefined;
 }
 
 /** A registry on one of the machines has many names. This is the reference under which an image was pushed to it. */
@@ -167,6 +171,13 @@ function storedName(machines: Machines, state: RegistryState, image: string): st
     ownPort(machines, key) === port ? parseImage(key).domain + rest : [],
   );
   return [image, ...names].find((name) => findPushed(state, name) !== undefined) ?? image;
+}
+
+/** Whether an image was pushed to a registry on one of the machines, and no script declares it. */
+export function isInOwnRegistry(context: RegistryContext, state: RegistryState, image: string): boolean {
+  if (state.pushed === undefined || ownPort(context, image) === undefined) return false;
+  const pushed = findPushed(state, storedName(context, state, image));
+  return pushed !== undefined && !pushed.isDeclared && !context.isDeclared(image);
 }
 
 /**
@@ -258,8 +269,11 @@ function lookupError(
     const reason = 'denied: requested access to the resource is denied';
     return `pull access denied for ${repositoryOf(name)}, repository does not exist or may require 'docker login': ${reason}`;
   }
-  if (missing === 'unknown') return `manifest for ${name} not found: manifest unknown: manifest unknown`;
-  return '';
+  return missing === 'unknown' ? unknownManifestError(image) : '';
+}
+
+export function unknownManifestError(image: string): string {
+  return `manifest for ${imageName(image)} not found: manifest unknown: manifest unknown`;
 }
 
 /** Whether the registry refuses an image only because the request has no credentials. */

@@ -100,7 +100,7 @@ test('rejects an unknown service or task', () => {
 
 test('invalid log scripts and options fail the scenario', () => {
   const one = { managers: 1 };
-  const image = (logs: NonNullable<Parameters<Lab['image']>[1]['logs']>) => (lab: Lab) =>
+  const image = (logs: NonNullable<NonNullable<Parameters<Lab['image']>[1]>['logs']>) => (lab: Lab) =>
     lab.image('a', { logs });
   expect(failureOf(one, image([{ every: '0s', line: 'x' }]))).toContain('logs.every must be greater than 0');
   expect(failureOf(one, image([{ after: '-1s', line: 'x' }]))).toContain('logs.after must not be negative');

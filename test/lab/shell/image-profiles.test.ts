@@ -35,6 +35,24 @@ test.each([
   expect(/was never pushed to its registry.*`lab image /s.test(out)).toBe(count === 0);
 });
 
+const replace = 'docker service update -q --force registry';
+const pinned = 'docker service create -q --name registry -p 5000:5000 --constraint node.role==manager';
+
+test.each([
+  [`${pinned} registry:2`, 'true', 'pulled'],
+  [`${pinned} registry:2`, replace, 'manifest unknown'],
+  [`${pinned} registry:2`, 'docker service rm registry; sleep 10', 'connection refused'],
+  [`${pinned} --mount src=images,dst=/var/lib/registry registry:2`, replace, 'pulled'],
+  [`${pinned} -e REGISTRY_STORAGE=s3 registry:2`, replace, 'pulled'],
+  [`${pinned} own/registry`, replace, 'pulled'],
+  ['docker run -d -p 5000:5000 registry:2', 'true', 'connection refused'],
+])('a pull depends on the container of `%s`: after `%s`, %s', async (start, change, result) => {
+  const script = `lab cluster --managers 1 --workers 1; image=localhost:5000/app
+    { ${start}; ${push('$image')}; ${change}; } >/dev/null 2>&1
+    ssh worker1 docker pull -q $image 2>&1 && echo pulled`;
+  expect((await runWith(script, {}, { invariants: true })).out).toMatch(new RegExp(`${result}\n$`));
+});
+
 const build = (image: string) => `printf 'FROM nginx\\nHEALTHCHECK --interval=7s CMD true\\n' >Dockerfile
   docker build -q -t ${image} . >/dev/null`;
 const deployEverywhere = (image: string) =>

@@ -72,6 +72,7 @@ const special = [
     'shareOrPin',
     'whyImageExits',
     'howImageStarts',
+    'howPortOpens',
   ],
 ];
 

@@ -94,6 +94,21 @@ test('the address that needs such a server fails, in the check and in a search',
   expect(answer).not.toContain('loses its data');
 });
 
+test('a wrong target port of a well-known image is one error, unless something may open it', async () => {
+  const result = await check(
+    stack([
+      "image: nginx, ports: ['81:8080'], deploy: { replicas: 2 }",
+      "image: httpd, ports: ['82:8080'], env_file: site.env, deploy: { replicas: 2 }",
+    ]),
+  );
+  const errors = result.findings.filter(({ severity }) => severity === 'error');
+  expect(errors.map(({ name, service }) => `${name} ${service}`)).toEqual(['address-fails s0']);
+  expect(errors.map((each) => inEnglish(adviceFor(each, result.services) ?? ''))).toEqual([
+    'use 80 as the target port',
+  ]);
+  expect(result.addresses?.map(({ faults }) => faults.state === 'broken')).toEqual([true, false]);
+});
+
 test('a health test without CMD never comes up, and its fix keeps the variables', async () => {
   const text = stack(['image: nginx, healthcheck: { test: [echo, $$HOME] }']);
   const result = await checkAndFix(fileOf(text), { managers: 1, workers: 0, groups: new Set() });

@@ -9,6 +9,7 @@ import { fileSystemOf } from '../commands/files.ts';
 import { runsSimulatedCommand } from '../commands/listening.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
+import { hasKnownStorage } from '../known-server.ts';
 import { publishNewLines } from '../logs.ts';
 import { writeLines } from '../program.ts';
 import type { AgentState } from '../state.ts';
@@ -28,7 +29,15 @@ export function handleHttp(
   const response =
     repositories === undefined || standIn.status !== 200
       ? standIn
-      : { ...standIn, ...askRegistry(fileSystemOf(context, container, false), repositories, request) };
+      : {
+          ...standIn,
+          ...askRegistry(
+            fileSystemOf(context, container, false),
+            repositories,
+            request,
+            hasKnownStorage(context, container),
+          ),
+        };
   if (requestLog !== undefined && behaviour.logs === undefined) {
     writeLines(context, container, [
       { stream: 'stdout', text: logLine(requestLog, context.now(), request, response) },
@@ -60,16 +69,18 @@ const root = { uid: 0, gid: 0, name: 'root' };
 /**
  * The part of the distribution API that shows what was pushed. A tag is a file, as in the real registry, so it lasts as
  * long as the container or its volume.
+ * @param isComplete whether the files are all that it has
  * @returns undefined for any other request
  */
 function askRegistry(
   files: FileSystem,
   folder: string,
   { method, path, body = '' }: HttpRequest,
+  isComplete: boolean,
 ): Pick<HttpResponse, 'status' | 'body'> | undefined {
   const json = (value: object, status = 200) => ({ status, body: `${JSON.stringify(value)}\n` });
   const [, name, list, tag] =
-    /^\/v2\/([a-z\d]+(?:[._/-]+[a-z\d]+)*)\/(?:(tags\/list)|manifests\/(\w[\w.-]*))$/.exec(path) ?? [];
+    /^\/v2\/([a-z\d]+(?:[._/-]+[a-z\d]+)*)\/(?:(tags\/list)|manifests\/(\w[\w.:-]*))$/.exec(path) ?? [];
   if (method === 'PUT' && tag !== undefined) {
     try {
       files.write(`${folder}/${name}/_manifests/tags/${tag}/current/link`, body, root);
@@ -79,15 +90,19 @@ function askRegistry(
       return json({ errors: [{ code: 'UNKNOWN', message: 'unknown error' }] }, 500);
     }
   }
-  if (method !== 'GET') return undefined;
+  if (method !== 'GET' && method !== 'HEAD') return undefined;
   const pushed = files
     .knownBelow(folder)
     .flatMap((file) => [...file.matchAll(/^(.+)\/_manifests\/tags\/(.+)\/current\/link$/g)]);
   if (path === '/v2/') return { status: 200, body: '{}' };
   if (path === '/v2/_catalog')
     return json({ repositories: [...new Set(pushed.map(([, each = '']) => each))].sort(compare) });
-  if (list === undefined) return undefined;
   const tags = pushed.flatMap(([, each, own = '']) => (each === name ? own : [])).sort(compare);
+  // A digest outlives the tag that has named it.
+  const isMissing = tag?.includes(':') ? tags.length === 0 : tag !== undefined && !tags.includes(tag);
+  if (isMissing && isComplete)
+    return json({ errors: [{ code: 'MANIFEST_UNKNOWN', message: 'manifest unknown' }] }, 404);
+  if (list === undefined) return undefined;
   if (tags.length > 0) return json({ name, tags });
   const message = 'repository name not known to registry';
   return json({ errors: [{ code: 'NAME_UNKNOWN', message, detail: { name } }] }, 404);

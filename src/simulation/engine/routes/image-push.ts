@@ -143,14 +143,14 @@ function* requestRegistry(
 }
 
 /**
- * A registry on the loopback address is a container of the user's, so its port must answer on this machine.
+ * A registry on one of the machines is a container of the user's, so its port must answer.
  * @throws RequestFailure
  */
 function* reachLocalRegistry(engine: Engine, reference: string): Fiber<void> {
   const { domain } = parseImage(reference);
-  if (!loopback.test(domain)) return;
+  if (!loopback.test(domain) && !domain.includes(':')) return;
   const { kind } = (yield* requestRegistry(engine, domain, { method: 'GET', path: '/v2/' })) ?? {};
-  if (kind === 'response') return;
+  if (kind === undefined || kind === 'response') return;
   const refused = `dial tcp ${domain.replace('localhost', '127.0.0.1')}: connect: connection refused`;
   throw new RequestFailure(500, `Get "http://${domain}/v2/": ${kind === 'silent' ? timeoutText : refused}`);
 }

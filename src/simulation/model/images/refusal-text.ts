@@ -3,7 +3,7 @@
 
 import type { ClosedPort, StartRefusal } from './refusals.ts';
 
-export function parentOf(path: string): string {
+export function parentPath(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
 
@@ -27,7 +27,7 @@ export const refusalTexts = {
       'root user': `remove ${refuses[0]}, or name another user. root exists anyway`,
       'also in a file': `remove ${refuses.join(', ')}, and keep the variable that ends in _FILE`,
       unpaired: `set ${requires[0]}, or remove ${refuses.join(', ')}`,
-      'old data directory': `if the mount has data, give the image the tag of the version that wrote it. Otherwise mount it at ${parentOf(refuses[0] ?? '')}`,
+      'old data directory': `if the mount has data, give the image the tag of the version that wrote it. Otherwise mount it at ${parentPath(refuses[0] ?? '')}`,
     })[reason],
   whyPortIsClosed: (image: string, { port, open }: ClosedPort): string =>
     `${image} listens on port ${open.join(', ')}, and not on ${port}`,

@@ -25,7 +25,7 @@ import type { TrialResult } from '../trials/strategy.ts';
 import { withSlowestDetection } from '../trials/time-bounds.ts';
 import { acceptedGuess } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
-import { closedPort } from './ports.ts';
+import { closedPort, closedTarget } from './ports.ts';
 import type { Surroundings, Violation } from './violation.ts';
 
 /** @param criticalManagers those whose loss costs the quorum, if chance decides which tasks run on them */
@@ -133,8 +133,9 @@ function portEpisode(
   { address, service: hop }: ProjectAddress,
   all: readonly StackService[],
 ): Episode | undefined {
-  const isClosed = all.some((each) => each.name === hop && closedPort(each) !== undefined);
-  return isClosed && isWebAddress(address) ? { isDown: true, seconds: 0, hop } : undefined;
+  const closed = isWebAddress(address) ? closedPort : closedTarget;
+  const isClosed = all.some((each) => each.name === hop && closed(each) !== undefined);
+  return isClosed ? { isDown: true, seconds: 0, hop } : undefined;
 }
 
 /** Its files are still there, but may be corrupt or incomplete, so they do not count as kept. */

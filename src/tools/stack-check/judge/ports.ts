@@ -1,17 +1,16 @@
-// Finds a route to a port on which a program does not listen. Simulated programs answer on any port, so no
-// trial shows it.
+// Finds a route to a port on which a program does not listen. A program that is not well known answers on any
+// port, so no trial shows it for a label that names a published port.
 
 import { tcpPortsOf } from '../../../lab/observe/addresses.ts';
-import { mayConfigurePorts } from '../../../simulation/agent/commands/listening.ts';
+import type { ClosedPort } from '../../../simulation/model/images/refusals.ts';
+import { closedProbePort, usualPorts } from '../../project/services/ports.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { list, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';
 import type { ServiceTrial, Violation } from './violation.ts';
 
 /** The port that its labels name, and those on which it listens instead. */
-export function closedPort(
-  service: StackService,
-): { readonly port: number; readonly open: readonly number[] } | undefined {
+export function closedPort(service: StackService): ClosedPort | undefined {
   const { addresses = [], labels } = service.routing?.link ?? {};
   const wanted = labels?.exposure.pools.map(({ port }) => port).filter((port) => port > 0) ?? [];
   const [port] = wanted;
@@ -23,23 +22,15 @@ export function closedPort(
   return open.length === 0 || wanted.some((each) => open.includes(each)) ? undefined : { port, open };
 }
 
-/** Undefined for an unknown image, or if something may configure its ports. */
-function usualPorts({ profile, spec, hasEnvFile }: StackService): readonly number[] | undefined {
-  const { command, args, configs, secrets, mounts, env } = spec.task.container;
-  const isConfigured =
-    hasEnvFile ||
-    profile.isRebuilt ||
-    profile.stated.base !== undefined ||
-    command.length + args.length + configs.length + secrets.length > 0 ||
-    mayConfigurePorts(
-      mounts.map(({ target }) => target),
-      env,
-    );
-  return isConfigured ? undefined : profile.build?.ports;
+/** The target of its published port, if its image does not listen there. */
+export function closedTarget(service: StackService): ClosedPort | undefined {
+  return service.probe?.kind === 'published port' ? closedProbePort(service) : undefined;
 }
 
 export function wrongPort({ service, trial }: ServiceTrial): Violation | undefined {
-  const closed = trial.group === 'deploy' ? closedPort(service) : undefined;
+  if (trial.group !== 'deploy') return undefined;
+  const target = closedTarget(service);
+  const closed = target ?? closedPort(service);
   if (closed === undefined) return undefined;
   const why = msg('usualPorts', service.image, list(closed.open.map(String)));
   return {
@@ -47,7 +38,7 @@ export function wrongPort({ service, trial }: ServiceTrial): Violation | undefin
     concern: 'answers',
     breaks: msg('nothingListens', service.name, closed.port),
     why,
-    cause: ['deploy', 'labels'],
-    guesses: acceptedGuess(service, 'address-fails', why, 'it listens there too'),
+    cause: target ? ['ports'] : ['deploy', 'labels'],
+    guesses: target ? [] : acceptedGuess(service, 'address-fails', why, 'it listens there too'),
   };
 }

@@ -6,7 +6,7 @@ import { canOverlap, type StackService } from '../../project/services/services.t
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import { containerNameAdvice, nameAdvice } from '../judge/names.ts';
-import { closedPort } from '../judge/ports.ts';
+import { closedPort, closedTarget } from '../judge/ports.ts';
 import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeAdvice } from './advice.ts';
 import {
   configs,
@@ -68,10 +68,13 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
     advice: () => msg('joinProxyNetwork'),
   },
   'address-fails': {
-    advice: (service) =>
-      closedPort(service) === undefined
+    advice: (service) => {
+      const target = closedTarget(service);
+      if (target !== undefined) return msg('howPortOpens', target);
+      return closedPort(service) === undefined
         ? msg('checkRoute', service.routing?.link?.labels !== undefined)
-        : msg('useContainerPort'),
+        : msg('useContainerPort');
+    },
   },
   'data-not-in-volume': { fixes: (context) => [persistence(context)], advice: volumeAdvice },
   'two-writers': {

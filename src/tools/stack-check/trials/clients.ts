@@ -12,7 +12,7 @@ import type { RequestStats } from '../result.ts';
 
 /** A service that has been stable for this long gets only one request in this time, until that changes. */
 const idleInterval = 5 * second;
-/** A simulated container listens on every port. */
+/** Between containers, this port reaches a program wherever it listens. */
 const defaultPort = 80;
 
 export class Clients {

@@ -27,6 +27,7 @@ import type { Reader } from '../../../simulation/store/reader.ts';
 import { isUp, sampleInterval } from '../../project/deploy/settle.ts';
 import { type Trouble, troubleOf } from '../../project/deploy/trouble.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
+import { closedProbePort } from '../../project/services/ports.ts';
 import { exclusiveStorage, type StackService, startsFirst } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
@@ -120,7 +121,9 @@ export class ServiceObserver {
     const neighbours = probe?.kind === 'published port' ? [] : all.filter(isNeighbour);
     this.service = service;
     this.#swarm = swarm;
-    this.#clients = probe && new Clients(swarm, service, probe, neighbours);
+    // A closed port has a finding of its own. Its requests would fail in every trial.
+    this.#clients =
+      probe && !closedProbePort(service) ? new Clients(swarm, service, probe, neighbours) : undefined;
     this.#began = swarm.world.now;
     this.#backAt = swarm.world.now;
     this.#initial = initial;

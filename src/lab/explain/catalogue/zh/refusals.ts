@@ -1,6 +1,9 @@
 // Chinese messages for a well-known image that exits or refuses a connection.
 
-import { type refusalTexts as english, parentOf } from '../../../../simulation/model/images/refusal-text.ts';
+import {
+  type refusalTexts as english,
+  parentPath,
+} from '../../../../simulation/model/images/refusal-text.ts';
 import { zh } from './spacing.ts';
 
 export const refusalTexts: typeof english = {
@@ -25,7 +28,7 @@ export const refusalTexts: typeof english = {
       'root user': zh`移除 ${settings}，或者换一个用户名。root 本来就存在`,
       'also in a file': zh`移除 ${settings}，保留以 _FILE 结尾的变量`,
       unpaired: zh`设置 ${variables}，或者移除 ${settings}`,
-      'old data directory': zh`如果挂载中已有数据，就把镜像标签改为写入这些数据的版本；否则改为挂载到 ${parentOf(settings)}`,
+      'old data directory': zh`如果挂载中已有数据，就把镜像标签改为写入这些数据的版本；否则改为挂载到 ${parentPath(settings)}`,
     }[reason];
   },
   whyPortIsClosed: (image, { port, open }) => zh`${image} 监听端口 ${open.join('、')}，而不是 ${port}`,

@@ -10,6 +10,7 @@ export const advice = {
   correctTest: () =>
     'correct the test. It runs inside the container, so it needs the target port, not the published one',
   testForms: () => 'write the test as ["CMD", "PROGRAM", "ARGUMENT"], or as ["CMD-SHELL", "COMMAND LINE"]',
+  howPortOpens: refusalTexts.howPortOpens,
   howImageStarts: refusalTexts.howImageStarts,
   useFullName: (host: string, fullName: string) =>
     `connect to ${fullName} instead of ${host}, or give the service a name that no other stack uses`,

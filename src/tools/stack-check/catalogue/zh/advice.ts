@@ -8,6 +8,7 @@ export const advice: typeof english = {
   shortenDelay: (canOverlap) => zh`缩短 restart_policy 中的 delay${canOverlap ? '，或者多运行一个副本' : ''}`,
   correctTest: () => '改正检查命令。它在容器内运行，所以要用目标端口，而不是发布端口',
   testForms: () => '把检查写成 ["CMD", "PROGRAM", "ARGUMENT"] 或 ["CMD-SHELL", "COMMAND LINE"]',
+  howPortOpens: refusalTexts.howPortOpens,
   howImageStarts: refusalTexts.howImageStarts,
   useFullName: (host, fullName) =>
     zh`连接 ${fullName} 而不是 ${host}，或者给这个服务起一个其他堆栈都不用的名称`,
