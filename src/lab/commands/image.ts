@@ -13,7 +13,7 @@ export const image = {
   name: 'image',
   usage: 'IMAGE',
   short: 'Configure how an image behaves in containers started from now on',
-  long: 'By default the image pulls quickly, and its program starts immediately, runs forever and stops when asked to.',
+  long: 'By default the image pulls quickly, and its program starts immediately, runs forever and stops when asked to. A well-known image becomes a stand-in that accepts any settings and any port, unless only its pull or its platforms are described.',
   arity: exactly(1),
   flags: [
     {

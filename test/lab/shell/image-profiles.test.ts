@@ -81,3 +81,10 @@ test.each([
   expect(text).toContain(`${image} was built on manager1, and never pushed`);
   expect(text).toContain(advice);
 });
+
+test('an image is built for the platform of its machine, and runs on no other', async () => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 1 --platform worker1=linux/arm64
+    { ${build('registry.example/site')}; docker push registry.example/site; } >/dev/null
+    ${deployEverywhere('registry.example/site')}; docker service ps web --format '{{.Node}} {{.CurrentState}}' | grep Running`);
+  expect(out).toMatch(/^manager1 Running[^\n]*\n$/);
+});

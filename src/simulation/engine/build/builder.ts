@@ -21,8 +21,8 @@ export interface BuildOptions {
   readonly contextHash: string;
   /** The platform of the machine that builds. */
   readonly machine: Platform;
-  /** Those of the image; undefined: any. */
-  readonly platforms: readonly Platform[] | undefined;
+  /** Those of the image. */
+  readonly platforms: readonly Platform[];
 }
 
 export interface Image {
@@ -129,10 +129,12 @@ export class Build {
       );
       this.#built.set(String(index), image).set(stage.name, image);
     }
-    const { platforms = image.config.platforms } = this.#options;
+    const { platforms } = this.#options;
     const labels = makeLabels([...image.config.labels, ...this.#options.labels]);
-    const config = { ...image.config, labels, ...(platforms && { platforms }) };
-    return { digest: digestOf([image.digest, labels, ...(platforms ?? [])]), config };
+    const config = { ...image.config, labels, platforms };
+    // Plans and lessons name images by their IDs, which for the default machine do not depend on the platform.
+    const isDefault = platforms.every(({ os, architecture }) => os === 'linux' && architecture === 'amd64');
+    return { digest: digestOf([image.digest, labels, ...(isDefault ? [] : platforms)]), config };
   }
 
   #buildStage({ body }: Stage, base: Image, announce: (instruction: Instruction) => void): Image {

@@ -44,7 +44,7 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   try {
     const { digest, config } = yield* planned.run({
       baseImage: (reference) =>
-        baseImage(engine, reference, body.Pull === true, auths, platforms && platformFor(platforms, machine)),
+        baseImage(engine, reference, body.Pull === true, auths, platformFor(platforms, machine)),
       print,
     });
     const id = imageIdOf(digest);
@@ -68,14 +68,10 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   };
 }
 
-/**
- * Without `--platform`, an image is built for the machine. But the default machine stands for any that a user may
- * build on, so its images have no platform, and get a caveat where that matters.
- */
-function targetPlatforms(given: readonly string[], machine: Platform): readonly Platform[] | undefined {
+/** Without `--platform`, an image is built for the machine. */
+function targetPlatforms(given: readonly string[], machine: Platform): readonly Platform[] {
   if (given.length > 0) return given.map((text) => parsePlatform(text, machine));
-  const own = { os: machine.os, architecture: goArchitecture(machine.architecture) };
-  return own.os === 'linux' && own.architecture === 'amd64' ? undefined : [own];
+  return [{ os: machine.os, architecture: goArchitecture(machine.architecture) }];
 }
 
 function readTag(text: string): string {
@@ -93,7 +89,7 @@ function* baseImage(
   reference: string,
   alwaysPull: boolean,
   auths: ReadonlyMap<string, string>,
-  platform: Platform | undefined,
+  platform: Platform,
 ): Fiber<Image> {
   if (alwaysPull || findImage(volatileStateOf(engine).images, reference) === undefined) {
     const parsed = withDefaultTag(parseImage(reference));
@@ -102,7 +98,7 @@ function* baseImage(
       kind: 'node.pull',
       image: familiarImage(parsed),
       auth,
-      ...(platform && { platform }),
+      platform,
     });
     if ('error' in answer) throw new RequestFailure(500, answer.error.message);
     assert('image' in answer, 'a pull is answered with an image');

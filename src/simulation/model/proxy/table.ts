@@ -173,7 +173,7 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   else list.push(item);
 }
 
-/** A backend that is addressed by service name. Any port works, as a simulated container listens on all. */
+/** A backend that is addressed by service name. Between containers, port 80 reaches a program wherever it listens. */
 export function byName(service: string): ProxyBackend {
   return { service, to: service, port: 80, isTask: false, isReachable: true };
 }
