@@ -74,7 +74,7 @@ export interface RecordedUpdate {
 }
 
 /** A container's image behaviour, missing dependency and termination signal when one of its timers fired. */
-type ContainerState = Pick<Container, 'behaviour' | 'lacks' | 'signalled'>;
+type ContainerState = Pick<Container, 'behaviour' | 'lacks' | 'signalled' | 'refusal'>;
 
 export class Recording implements Watcher<SwarmTypes> {
   readonly world: SwarmWorld;
@@ -147,8 +147,8 @@ export class Recording implements Watcher<SwarmTypes> {
     if (event.body.kind !== 'agent.container') return;
     const container = containerOf(this.world, event.to, event.body.taskId);
     if (container === undefined) return;
-    const { behaviour, lacks, signalled } = container;
-    this.containers.set(event.seq, { behaviour, lacks, signalled });
+    const { behaviour, lacks, signalled, refusal } = container;
+    this.containers.set(event.seq, { behaviour, lacks, signalled, refusal });
   }
 
   #noteDeparture(event: Event): void {

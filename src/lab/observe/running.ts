@@ -49,7 +49,9 @@ export function runningContainersOn(world: SwarmWorld, machine: string): readonl
   const agent = state?.role === 'node' && !world.isPaused(machine) ? state.agent : undefined;
   const running: RunningContainer[] = [];
   for (const container of agent?.containers.values() ?? []) {
-    const task = container.phase === 'running' ? agent?.tasks.get(container.taskId)?.task : undefined;
+    // An entrypoint that refuses its settings never starts the server.
+    const runs = container.phase === 'running' && container.refusal === undefined;
+    const task = runs ? agent?.tasks.get(container.taskId)?.task : undefined;
     if (task === undefined) continue;
     running.push({ task, machine, container, isHealthy: isHealthy(container) });
   }

@@ -1,15 +1,7 @@
 // The program of every host in a swarm's world. Dispatches by role: node, registry, external client or load
 // balancer.
 
-import {
-  answerLookUp,
-  handlePull,
-  handleRegistryTimer,
-  isDeclared,
-  type RegistryContext,
-} from '../agent/registry.ts';
 import { electionStream, raftEnvironment } from '../manager/raft-environment.ts';
-import { behaviourOf } from '../model/images/image-behaviour.ts';
 import { ticksToElection } from '../raft/index.ts';
 import { redrawElectionTimeout } from '../raft/role.ts';
 import { assert } from '../sim/assert.ts';
@@ -23,9 +15,10 @@ import { checkCertificate } from './membership/role.ts';
 import { handleNode } from './node.ts';
 import { drawPhases } from './phases.ts';
 import { bypassesFirewall, packetOf, portOf } from './ports.ts';
+import { handleRegistry } from './registry-host.ts';
 import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
 import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
-import type { ClientConfig, NodeConfig, NodeMemory, RegistryConfig, SwarmTypes } from './types.ts';
+import type { ClientConfig, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 export const swarmProgram: Program<SwarmTypes> = {
   boot(context, kept) {
@@ -52,7 +45,8 @@ export const swarmProgram: Program<SwarmTypes> = {
         handleOnNode(context, config, state, body);
         return;
       case 'registry':
-        handleRegistry(context, config, body);
+        assert(state.role === 'registry', 'a registry has registry state');
+        handleRegistry(context, config, state, body);
         return;
       case 'client':
         assert(state.role === 'client', 'a client has client state');
@@ -140,24 +134,6 @@ function handleClient(
     case 'request':
       refuse(context, body);
   }
-}
-
-function handleRegistry(
-  context: Context<SwarmTypes>,
-  config: RegistryConfig,
-  body: SwarmTypes['body'],
-): void {
-  const registry: RegistryContext = {
-    later: (delay, timer) => context.later(delay, timer),
-    random: (stream, bound) => context.random(stream, bound),
-    send: (to, message) => context.send(to, message),
-    behaviour: (host, image) => behaviourOf(config.images, host, image),
-    isDeclared: (image) => isDeclared(config.state, config.images, image),
-  };
-  if (body.kind === 'registry.pull') handlePull(registry, config.state, context.from, body);
-  else if (body.kind === 'registry.look-up') {
-    context.send(context.from, answerLookUp(registry, config.state, context.from, body));
-  } else if (body.kind === 'registry.done') handleRegistryTimer(registry, config.state, body);
 }
 
 /** The context of a node that cannot send some kinds of messages. */

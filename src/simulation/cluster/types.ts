@@ -43,6 +43,7 @@ import type { Shutdown, StopRequest } from './daemon/shutdown.ts';
 import type { Startup } from './daemon/startup.ts';
 import type { VolumeInfo, VolumeRecord } from './daemon/volumes.ts';
 import type { NodeFailure } from './membership/restart.ts';
+import type { RegistryMemory } from './registry-host.ts';
 import type { LoadBalancerConfig, LoadBalancerMemory, LoadBalancerTimer } from './traffic/load-balancer.ts';
 import type { Requests, RequestsCommand, RequestsNote, RequestsTimer } from './traffic/requests.ts';
 
@@ -407,7 +408,7 @@ export interface SwarmTypes {
   config: NodeConfig | RegistryConfig | ClientConfig | LoadBalancerConfig;
   state:
     | NodeMemory
-    | { readonly role: 'registry' }
+    | RegistryMemory
     | { readonly role: 'client'; requests: Requests | undefined }
     | LoadBalancerMemory;
   body:

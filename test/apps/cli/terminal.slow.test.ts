@@ -115,7 +115,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     const first = new RealTerminal(`${small} --save left.json`, { cwd: folder });
     await first.run('docker service create -d --name web nginx');
     await first.run('lab save mine.json');
-    await first.run('docker service create -d --name db postgres');
+    await first.run('docker service create -d --name db -e POSTGRES_PASSWORD=example postgres');
     first.type('exit 3\r');
     expect(await first.ended).toBe(3);
     expect(first.rows.at(-1)).toBe('saved to left.json; resume with swarmlab shell --load left.json');

@@ -14,7 +14,6 @@ const nfs = `--mount 'src=files,dst=/files,volume-opt=type=nfs,volume-opt=o=addr
 
 /** `{A|B}` is A in the script that reaches the simplification, and B in the one that does not. */
 const cases: readonly (readonly [what: string, script: string])[] = [
-  ['the real image listens on 80', `${one}${create} -p 8080:{8080|80} nginx`],
   [
     'routing mesh holds',
     `${three}docker service create -q --constraint node.role==manager -p 80:80 nginx

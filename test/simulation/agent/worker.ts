@@ -224,6 +224,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
 
   const registryContext: Parameters<typeof handlePull>[0] = {
     isDeclared: () => false,
+    isMachine: () => false,
     later: (delay, timer: RegistryTimer) =>
       later(delay, () => handleRegistryTimer(registryContext, worker.registry, timer)),
     random,

@@ -95,10 +95,11 @@ function imageBehaviour(
   taskId: string,
   what: string,
 ): Message | undefined {
-  const { behaviour, lacks } = record.containers.get(seq) ?? {};
+  const { behaviour, lacks, refusal } = record.containers.get(seq) ?? {};
   const { run, health } = behaviour ?? {};
   const name = record.taskNameOf(taskId);
   const image = shortImage(record.imageOf(taskId));
+  if (refusal !== undefined) return msg('sentence', msg('whyImageExits', image, refusal));
   if (what === 'memory-limit') return msg('memoryLimitReached', name, image);
   if (what === 'machine-memory') return msg('machineOutOfMemory', name, image, to);
   if (what === 'ended' && run?.kind === 'out-of-memory') {

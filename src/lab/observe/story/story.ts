@@ -203,12 +203,6 @@ export class Story implements Watcher<SwarmTypes> {
         );
         return;
       }
-      case 'container.missing-variables':
-        this.#limitation(
-          host,
-          `keeps ${note.name} running, but the real image exits on an empty data directory unless one of these is set: ${note.variables.join(', ')}`,
-        );
-        return;
       case 'container.internet':
         this.#limitation(host, `answers pings to ${note.address} itself: the internet is not simulated`);
         return;

@@ -13,6 +13,7 @@ import { behaviourOf } from '../../../simulation/model/images/image-behaviour.ts
 import type { Service, Task, Volume } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { eligibleNodesOf, shouldRun } from '../../observe/converged.ts';
+import { isNeverPushed } from '../../observe/unpushed.ts';
 import { mayFail } from './failing-tasks.ts';
 
 export interface Exemption {
@@ -282,8 +283,9 @@ function hasLostRejectedTasks({ swarm, state }: LedSwarm, service: Service): boo
   const cannotPull = (host: string): boolean => {
     const config = swarm.world.configOf(host);
     if (config.role !== 'node') return false;
-    const { pull } = behaviourOf(config.images, host, service.spec.task.container.image);
-    return pull !== undefined && pull.kind !== 'time';
+    const { image } = service.spec.task.container;
+    const { pull } = behaviourOf(config.images, host, image);
+    return (pull !== undefined && pull.kind !== 'time') || isNeverPushed(swarm.world, image);
   };
   return eligibleNodesOf(state, service).every(({ id, spec, description }) => {
     const own = tasks.filter(({ nodeId }) => nodeId === id);
