@@ -4,6 +4,7 @@
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { defaultSeed, legacySeed } from '../../simulation/sim/seed.ts';
 import { booleanOf, type Fields, fieldsOf, listOf, mapOf, numberOf, rowsOf, textOf } from './fields.ts';
+import { markInitialisedVolumes } from './initialised-volumes.ts';
 
 export type Migration = (session: Fields) => void;
 
@@ -44,6 +45,7 @@ export const migrations: readonly Migration[] = [
   () => {},
   markLegacySeeds,
   keepNewRacesHarmless,
+  markInitialisedVolumes,
 ];
 
 /** Format 19 adds three races. An earlier session has taken their harmless sides, and so must a plan of its commands. */
