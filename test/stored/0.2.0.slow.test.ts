@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesOf } from './files.ts';
 
-const { folder, swarmlab, shell } = filesOf('0.2.0');
+const { folder, swarmlab, shell, withPassword } = filesOf('0.2.0');
 
 const listServices = "docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'";
 
@@ -46,8 +46,9 @@ test('a session saved with faults recovers when they end', async () => {
   expect(lines).toEqual(expect.arrayContaining(['worker4 Ready Drain', 'web 5/5 nginx:1.27']));
 });
 
-test('a plan passes, in the same virtual time', async () => {
-  const { code, out } = await swarmlab('run', 'plan.json', '--quiet', '--json');
+test('a plan passes in the same virtual time, once its database has a password', async () => {
+  expect((await swarmlab('run', 'plan.json', '--quiet')).code).toBe(1);
+  const { code, out } = await swarmlab('run', withPassword('plan.json'), '--quiet', '--json');
   expect(JSON.parse(out)).toMatchObject({
     passed: true,
     promises: 6,

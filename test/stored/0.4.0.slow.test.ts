@@ -8,7 +8,7 @@ import { needs } from '../support/installed.ts';
 import { inFullRun } from '../support/tiers.ts';
 import { filesOf } from './files.ts';
 
-const { released, folder, shell, swarmlab } = filesOf('0.4.0');
+const { released, folder, shell, swarmlab, withPassword } = filesOf('0.4.0');
 
 test('a session that was saved during a reboot and an update goes on', async () => {
   const lines = await shell(
@@ -63,6 +63,6 @@ test('the program works', inFullRun, ({ onTestFinished }) => {
 
 test('schedules keep their names', async () => {
   const faults = 'cut worker1 at 0s for 30s; one-way worker2 at 40s for 5s; restart worker3 at 50s';
-  const { code, out, err } = await swarmlab('run', 'deploy.sh', '--faults', faults);
+  const { code, out, err } = await swarmlab('run', withPassword('deploy.sh'), '--faults', faults);
   expect([code, out + err]).toEqual([0, expect.stringContaining('deploy.sh: passed')]);
 });

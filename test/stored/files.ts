@@ -29,7 +29,17 @@ export function filesOf(release: string) {
     return out.split('\n').map((line) => line.replace(/ +/g, ' ').trim());
   }
 
-  return { released, folder, swarmlab, shell };
+  /** Writes a copy of a file in which `postgres` has the password that it lacks, and returns its name. */
+  function withPassword(file: string): string {
+    const text = readFileSync(join(released, file), 'utf8');
+    writeFileSync(
+      join(folder, `corrected-${file}`),
+      text.replace(' postgres:', ' -e POSTGRES_PASSWORD=x postgres:'),
+    );
+    return `corrected-${file}`;
+  }
+
+  return { released, folder, swarmlab, shell, withPassword };
 }
 
 function keysOf(value: unknown, path = ''): string[] {

@@ -7,6 +7,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { RunFailure } from '../diagnosis/diagnose.ts';
@@ -179,9 +180,22 @@ function withVerdicts(line: SeedLine): SeedOutcome {
   const isProperty = properties.some(({ property }) => property === broken?.property);
   return {
     ...line,
-    ...(line.plan && { plan: checkPlan(line.plan) }),
+    ...(line.plan && {
+      plan: line.run === undefined ? withStandIns(checkPlan(line.plan)) : checkPlan(line.plan),
+    }),
     run: line.run ?? seed,
     properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),
   };
+}
+
+/** Those releases ran a database without its password. Their failures are repeated with a stand-in for it. */
+function withStandIns(plan: Plan): Plan {
+  const images = plan.lines.flatMap(({ type }) =>
+    type.includes('PASSWORD')
+      ? []
+      : (/ create .* ((?:postgres|mysql|mariadb)(?::[\w.-]+)?)$/.exec(type)?.[1] ?? []),
+  );
+  const lines = [...new Set(images)].map((image) => ({ at: '0s', type: `lab image ${image}` }));
+  return { ...plan, lines: [...lines, ...plan.lines] };
 }
