@@ -7,7 +7,6 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
-import type { Plan } from '../../lab/session/plan/plan.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { RunFailure } from '../diagnosis/diagnose.ts';
@@ -116,7 +115,7 @@ export function readOutcomes(text: string, file: string): readonly SeedOutcome[]
 function parseResult(text: string): SeedOutcome | SummaryLine<RunRecord> | undefined {
   try {
     const data = parsedLine(text);
-    if (isOutcome(data)) return withVerdicts(data);
+    if (isOutcome(data)) return withVerdicts(withStandIns(data));
     if (!isRecord(data) || typeof data.seeds !== 'number') return undefined;
     const { seeds, campaign, cases = [] } = data;
     if (!Array.isArray(cases) || !cases.every(isOutcome)) return undefined;
@@ -180,22 +179,25 @@ function withVerdicts(line: SeedLine): SeedOutcome {
   const isProperty = properties.some(({ property }) => property === broken?.property);
   return {
     ...line,
-    ...(line.plan && {
-      plan: line.run === undefined ? withStandIns(checkPlan(line.plan)) : checkPlan(line.plan),
-    }),
+    ...(line.plan && { plan: checkPlan(line.plan) }),
     run: line.run ?? seed,
     properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),
   };
 }
 
-/** Those releases ran a database without its password. Their failures are repeated with a stand-in for it. */
-function withStandIns(plan: Plan): Plan {
+/**
+ * Those releases ran a database without its password, so the user's file no longer repeats their failures. The plan of the
+ * run does, with a stand-in for the database, and it has the faults of the schedule.
+ */
+function withStandIns(line: SeedLine): SeedLine {
+  const { plan, schedule: _, ...rest } = line;
+  if (line.run !== undefined || plan === undefined) return line;
   const images = plan.lines.flatMap(({ type }) =>
     type.includes('PASSWORD')
       ? []
       : (/ create .* ((?:postgres|mysql|mariadb)(?::[\w.-]+)?)$/.exec(type)?.[1] ?? []),
   );
   const lines = [...new Set(images)].map((image) => ({ at: '0s', type: `lab image ${image}` }));
-  return { ...plan, lines: [...lines, ...plan.lines] };
+  return lines.length === 0 ? line : { ...rest, plan: { ...plan, lines: [...lines, ...plan.lines] } };
 }
