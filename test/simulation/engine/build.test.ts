@@ -13,7 +13,7 @@ function build(dockerfile: string, options: Partial<BuildOptions> = {}): Image {
     target: '',
     contextHash: '',
     machine,
-    platforms: undefined,
+    platforms: [{ os: 'linux', architecture: 'amd64' }],
   };
   const fiber = new Build(dockerfile, { ...defaults, ...options }).run({
     *baseImage(name) {
@@ -67,6 +67,7 @@ test.each([
   ['with CRLF and a BOM', `\uFEFF${dockerfile.replaceAll('\n', '\r\n')}`],
 ])('a Dockerfile sets the metadata: %s', (_name, text) => {
   expect(build(text).config).toEqual({
+    platforms: [{ os: 'linux', architecture: 'amd64' }],
     contents: 'alpine',
     commandKnown: true,
     entrypoint: ['env'],
