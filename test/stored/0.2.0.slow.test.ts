@@ -8,7 +8,7 @@ import { readLink } from '../../src/lab/session/plan/link.ts';
 import { checkPlan, readPlan } from '../../src/lab/session/plan/read.ts';
 import { filesOf } from './files.ts';
 
-const { folder, swarmlab, shell } = filesOf('0.2.0');
+const { folder, swarmlab, shell, withPassword } = filesOf('0.2.0');
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 const listServices = "docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'";
@@ -49,8 +49,9 @@ test('a session saved with faults recovers when they end', async () => {
   expect(lines).toEqual(expect.arrayContaining(['worker4 Ready Drain', 'web 5/5 nginx:1.27']));
 });
 
-test('a plan passes, in the same virtual time', async () => {
-  const { code, out } = await swarmlab('run', 'plan.json', '--quiet', '--json');
+test('a plan passes in the same virtual time, once its database has a password', async () => {
+  expect((await swarmlab('run', 'plan.json', '--quiet')).code).toBe(1);
+  const { code, out } = await swarmlab('run', withPassword('plan.json'), '--quiet', '--json');
   expect(JSON.parse(out)).toMatchObject({
     passed: true,
     assertions: 6,

@@ -53,7 +53,9 @@ export function runningContainersOn(world: SwarmWorld, machine: string): readonl
   if (agent === undefined || identity === undefined) return [];
   const running: RunningContainer[] = [];
   for (const container of agent.containers.values()) {
-    const task = container.phase === 'running' ? agent.tasks.get(container.taskId)?.task : undefined;
+    // An entrypoint that refuses its settings never starts the server.
+    const runs = container.phase === 'running' && container.refusal === undefined;
+    const task = runs ? agent.tasks.get(container.taskId)?.task : undefined;
     if (task === undefined) continue;
     running.push({ task, machine, swarmId: identity.swarmId, container, isHealthy: isHealthy(container) });
   }

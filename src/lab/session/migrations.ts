@@ -14,6 +14,7 @@ import {
   rowsOf,
   textOf,
 } from './fields.ts';
+import { markInitialisedVolumes } from './initialised-volumes.ts';
 import { addSwarmIdentities } from './swarm-identities.ts';
 
 export type Migration = (session: Fields) => void;
@@ -55,7 +56,11 @@ export const migrations: readonly Migration[] = [
   () => {},
   markLegacySeeds,
   keepNewRacesHarmless,
-  addSwarmIdentities,
+  // Format 20 also adds listen addresses, root rotations and the starts of Docker.
+  (session) => {
+    addSwarmIdentities(session);
+    markInitialisedVolumes(session);
+  },
 ];
 
 /** Format 19 adds three races. An earlier session has taken their harmless sides, and so must a plan of its commands. */

@@ -65,7 +65,9 @@ describe('a subject that no manager knows', () => {
 
   test('is explained by its own swarm if only the leader of another runs', async () => {
     const why = await explainerAfter(`${feed}; lab crash manager2; ${newSwarm}; sleep 60`, 3, 1);
-    expect(firstLine(why('worker1'))).toBe('worker1 was last recorded as ready; there is no leader to check it.');
+    expect(firstLine(why('worker1'))).toBe(
+      'worker1 was last recorded as ready; there is no leader to check it.',
+    );
     expect(why('worker1')).toContain('manager1 is in another swarm');
   });
 });

@@ -14,7 +14,6 @@ const nfs = `--mount 'src=files,dst=/files,volume-opt=type=nfs,volume-opt=o=addr
 
 /** `{A|B}` is A in the script that reaches the simplification, and B in the one that does not. */
 const cases: readonly (readonly [what: string, script: string])[] = [
-  ['the real image listens on 80', `${one}${create} -p 8080:{8080|80} nginx`],
   [
     'runs on linux/arm64',
     `${cluster('--managers 1 --workers 1 --platform worker1=linux/arm64')}${onWorker} {example/web|nginx}`,

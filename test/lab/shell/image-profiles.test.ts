@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { explainerAfter } from '../explain/explainer.ts';
-import { runWith, sessionAfter } from './run.ts';
+import { runWith } from './run.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 0';
 
@@ -15,18 +15,42 @@ test.each([
   expect((await runWith(script, {}, { invariants: true })).out).toBe(`${replicas}\n`);
 });
 
+const push = (image: string) => `docker pull nginx; docker tag nginx ${image}; docker push ${image}`;
+
 test.each([
-  ['127.0.0.1:5000/app', 'true', 1],
-  ['manager1:5000/app', 'true', 1],
-  ['127.0.0.1:5000/app', 'docker tag registry:2 $image; docker push $image', 0],
-  ['127.0.0.1:5000/app', 'lab image $image', 0],
-  ['registry.example/app', 'true', 0],
-])('%s after `%s` is listed as never pushed %i times', async (image, before, count) => {
-  const { session } = await sessionAfter(`${cluster}; image=${image}
-    docker run -d -p 5000:5000 registry:2; sleep 5; ${before}; docker service create -q $image`);
-  expect(session.notSimulated.entries.filter(({ what }) => what.includes('never pushed'))).toHaveLength(
-    count,
-  );
+  ['127.0.0.1:5000/app', 'true', 0],
+  ['manager1:5000/app', 'true', 0],
+  ['localhost:5000/app:2', push('localhost:5000/app:1'), 0],
+  ['localhost:5001/app', push('localhost:5000/app'), 0],
+  ['127.0.0.1:5000/app', push('$image'), 1],
+  ['manager1:5000/app', push('localhost:5000/app'), 1],
+  ['127.0.0.1:5000/app', 'lab image $image', 1],
+  ['registry.example/app', 'true', 1],
+])('%s after `%s` runs %i tasks on a machine that has to pull it', async (image, before, count) => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 1; image=${image}
+    { docker service create -q -p 5000:5000 registry:2; ${before}
+      docker service create -d --name app --constraint node.role==worker $image; } >/dev/null
+    sleep 20; docker service ls -f name=app --format '{{.Replicas}}'; lab explain app`);
+  expect(out).toMatch(new RegExp(`^${count}/1\n`));
+  expect(/was never pushed to its registry.*`lab image /s.test(out)).toBe(count === 0);
+});
+
+const replace = 'docker service update -q --force registry';
+const pinned = 'docker service create -q --name registry -p 5000:5000 --constraint node.role==manager';
+
+test.each([
+  [`${pinned} registry:2`, 'true', 'pulled'],
+  [`${pinned} registry:2`, replace, 'manifest unknown'],
+  [`${pinned} registry:2`, 'docker service rm registry; sleep 10', 'connection refused'],
+  [`${pinned} --mount src=images,dst=/var/lib/registry registry:2`, replace, 'pulled'],
+  [`${pinned} -e REGISTRY_STORAGE=s3 registry:2`, replace, 'pulled'],
+  [`${pinned} own/registry`, replace, 'pulled'],
+  ['docker run -d -p 5000:5000 registry:2', 'true', 'connection refused'],
+])('a pull depends on the container of `%s`: after `%s`, %s', async (start, change, result) => {
+  const script = `lab cluster --managers 1 --workers 1; image=localhost:5000/app
+    { ${start}; ${push('$image')}; ${change}; } >/dev/null 2>&1
+    ssh worker1 docker pull -q $image 2>&1 && echo pulled`;
+  expect((await runWith(script, {}, { invariants: true })).out).toMatch(new RegExp(`${result}\n$`));
 });
 
 const build = (image: string) => `printf 'FROM nginx\\nHEALTHCHECK --interval=7s CMD true\\n' >Dockerfile
@@ -56,4 +80,11 @@ test.each([
   );
   expect(text).toContain(`${image} was built on manager1, and never pushed`);
   expect(text).toContain(advice);
+});
+
+test('an image is built for the platform of its machine, and runs on no other', async () => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 1 --platform worker1=linux/arm64
+    { ${build('registry.example/site')}; docker push registry.example/site; } >/dev/null
+    ${deployEverywhere('registry.example/site')}; docker service ps web --format '{{.Node}} {{.CurrentState}}' | grep Running`);
+  expect(out).toMatch(/^manager1 Running[^\n]*\n$/);
 });

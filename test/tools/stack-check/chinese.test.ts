@@ -70,6 +70,9 @@ const special = [
     'role',
     'severity',
     'shareOrPin',
+    'whyImageExits',
+    'howImageStarts',
+    'howPortOpens',
   ],
 ];
 
