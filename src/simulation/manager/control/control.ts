@@ -21,7 +21,7 @@ import { createService, removeService, updateService } from './service.ts';
 import { createVolume, removeVolume, updateVolume } from './volume.ts';
 
 /** The next step of a root rotation, as a job and as the timer that queues it. */
-interface RotationStep {
+export interface RotationStep {
   readonly kind: 'rotate-root';
 }
 
