@@ -30,6 +30,7 @@ const exempt: Readonly<Record<string, readonly string[]>> = {
     'src/lab/session/stored/current-commands.ts',
     'src/lab/shell/recorder.ts',
     'src/lab/shell/setup-guard.ts',
+    'src/tools/campaign/json-lines.ts',
     'src/tools/run/plan-workload.ts',
   ],
   "the lines of a lesson's author": [
