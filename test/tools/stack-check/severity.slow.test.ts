@@ -88,7 +88,7 @@ services:
 describe('what the repository says', () => {
   test('times without a test imply a health check, unless the image is known to have none', async () => {
     const service = (name: string, image: string, port: number) =>
-      `\n  ${name}: { image: ${image}, ports: ['${port}:80'], healthcheck: { interval: 5s, start_period: 60s }, deploy: { ${startFirst} } }`;
+      `\n  ${name}: { image: ${image}, ports: ['${port}:8080'], healthcheck: { interval: 5s, start_period: 60s }, deploy: { ${startFirst} } }`;
     const result = await check(
       `services:${service('api', 'example/api', 80)}${service('java', 'tomcat', 81)}`,
       updates,

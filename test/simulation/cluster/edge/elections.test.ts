@@ -147,15 +147,21 @@ describe('member changes', () => {
     return answers;
   }
 
-  /** Three managers, and a joining fourth that receives nothing from the manager it asked. */
+  /** Three managers, and a joining fourth that has its certificate but no longer reaches the manager it asked. */
   function threeAndOne(): Swarm {
     const swarm = machines(4, 0);
     swarm.init('manager1');
     const token = new Client(swarm, 'manager1').cluster().joinTokens.manager;
     for (const host of ['manager2', 'manager3']) swarm.join(host, 'manager1', token);
     swarm.advance(10 * second);
-    swarm.fault({ kind: 'cut', from: ['manager4'], to: ['manager2'] });
+    const certificates = record(swarm, ({ to, body }) =>
+      to === 'manager4' && body.kind === 'reply' && body.reply.method === 'control.done'
+        ? body.reply.result.kind === 'certificate' || undefined
+        : undefined,
+    );
     swarm.sendCommand('manager4', { kind: 'node.join', manager: 'manager2', token, availability: 'active' });
+    expect(swarm.runUntil(() => certificates.length > 0, 10 * second)).toBe(true);
+    swarm.fault({ kind: 'cut', from: ['manager4'], to: ['manager2'] });
     return swarm;
   }
 
