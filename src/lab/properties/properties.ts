@@ -46,7 +46,7 @@ import {
   type SavedMonitor,
   type StatedProperty,
 } from './stated-property.ts';
-import { followServices } from './tested-swarm.ts';
+import { followServices, requireTestedSwarm } from './tested-swarm.ts';
 import { TickWait, Wakeups } from './wakeups.ts';
 
 export interface FinishOptions {
@@ -71,6 +71,8 @@ export class Properties {
   /** Decides when the monitors are evaluated. Undefined until a property is stated in the current world. */
   protected wakeups: Wakeups | undefined;
   #defaultResult: PropertyResult | undefined;
+  /** Properties that are stated together choose their swarm together. */
+  #firstStatedAt = 0;
   /** Properties that were undecided when their world was replaced, by text. */
   protected readonly abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
@@ -198,7 +200,9 @@ export class Properties {
     if (this.isMonitored?.(text) === false) return;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
-    const { machines } = this.host.swarm;
+    const { machines, world } = this.host.swarm;
+    if (this.isEmpty) this.#firstStatedAt = world.now;
+    if (service !== undefined && this.#firstStatedAt !== world.now) requireTestedSwarm(this.host, service);
     const within = limitOf(property, machines);
     const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
     // Only the default limit of `has quorum` may be extended (`extendsTo`), never a limit set by the user.

@@ -35,6 +35,23 @@ export function followServices(host: PropertyHost, services: readonly string[]):
   if (swarmId !== undefined && swarmId !== host.swarm.world.focus) host.swarm.focusOn(swarmId);
 }
 
+/**
+ * Call it before a property joins others that are already being judged, because they must stay with their swarm.
+ * @throws ScenarioFailure if the service is in another swarm
+ */
+export function requireTestedSwarm(host: PropertyHost, service: string): void {
+  const { world } = host.swarm;
+  const swarmId = swarmWith(host, [service]);
+  if (swarmId !== undefined && swarmId !== world.focus) throw inOtherSwarm(world, service, swarmId);
+}
+
+function inOtherSwarm(world: SwarmWorld, service: string, swarmId: string): ScenarioFailure {
+  const machines = world.hostNames().filter((name) => swarmOfMachine(world, name) === swarmId);
+  return new ScenarioFailure(
+    `${service} is a service of the swarm of ${listOf(machines, 3)}, but the properties of this test are about another swarm: check it with docker or curl`,
+  );
+}
+
 /** Call it when a manager has created a service. A test that deploys its services again elsewhere has rebuilt its swarm. */
 export function followRedeploy(swarm: Swarm, host: string, service: string): void {
   if (!isInOtherSwarm(swarm.world, host) || swarm.managers().length > 0) return;
@@ -55,12 +72,7 @@ export function visitSwarmOf(host: PropertyHost, service: string | undefined): (
   const hasContainers = (): boolean => ContainerTracker.of(swarm).list(service).length > 0;
   const swarmId = swarmWith(host, [service]) ?? findSwarm(world, hasContainers);
   if (swarmId === undefined || swarmId === world.focus) return () => {};
-  if (swarm.hasProperties) {
-    const machines = world.hostNames().filter((name) => swarmOfMachine(world, name) === swarmId);
-    throw new ScenarioFailure(
-      `${service} is a service of the swarm of ${listOf(machines, 3)}, but the properties of this test are about another swarm: check it with docker or curl`,
-    );
-  }
+  if (swarm.hasProperties) throw inOtherSwarm(world, service, swarmId);
   const { focus } = world;
   swarm.focusOn(swarmId);
   return () => {

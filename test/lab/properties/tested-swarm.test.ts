@@ -56,6 +56,13 @@ lab wait converged own; lab expect own responds; lab expect leader manager1`);
     expect((await runWith(script)).all).toContain('own is a service of the swarm of worker1');
   });
 
+  test('a later property cannot take an earlier one to it', async () => {
+    const [first, second] = ['lab property has quorum', 'lab property own responds'];
+    const { all } = await runWith(`${withStray}\n${first}\n${createOwn}\n${second}`);
+    expect(all).toContain('own is a service of the swarm of worker1');
+    await expectPass(`${withStray}\n${createOwn}\n${first}; ${second}; lab expect leader worker1`);
+  });
+
   test('an explanation names it while the quorum is lost, and not while all is well', async () => {
     const mention = 'worker1 is in another swarm';
     expect(await expectPass(`${withStray}\nsleep 30; lab explain leader; lab explain web`)).not.toContain(
