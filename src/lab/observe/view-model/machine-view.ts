@@ -3,6 +3,7 @@
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { isInitialFile } from '../../../simulation/model/images/known-images.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { anonymousLabel } from '../../../simulation/model/volume-options.ts';
@@ -146,7 +147,7 @@ function volumesOn(
   return [...names, ...dataDirectoriesOf(stored, world).filter((path) => hasPath(memory, path))].map(
     (name) => {
       const backing = backingAt(memory, name);
-      const entries = entriesAt(world, memory, name);
+      const entries = new Map([...entriesAt(world, memory, name)].filter((file) => !isInitialFile(...file)));
       return {
         name,
         ...(memory.volumeInfo.get(name)?.labels.some(([key]) => key === anonymousLabel) && {

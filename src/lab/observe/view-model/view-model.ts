@@ -302,7 +302,7 @@ export interface VolumeViewModel {
   readonly isAnonymous?: true;
   /** Whether a container that runs here mounts it. */
   readonly inUse: boolean;
-  /** Whether anything was written to it. */
+  /** Whether anything was written to it. A database that was only initialised counts as empty. */
   readonly hasData: boolean;
   /** Its first files, each with its content if that is one short line; absent if it has none. */
   readonly files?: readonly { readonly name: string; readonly content?: string }[];

@@ -40,6 +40,15 @@ export function buildOf(image: string): Build | undefined {
   return variant === undefined ? build : { ...build, ...variant[1] };
 }
 
+const dataFiles: ReadonlySet<string> = new Set(
+  [...builds.values()].flatMap(({ dataFile }) => dataFile ?? []),
+);
+
+/** Whether a file of a volume is the one that a database creates at its first start, which is none of the user's data. */
+export function isInitialFile(path: string, text: string): boolean {
+  return text === '' && dataFiles.has(path.slice(path.lastIndexOf('/') + 1));
+}
+
 /** The row of an image. Empty for an unknown one. */
 export function rowOfImage(image: string): Partial<ImageKind> {
   return knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
