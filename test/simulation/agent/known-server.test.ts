@@ -104,6 +104,7 @@ describe('its ports', () => {
     ['refused', '80 redis'],
     ['refused', '80 -e TZ=UTC --mount src=pages,dst=/usr/share/nginx/html grafana/grafana'],
     ['refused', '5433 --secret pass -e POSTGRES_PASSWORD_FILE=/run/secrets/pass postgres:17'],
+    ['refused', '8080 -e SUPPORT_EMAIL=help@example.com nginx'],
     ['answers', '80 nginx'],
     ['answers', '8080 --config src=site,target=/etc/nginx/conf.d/default.conf nginx'],
     ['answers', '8080 nginx nginx -c /own'],

@@ -84,7 +84,9 @@ function knownPorts(container: Container): readonly number[] | undefined {
 
 const settingsPath =
   /conf|\/etc(?!\/(?:localtime|timezone)$)(?:\/|$)|entrypoint\.d|^\/(?:opt|usr\/local)(?:\/[^/]+)?\/?$|\.(?:cfg|cnf|ini|ya?ml|toml|properties)$/;
-const portVariable = /^(?:TRAEFIK_|[^=]*(?:PORT|ADDR|LISTEN|BIND|CONF|PLUGIN|OPTS|OPTIONS|ARGS))/;
+/** `PGPORT` may move a port, but `SUPPORT_EMAIL` does not. */
+const portVariable =
+  /^(?:TRAEFIK_|[^=]*(?:(?<!SUP|RE|IM|EX|PASS)PORT|ADDR|LISTEN|BIND|CONF|PLUGIN|OPTS|OPTIONS|ARGS))/;
 
 /** @param paths the files and folders that the image does not have, or has with other contents */
 export function mayConfigurePorts(paths: readonly string[], env: readonly string[]): boolean {
