@@ -219,14 +219,14 @@ const cases: readonly Case[] = [
   {
     name: 'a read of labels is no read of a status',
     frontEnd: 'caveats',
-    seed: '3',
+    seed: '2',
     checks: 'script passes',
     says: /\[\]$/,
   },
   {
     name: 'a paused deploy has its stack',
     frontEnd: 'caveats',
-    seed: '4',
+    seed: '3',
     checks: 'caveat failed-deploy',
     says: /went on"/,
   },

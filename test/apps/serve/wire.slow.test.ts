@@ -59,11 +59,12 @@ test('no process ID is one that the host can have, and that of an ended process 
 });
 
 test('a supplied root certificate is the trust root of the swarm and its nodes, until the next rotation', async () => {
-  const { request, get } = await serve();
+  const { run, request, get } = await serve();
   const SigningCACert = '-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n';
   const rotate = async (CAConfig: object) => {
     const { Spec, Version } = await get('/swarm');
     await request('POST', `/swarm/update?version=${Version.Index}`, { ...Spec, CAConfig });
+    await run('sleep 60');
     return [(await get('/info')).Swarm.Cluster.TLSInfo, (await get('/nodes/worker1')).Description.TLSInfo];
   };
   const supplied = { TrustRoot: SigningCACert };

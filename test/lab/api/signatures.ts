@@ -101,7 +101,7 @@ export const lab: Signatures = {
   measure: [either('has quorum', () => true)],
   invariant: ['true', () => true],
   rejection: [() => {}],
-  image: ['nginx', { pull: '1s' }, settings],
+  image: ['nginx', optional({ pull: '1s' }), settings],
   program: [service, {}],
   traffic: [{ to: 'worker1:80' }],
   request: ['worker1:80', settings],

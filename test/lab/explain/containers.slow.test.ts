@@ -88,7 +88,11 @@ test.each([
     'api nginx; lab close-port worker1 4789; timeout 3 docker exec $(docker ps -qf name=front) wget api',
     /has had no response: 4789\/udp/,
   ],
-  ['api nginx; inside wget -qO- api:8080', /api:8080 was refused: api\.1 does not listen on that port/],
+  [
+    'api nginx; inside wget -qO- api:8080',
+    /api:8080 was refused: nginx:latest listens on port 80, and not on 8080/,
+  ],
+  ['api example/api; inside wget -qO- api:81', /api:81 was refused: api\.1 does not listen on that port/],
   [
     'lab image api --listens-on 127.0.0.1; api api; inside wget api',
     /refused: api\.1 listens on 127\.0\.0\.1 only.*\[image\]/s,

@@ -61,7 +61,9 @@ test.each([
   const why = explained(
     small,
     (lab) => {
-      lab.docker(`service create -d --name db --mount src=data,dst=/data${options} postgres`);
+      lab.docker(
+        `service create -d --name db --mount src=data,dst=/data${options} -e POSTGRES_PASSWORD=example postgres`,
+      );
       lab.untilConverged();
       lab.docker(`node update --availability drain ${lab.running('db')[0]?.node}`);
       lab.wait('20s');

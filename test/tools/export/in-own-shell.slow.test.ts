@@ -6,7 +6,7 @@ import { caseSeeds, cases, inBothTiers, inFullRun, tierItems } from '../../suppo
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';
-const db = `${cluster}docker service create -d --name db --constraint node.role==worker postgres\nlab wait converged\n`;
+const db = `${cluster}docker service create -d --name db --constraint node.role==worker -e POSTGRES_PASSWORD=example postgres\nlab wait converged\n`;
 const limit = 'db.running >= 1 within 5s';
 const workload = 'the workload succeeds';
 
@@ -42,7 +42,7 @@ test.each(
 )('plays %s', inBothTiers, async (faults, played) => {
   const folder = new Folder();
   const managers = 'lab cluster --managers 3 --workers 0\n';
-  const text = `${managers}docker service create -q --name db --constraint node.hostname==$(docker info -f '{{.Name}}') postgres\n`;
+  const text = `${managers}docker service create -q --name db --constraint node.hostname==$(docker info -f '{{.Name}}') -e POSTGRES_PASSWORD=example postgres\n`;
   await folder.export('a.sh', text, { faults });
   const { exitCode, output } = await folder.simulate(managers + confirm);
   expect(output).toMatch(played);
@@ -84,7 +84,7 @@ test(
   inFullRun,
   async () => {
     const folder = new Folder();
-    const text = `${cluster}docker service create -d --name db postgres\nlab wait converged\n`;
+    const text = `${cluster}docker service create -d --name db -e POSTGRES_PASSWORD=example postgres\nlab wait converged\n`;
     const { script = '' } = await folder.export('a.sh', text, {
       faults: 'kill db',
       property: ['db.running >= 1 within 2s'],
@@ -108,7 +108,7 @@ test('does not refute a finding with a fault that has missed the service', inFul
   const folder = new Folder();
   const zoned = (a: string, b: string) =>
     `lab cluster --managers 1 --workers 2 --label ${a}:zone=a --label ${b}:zone=b\n`;
-  const text = `${zoned('worker1', 'worker2')}docker service create -q --name db --constraint node.hostname==worker1 postgres\n`;
+  const text = `${zoned('worker1', 'worker2')}docker service create -q --name db --constraint node.hostname==worker1 -e POSTGRES_PASSWORD=example postgres\n`;
   await folder.export('a.sh', text.replace('==worker1', '==$(echo 1rekrow | rev)'), {
     faults: 'crash zone=a for 10s',
     property: [limit],
@@ -239,7 +239,7 @@ describe('a fault that misses the tasks of a passing run', () => {
   const zoned = (a: string, b: string) =>
     `lab cluster --managers 1 --workers 2 --label ${a}:zone=a --label ${b}:zone=b\n`;
   const pinned =
-    'docker service create -q --name db --constraint node.hostname==$(echo 1rekrow | rev) postgres\n';
+    'docker service create -q --name db --constraint node.hostname==$(echo 1rekrow | rev) -e POSTGRES_PASSWORD=example postgres\n';
 
   test.each(
     tierItems([

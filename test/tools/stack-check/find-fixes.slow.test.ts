@@ -21,7 +21,7 @@ const text = `services:
   quorum: { image: bitnami/etcd:3, volumes: [log:/bitnami], deploy: { replicas: 2 } }
   web:
     image: tomcat:10
-    ports: ['80:80']
+    ports: ['80:8080']
     stop_grace_period: 1m
     healthcheck: { test: /probe, interval: 5s, start_period: 60s }
     deploy: { replicas: 2, update_config: { parallelism: 0, monitor: 20s } }

@@ -35,5 +35,5 @@ export const refusalTexts = {
     `use ${open.length > 1 ? 'one of ' : ''}${open.join(', ')} as the target port`,
   remedySentence: (remedy: string): string => `${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}.`,
   orStandIn: (image: string): string =>
-    `For a stand-in that simply runs, describe the image first: \`lab image ${image}\`.`,
+    `For a stand-in that always runs, describe the image before you create the container or service: \`lab image ${image}\`.`,
 };
