@@ -135,7 +135,7 @@ export const serviceTrips: Readonly<Record<string, RoundTrip>> = {
   ],
   registries: [
     "mkdir -p image; printf 'FROM alpine\\nENV V=1 W=1\\nVOLUME /v\\nCMD sleep 1d\\n' > image/Dockerfile",
-    'docker build -q -t registry.example.com/app:1 image',
+    'docker build -q --platform linux/amd64,linux/arm64 -t registry.example.com/app:1 image',
     `${once} ${onNode} registry.example.com/app:1; ${errors} => *No such image*`,
     `${remove}; docker push -q registry.example.com/app:1`,
     `${create} app ${onNode} -e W=2 registry.example.com/app:1`,
