@@ -50,7 +50,8 @@ const examples = [
   ['starts', `${mysql('8.0', 'app')}, ${oldPlugin}`],
   ['missing', 'image: mariadb:11'],
   ['unpaired', `${mongoUser}], volumes: ['rows:/data/db']`],
-  ['starts', `${mongoUser}, MONGO_INITDB_ROOT_PASSWORD_FILE=/run/secrets/root]`],
+  ['starts', `${mongoUser}, MONGO_INITDB_ROOT_PASSWORD_FILE=/root/password]`],
+  ['missing secret', `${mongoUser}, MONGO_INITDB_ROOT_PASSWORD_FILE=/run/secrets/root]`],
   ['starts', `${mongoUser}, MONGO_INITDB_ROOT_PASSWORD]`],
   ['starts', `${mongoUser}], env_file: db.env`],
 ] as const;

@@ -126,7 +126,7 @@ describe('the table of images', () => {
   kept: { image: postgres:16, ${at('/var/lib/postgresql/data')} }
   filed: { image: postgres:16, env_file: db.env }
   passed: { image: postgres:16, environment: [POSTGRES_PASSWORD] }
-  secret: { image: mariadb, environment: [MARIADB_ROOT_PASSWORD_FILE=/run/secrets/root] }
+  secret: { image: mariadb, environment: [MARIADB_ROOT_PASSWORD_FILE=/root/password] }
   old: { image: postgres:9.6.1 }
   client: { image: postgres:16, command: sleep 1d }`);
     expect([found(result), conditions(result)]).toEqual([

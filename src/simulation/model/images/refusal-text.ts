@@ -11,6 +11,7 @@ export const refusalTexts = {
   whyImageExits: (image: string, { reason, refuses, requires, isOnlyWithoutData }: StartRefusal): string =>
     ({
       missing: `${image} exits without ${requires[0]}${isOnlyWithoutData ? ', unless it has data already' : ''}`,
+      'missing secret': `${image} cannot read the secret that ${refuses[0]} names`,
       removed: `${image} no longer accepts ${refuses.join(', ')}`,
       'version 1': `${image} is version 2 or later, and exits with options of version 1: ${refuses.join(', ')}`,
       'root user': `${image} does not create its data with ${refuses[0]}`,
@@ -21,6 +22,7 @@ export const refusalTexts = {
   howImageStarts: ({ reason, refuses, requires }: StartRefusal): string =>
     ({
       missing: `set ${requires.length > 1 ? 'one of ' : ''}${requires.join(', ')}`,
+      'missing secret': `give the service that secret, or correct the path in ${refuses[0]}`,
       removed: `remove ${refuses.join(', ')}, and use what this version has instead, such as its settings file`,
       'version 1':
         'give Traefik the tag of the version that its options and labels are written for, or convert them',

@@ -3,11 +3,11 @@
 
 import type { ContainerSpec } from '../spec.ts';
 import { parseImage, tagOf } from './image.ts';
-import { type Build, buildOf, type RefusalRule, rowOfImage } from './known-images.ts';
+import { type Build, buildOf, isIn, type RefusalRule, rowOfImage } from './known-images.ts';
 import { hasSetting, type Settings } from './service-program.ts';
 
 export interface StartRefusal {
-  readonly reason: RefusalRule['reason'] | 'missing';
+  readonly reason: RefusalRule['reason'] | 'missing' | 'missing secret';
   /** The settings that the server rejects. */
   readonly refuses: readonly string[];
   /** The variables that it lacks. Setting one of them is enough. */
@@ -53,6 +53,7 @@ export function refusalsOf(
     ...rules.flatMap((rule) =>
       rule.unless !== undefined && isSet(rule.unless) ? [] : (brokenRule(rule, settings) ?? []),
     ),
+    ...rules.flatMap((rule) => missingSecret(rule, settings) ?? []),
   ];
 }
 
@@ -84,4 +85,22 @@ function brokenRule(rule: RefusalRule, settings: Settings): StartRefusal | undef
     .filter((setting) => reason !== 'also in a file' || hasSetting(settings, `${setting}_FILE`));
   if (refuses.length === 0) return undefined;
   return { reason, refuses, requires: unless === undefined ? [] : [unless], isOnlyWithoutData };
+}
+
+const secretsFolder = '/run/secrets/';
+
+/** An entrypoint that reads `NAME_FILE` fails if that file is missing. No image has files in the folder of secrets. */
+function missingSecret(rule: RefusalRule, { env, mounts }: Settings): StartRefusal | undefined {
+  if (rule.reason !== 'also in a file') return undefined;
+  const targets = mounts.map((target) => (target.startsWith('/') ? target : secretsFolder + target));
+  const refuses = rule.settings
+    .split(' ')
+    .map((name) => `${name}_FILE`)
+    .filter((name) => {
+      const path = env.findLast((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
+      return path?.startsWith(secretsFolder) && !targets.some((target) => isIn(path, target));
+    });
+  if (refuses.length === 0) return undefined;
+  // Docker's guide to rotating a secret restarts MySQL, with its data, after it has removed the secret.
+  return { reason: 'missing secret', refuses, requires: [], isOnlyWithoutData: true };
 }

@@ -11,6 +11,7 @@ export const refusalTexts: typeof english = {
     const [settings, [first = '']] = [refuses.join('、'), refuses];
     return {
       missing: zh`没有设置 ${variable} 时，${image} 会退出${isOnlyWithoutData ? '，除非它已经有数据' : ''}`,
+      'missing secret': zh`${image} 读不到 ${first} 所指的密钥`,
       removed: zh`${image} 不再接受 ${settings}`,
       'version 1': zh`${image} 是版本 2 或更新的版本，带上版本 1 的选项就会退出：${settings}`,
       'root user': zh`设置了 ${settings} 时，${image} 不会初始化数据`,
@@ -23,6 +24,7 @@ export const refusalTexts: typeof english = {
     const [settings, variables] = [refuses.join('、'), requires.join('、')];
     return {
       missing: requires.length > 1 ? zh`设置 ${variables} 中的一个` : zh`设置 ${variables}`,
+      'missing secret': zh`把这个密钥提供给服务，或者改正 ${settings} 中的路径`,
       removed: zh`移除 ${settings}，改用这个版本提供的方式，例如配置文件`,
       'version 1': '把 Traefik 的镜像标签改成其选项和标签所针对的版本，或者改写这些选项和标签',
       'root user': zh`移除 ${settings}，或者换一个用户名。root 本来就存在`,
@@ -34,5 +36,6 @@ export const refusalTexts: typeof english = {
   whyPortIsClosed: (image, { port, open }) => zh`${image} 监听端口 ${open.join('、')}，而不是 ${port}`,
   howPortOpens: ({ open }) => zh`把目标端口改为 ${open.join(' 或 ')}`,
   remedySentence: (remedy) => zh`${remedy}。`,
-  orStandIn: (image) => zh`如果只需要一个能运行的替身，请先描述这个镜像：${`\`lab image ${image}\``}。`,
+  orStandIn: (image) =>
+    zh`如果只需要一个能运行的替身，请在创建容器或服务之前描述这个镜像：${`\`lab image ${image}\``}。`,
 };
