@@ -191,3 +191,20 @@ test.each([
     lab crash worker1 >/dev/null; curl -s -m 2 192.168.1.11; echo $?; curl -s 192.168.1.12; echo $?`);
   expect(all.trimEnd().split('\n')).toEqual([name, name, '2', '0', `from ${ip}`, 'open', '28', '6']);
 });
+
+test.each(['vip', 'dnsrr'])(
+  'a task that lists a network twice joins it with its last address (%s)',
+  async (mode) => {
+    const script = `lab cluster --managers 1 --workers 0
+    docker network create -d overlay back > /dev/null
+    docker service create -q --name db --endpoint-mode ${mode} --network back --network back alpine sleep 1d > /dev/null
+    sleep 30
+    docker inspect -f '{{range .NetworksAttachments}}{{index .Addresses 0}} {{end}}' $(docker service ps -q db)
+    docker exec $(docker ps -q) nslookup tasks.db`;
+    const { failure, all } = await runWith(script, {}, { invariants: true });
+    expect(failure, all).toBeUndefined();
+    const [first, last, ...resolved] = all.match(/10\.0\.1\.\d+/g) ?? [];
+    expect(first).not.toBe(last);
+    expect(resolved).toEqual([last]);
+  },
+);

@@ -1,6 +1,7 @@
 // The service endpoints of a node's containers. A container has them from when its task is running until it
 // exits.
 
+import { joinedNetworks } from '../../model/networking/network.ts';
 import type { ServiceEndpoint } from '../../model/networking/traffic.ts';
 import type { Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -120,7 +121,7 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
     return attached.flatMap((network) => standaloneEndpoint(container, network));
   }
   const { endpoint, serviceAnnotations } = task;
-  return task.networks.flatMap(({ networkId, name = '', addresses, aliases }) => {
+  return joinedNetworks(task).flatMap(({ networkId, name = '', addresses, aliases }) => {
     const [address] = addresses;
     if (address === undefined) return [];
     const virtualIp = endpoint?.virtualIps.find((vip) => vip.networkId === networkId)?.addr ?? '';

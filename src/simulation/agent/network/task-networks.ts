@@ -2,7 +2,7 @@
 // out each subnet once, to a local network or to one of the swarm. The managers know nothing of local ones.
 
 import { parseSubnet, type Subnet } from '../../model/networking/ip.ts';
-import { subnetsOf, vxlanDeviceOf } from '../../model/networking/network.ts';
+import { joinedNetworks, subnetsOf, vxlanDeviceOf } from '../../model/networking/network.ts';
 import { overlap, poolOverlapError } from '../../model/networking/subnets.ts';
 import type { Network, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
@@ -86,7 +86,7 @@ export function createNetworks(
   if (networks.length === 0) return networks;
   const userNetworks = context.localNetworks();
   const connections: ContainerNetwork[] = [];
-  for (const attachment of networks) {
+  for (const attachment of joinedNetworks({ networks })) {
     const created = subnetsTakenBy(connections.flatMap(({ instance }) => instance ?? []));
     const { networkId, nodeLocal } = attachment;
     const isPredefined = nodeLocal === undefined && attachment.addresses.length === 0;

@@ -6,6 +6,7 @@ import { withoutPrefix } from '../../agent/network/endpoints.ts';
 import { resolveName } from '../../agent/network/names.ts';
 import type { AgentState } from '../../agent/state.ts';
 import { minute, second } from '../../model/duration.ts';
+import { joinedNetworks } from '../../model/networking/network.ts';
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
@@ -153,7 +154,7 @@ function runningTasks(state: Reader, serviceId: string): readonly Task[] {
 function addressesOn(networkId: string, tasks: readonly Task[]): ReadonlySet<string> {
   const addresses = new Set<string>();
   for (const { networks } of tasks) {
-    const [address] = networks.find((network) => network.networkId === networkId)?.addresses ?? [];
+    const [address] = networks.findLast((network) => network.networkId === networkId)?.addresses ?? [];
     if (address !== undefined) addresses.add(withoutPrefix(address));
   }
   return addresses;
@@ -168,7 +169,7 @@ function findWrongName(
   const { name } = task.serviceAnnotations;
   // A balancer keeps the virtual IP of the task that it was created for.
   const wasUpdated = state.get('service', task.serviceId)?.updateStatus !== undefined;
-  for (const network of task.networks) {
+  for (const network of joinedNetworks(task)) {
     if (state.get('network', network.networkId)?.spec.ingress !== false) continue;
     const expected = addressesOn(network.networkId, running);
     const resolved = new Set(resolveName(agent, { networks: [network] }, `tasks.${name}`)?.addresses);
@@ -208,6 +209,8 @@ function findWrongBalancer(
   isBalanced: (virtualIp: string) => boolean,
 ): string | undefined {
   for (const { networkId, addr } of endpoint?.virtualIps ?? []) {
+    // A service that lists a network twice has two virtual IPs on it, and the nodes use the first.
+    if (endpoint?.virtualIps.find((each) => each.networkId === networkId)?.addr !== addr) continue;
     if (addr === '' || !isBalanced(addr) || !networks.some((each) => each.networkId === networkId)) continue;
     const balancer = balancerOfAddress(network, networkId, withoutPrefix(addr));
     const backends = balancer === undefined ? [] : [...backendsOf(network, balancer).values()];

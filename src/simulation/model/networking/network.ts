@@ -1,6 +1,6 @@
 // Facts about swarm networks that managers, agents and engines share.
 
-import type { AllocatedSubnet, Network } from '../objects.ts';
+import type { AllocatedSubnet, Network, Task } from '../objects.ts';
 import type { NetworkSpec } from '../spec.ts';
 
 /** The driver option with the VXLAN IDs of an overlay's subnets, separated by commas. */
@@ -26,4 +26,15 @@ export function subnetsOf({ ipam }: Network): readonly AllocatedSubnet[] {
 /** The name of the VXLAN device of an overlay's first subnet (moby: libnetwork/drivers/overlay/ov_network.go). */
 export function vxlanDeviceOf({ id, ipam }: Network): string | undefined {
   return ipam && `vx-${ipam.vxlanId.toString(16).padStart(6, '0')}-${id.slice(0, 5)}`;
+}
+
+/**
+ * The attachments that a task's container gets. A task can list a network twice, but the container joins it once, with
+ * the last address (moby: `createNetworkingConfig` in daemon/cluster/executor/container/container.go).
+ */
+export function joinedNetworks({ networks }: Pick<Task, 'networks'>): Task['networks'] {
+  if (networks.length < 2) return networks;
+  return networks.filter(
+    (each) => networks.findLast(({ networkId }) => networkId === each.networkId) === each,
+  );
 }
