@@ -106,6 +106,10 @@ describe(taskDeletion.name, () => {
     feed.term = 2;
     expect(feed.remove('task', 't1').broken).toBe(false);
   });
+
+  test('a task of a service that was removed before the history began (R-O107)', () => {
+    expect(new CommitFeed(taskDeletion).tasks(stopping).remove('task', 't1').broken).toBe(false);
+  });
 });
 
 describe(updateParallelism.name, () => {

@@ -16,12 +16,15 @@ export const taskDeletion: Invariant = {
     return {
       committed({ index, entry, events }) {
         if (entry === undefined) return;
+        for (const event of events)
+          if (event.action === 'remove' && event.kind === 'service') removedIn.set(event.id, entry.term);
         for (const event of events) {
-          if (event.action !== 'remove') continue;
-          if (event.kind === 'service') removedIn.set(event.id, entry.term);
-          if (event.kind !== 'task' || !mayRun(event.before)) continue;
+          if (event.action !== 'remove' || event.kind !== 'task' || !mayRun(event.before)) continue;
           const { serviceId, status } = event.before;
-          const inherited = entry.term > (removedIn.get(serviceId) ?? entry.term);
+          const term = removedIn.get(serviceId);
+          // The history that `--force-new-cluster` begins lacks the earlier removals.
+          const inherited =
+            term === undefined ? history.state.get('service', serviceId) === undefined : entry.term > term;
           assert(
             inherited || isInDeadSlot(history.state, event.before),
             () => `entry ${index} removes task ${event.id}, which is ${taskStateName(status.state)}`,
