@@ -13,7 +13,16 @@ export interface KnownDifference {
 }
 
 /** The input is what the new build has printed on stderr, and the plan of the workload. */
-export const changedVerdicts: readonly KnownDifference[] = [];
+export const changedVerdicts: readonly KnownDifference[] = [
+  // The renewals of a rotation are messages, so the events after them have other times.
+  { pattern: /swarm ca --rotate/, step: 'Bring lost nodes back, or remove them' },
+];
 
 /** The text starts with the page or scenario and the command. The input is what that command has printed. */
-export const changedExamples: readonly KnownDifference[] = [];
+export const changedExamples: readonly KnownDifference[] = [
+  // That page creates a database without a password, so its later commands are not reached.
+  {
+    pattern: /^docs\/guides\/explain\.md: .*exit code none, not 0/,
+    step: 'Correct the setting, as with `-e POSTGRES_PASSWORD=example`',
+  },
+];
