@@ -226,7 +226,7 @@ const shapes: Readonly<Record<string, Tables>> = {
 
 const storageFlags: Readonly<Record<string, string>> = {
   volume: '--mount=source=data,target=/data',
-  database: '--mount=source=data,target=/var/lib/postgresql/data --env=POSTGRES_PASSWORD=x --env=PGPORT=80',
+  database: '--mount=source=data,target=/var/lib/postgresql/data --env=POSTGRES_PASSWORD=x -e=PGPORT=80',
 };
 
 /** @param hostOf finds the machine of a task of web, in an incident that has no steps yet */
