@@ -6,7 +6,7 @@ export interface Mask {
   readonly replacement: string;
   /** It matches only in this case, and not as the start of a longer word. */
   readonly isExact?: true;
-  /** It matches only after this text, such as `PASSWORD=`. A quote may come between the two. */
+  /** It matches only after this text, such as `PASSWORD=`. A quote may come between the two. An empty prefix is the start of a word. */
   readonly prefix?: string;
 }
 
@@ -25,7 +25,7 @@ export class MaskList {
   #sorted: readonly Entry[] | undefined;
 
   add(mask: Mask): void {
-    const key = `${mask.prefix ?? ''}\0${mask.text}`;
+    const key = `${mask.prefix}\0${mask.text}`;
     if (this.#entries.has(key)) return;
     const [hint = ''] = /[a-z\d]{4,}/i.exec(mask.text) ?? [];
     this.#entries.set(key, { ...mask, hint: hint.toLowerCase() });
@@ -80,7 +80,14 @@ function escapedLike(found: string, replacement: string): string {
 /** Also matches the text after it was wrapped, or escaped for JSON, HTML, Markdown or a shell. */
 function patternOf({ text, isExact, prefix }: Mask): RegExp {
   const spelled = (each: string): string => each.replace(/\s+|[^\p{L}\p{N}]/gu, spellingsOf);
-  const start = prefix === undefined ? '' : `${spelled(prefix)}(?:${spelled("'")}|${spelled('"')})?`;
+  // In JSON, a line may begin with `\n`.
+  const wordStart = String.raw`(?<=^|[^\w-]|\\[nt])`;
+  const start =
+    prefix === undefined
+      ? ''
+      : prefix === ''
+        ? wordStart
+        : `${spelled(prefix)}(?:${spelled("'")}|${spelled('"')})?`;
   const source = `(${start})(${spelled(text)})`;
   return isExact ? new RegExp(`${source}(?![\\w-])`, 'gu') : new RegExp(source, 'giu');
 }

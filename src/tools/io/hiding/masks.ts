@@ -86,7 +86,7 @@ export function addProjectMasks(masks: readonly Mask[], shownText: string): void
 
 export function addRunValue(value: RunValue): void {
   const { kind, text, prefix, isGuess } = value;
-  const key = `${kind}\0${isGuess}\0${prefix ?? ''}\0${text}`;
+  const key = `${kind}\0${isGuess}\0${prefix}\0${text}`;
   if (registry.runValues.has(key)) return;
   registry.runValues.set(key, value);
   if (kind === 'name') registry.names.push(text.toLowerCase());
@@ -166,7 +166,7 @@ function isShownAnyway({ text, prefix }: Mask, scope: MaskScope): boolean {
   const whole = `${prefix ?? ''}${text}`.toLowerCase();
   const hasIt = (shown: string): boolean => shown.includes(whole);
   if (registry.names.some(hasIt)) return true;
-  const isCredential = prefix === undefined || announcesSecret(prefix);
+  const isCredential = !prefix || announcesSecret(prefix);
   return !(scope === 'link' && isCredential) && [...registry.projectTexts].some(hasIt);
 }
 

@@ -41,6 +41,15 @@ export function isOrdinary(text: string): boolean {
   return /^(?:.{0,5}|\p{L}{0,12}|[\d.]{0,13}|[a-z]{1,9}[ _-][a-z]{1,7}|(?:worker|manager)\d+)$/su.test(text);
 }
 
+/** People choose these as passwords, and docker's commands and our reports need them. */
+const ownWord =
+  /^(?:secrets?|passw(?:or)?d|docker|(?:manager|worker)\d*|service|server|cluster|config|network|volume|registry|database|default|system|example|testing|hidden|leader|running|update|always)$/;
+
+/** Whether an ordinary word can be hidden wherever it stands alone. A number may be a figure of a report. */
+export function isTellable(text: string): boolean {
+  return text.length > 5 && /\p{L}/u.test(text) && !ownWord.test(text);
+}
+
 /** No word of a report mixes its cases as a generated password does. */
 export function isMixedCase(text: string): boolean {
   return text.length > 5 && /\p{Ll}/u.test(text) && /.\p{Lu}/u.test(text);
@@ -77,11 +86,47 @@ export function isSetting(before: string, text: string, after: string): boolean 
   return (isKey && plainName.test(text.toLowerCase())) || (isInPath && plainName.test(text));
 }
 
+/** A word of a command line, and the value that is a credential. */
+const [argument, credential] = [String.raw`[^\s;&|]+`, String.raw`["']?([^\s"';]+)`];
+
+/** A credential that follows one of these flags of a program. */
+function afterFlag(programs: string, flags: string, start = ''): RegExp {
+  return new RegExp(
+    String.raw`\b(?:${programs})\s(?:[^\n;&|]{0,200}? )?((?:${flags})[ =]+${start})${credential}`,
+    'g',
+  );
+}
+
+/** A credential that follows a command and this many other arguments. */
+function afterArguments(command: string, count: number): RegExp {
+  return new RegExp(
+    String.raw`\b(?:${command})(?: +-\S+)*(?: +${argument}){${count - 1}} +(${argument} +)${credential}`,
+    'g',
+  );
+}
+
 /** Credentials whose names do not give them away. Group 1 is the text before the credential, and group 2 is the credential. */
 export const credentialForms: readonly RegExp[] = [
   /\b(?:mysql|mariadb)[^\n;&|]{0,200}?[\s"'](-p)["']?([^\s"',;\]]+)/g,
-  /\b(?:redis|valkey|keydb)-cli\b[^\n;&|]{0,200}? (-a +)["']?([^\s"';]+)/g,
-  /\b(?:sshpass|mongo(?:sh|dump|restore))\s(?:[^\n;&|]{0,200}? )?(-p +)["']?([^\s"';]+)/g,
+  afterFlag('(?:redis|valkey|keydb)-cli', '-a|AUTH|auth'),
+  afterFlag('sshpass|mongo(?:sh|dump|restore|import|export)?|cypher-shell|cqlsh|influx|couchbase-cli', '-p'),
+  afterFlag('sqlcmd|mosquitto_[ps]ub', '-P'),
+  afterFlag('ldap(?:search|add|modify|whoami)', '-w'),
+  afterFlag('hash-password', '--plaintext|-p'),
+  afterFlag('etcdctl|ttyd|gotty', '--user|--credential|-c', String.raw`["']?[^\s:]+:`),
+  afterArguments('rabbitmqctl (?:add_user|change_password|authenticate_user)|auth-pass', 1),
+  afterArguments(String.raw`htpasswd(?= +-\w*n)`, 1),
+  afterArguments(
+    String.raw`(?:htpasswd(?! +-\w*n)|mosquitto_passwd)(?=(?: +-\w+)* +-\w*b)|mc admin user add`,
+    2,
+  ),
+  afterArguments('mc (?:alias set|config host add)', 3),
+  /\b((?:set-initial-password|reset-admin-password) +)["']?([^\s"';-][^\s"';]*)/g,
+  // Flags of NATS, Consul, Vault and other programs in Go. MongoDB's `--auth` has no value.
+  /(?<!\S)(--?(?:auth|encrypt|dev-root-token-id|password|token)[ =])["']?([^\s"';&|-][^\s"';]*)/g,
+  // A user of Redis, and the input of `chpasswd`.
+  /(?<=\buser \S+ (?:\S+ ){0,8}["']?)(>)([^\s"';]+)/g,
+  /(\w+:)([^\s"']+)(?=["']? *\| *chpasswd)/g,
   /\bcurl\b[^\n;&|]{0,200}? (?:-u|--user)[ =]["']?([^\s:]+:)([^\s"';]+)/g,
   // SQL: `PASSWORD 'VALUE'` and `IDENTIFIED BY 'VALUE'`.
   /\b((?:PASSWORD|IDENTIFIED (?:WITH \w+ )?BY) +)'([^\s']+)'/gi,

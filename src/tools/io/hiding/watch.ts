@@ -19,6 +19,7 @@ import {
   isOrdinary,
   isPath,
   isSetting,
+  isTellable,
   looksGenerated,
   passwordHash,
   secretName,
@@ -157,8 +158,9 @@ class ValueFinder implements ValueWatcher {
     hideGeneratedWords(value, `${name}=`);
     // A plain word that the workload itself has written, as in `MODE=production`, helps to understand a report.
     const isHidden = (text: string): boolean => this.#fileValues.has(value) || !isOrdinary(text);
-    if (isLiteral(value) && privateWords(value, `${name}=`).some(isHidden))
-      addRunValue({ kind: 'hidden', text: value, prefix: `${name}=` });
+    if (!isLiteral(value) || !privateWords(value, `${name}=`).some(isHidden)) return;
+    addRunValue({ kind: 'hidden', text: value, prefix: `${name}=` });
+    if (!isOrdinary(value)) addRunValue({ kind: 'hidden', text: value, prefix: '' });
   }
 }
 
@@ -209,7 +211,8 @@ function isLiteral(value: string): boolean {
 function hideCredential(text: string, prefixes: readonly string[]): void {
   if (text.length < 2 || commonWord.test(text) || !isLiteral(text)) return;
   addRunValue({ kind: isOrdinary(text) && !isMixedCase(text) ? 'ordinary' : 'hidden', text });
-  for (const prefix of prefixes) addRunValue({ kind: 'hidden', text, prefix });
+  for (const prefix of [...prefixes, ...(isTellable(text) ? [''] : [])])
+    addRunValue({ kind: 'hidden', text, prefix });
 }
 
 /** Hides the value of a variable, key or flag that is named like a credential. */
