@@ -19,6 +19,7 @@ import { propertyFailureText } from './lab/properties/failure.ts';
 import { openSession } from './lab/session/saved-session.ts';
 import { Session } from './lab/session/session.ts';
 import type { ClusterRequest } from './lab/setup/cluster.ts';
+import { OwedVerdict } from './tools/io/owed-verdicts.ts';
 import { anObject, type SystemOptions, systemChecks } from './tools/project/system.ts';
 import type { ServedSwarm } from './tools/run/client.ts';
 import { checkSpeed } from './tools/run/client.ts';
@@ -120,6 +121,10 @@ function requestOf(given: SwarmOptions): StartRequest {
 
 /** Starts a swarm in this process, with a free port of the loopback interface for each machine. */
 export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
+  const owed = new OwedVerdict(
+    startSwarm,
+    'there was no verdict on the properties of this swarm: end it with await swarm.close()',
+  );
   const { setup, state: first, properties, described = [], guesses } = await swarmStart(requestOf(given));
   const { speed, backToBack } = given;
   const caveatOptions = withSettings(given, given.project);
@@ -154,6 +159,7 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
   const close = async (): Promise<readonly Verdict[]> => {
     if (isClosed) return [];
     isClosed = true;
+    owed.set(false);
     await server.close();
     if (failure !== undefined) throw failure.error;
     return judge()();
@@ -180,6 +186,8 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
     await server.close();
     throw error;
   }
+  owed.set(!session.properties.isEmpty);
+  session.properties.onStated = () => owed.set(!isClosed);
   return Object.assign(server.swarm, {
     save: () => session.save(),
     reset,

@@ -18,6 +18,7 @@ import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { separateValues } from '../../tools/io/hiding/masks.ts';
+import { OwedVerdict } from '../../tools/io/owed-verdicts.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { checkAccept, ownAcceptances } from '../../tools/project/load/caveat-acceptance.ts';
 import { openLab } from '../../tools/run/open-lab.ts';
@@ -30,9 +31,7 @@ import { reviewSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { type CallHooks, withBoundary } from './boundary.ts';
 import { LabErrors } from './errors.ts';
-import { type OpenLab, watchFinish } from './forgotten-finish.ts';
 import { printNewCaveats } from './review-text.ts';
-import { watchVerdicts } from './unfinished.ts';
 
 /**
  * A scenario's `cluster`, and the settings of the run. Without `managers`, there are 3 managers and by
@@ -66,6 +65,11 @@ export interface CreatedLab extends Lab {
    * @throws ScenarioFailure if a property or invariant is violated or not tested
    */
   finish(): Outcome & WithCaveats;
+  /**
+   * Ends the run without a verdict, as before `fc.pre`. Afterwards, the lab can only be read. It does nothing if the
+   * lab has ended.
+   */
+  discard(): void;
 }
 
 /** @internal */
@@ -96,7 +100,7 @@ interface LabProject {
 
 /**
  * Forms a simulated swarm, and returns its lab object. It is synchronous, and opens no port or timer.
- * A call during which a property or invariant is violated throws. If you state any, end with `finish`.
+ * A call during which a property or invariant is violated throws. If you state any, end with `finish` or `discard`.
  * @throws ScenarioFailure if an option is invalid
  */
 export function createLab(given: LabOptions = {}): CreatedLab {
@@ -118,23 +122,15 @@ export function startLab(
   readProject?: ProjectReader,
   original?: Original,
 ): CreatedLab {
-  const creation = new Error();
-  Error.captureStackTrace?.(creation, entry);
+  const verdict = new OwedVerdict(
+    entry,
+    'there was no verdict on the properties of this lab: end it with lab.finish(), or with lab.discard() if you need none',
+  );
   // The passwords of one lab must not mask the text of another.
   const withOwnValues = separateValues(/* isClone */ original !== undefined);
-  const noteOpenLab = watchFinish(creation);
-  const assembled = withOwnValues(() => assembleLab(given, readProject, original));
-  const { lab, clone, onError } = assembled;
-  const noteVerdicts = watchVerdicts(assembled.properties, creation);
-  const open: OpenLab = {
-    finishCopy: () => withOwnValues(assembled.finishCopy),
-    finishItself: () => withOwnValues(assembled.finishItself),
-  };
-  const onEnd = (): void => {
-    const isOpen = noteVerdicts(assembled.owesVerdicts());
-    noteOpenLab(isOpen && original === undefined && !assembled.hasJustThrown() ? open : undefined);
-  };
-  withOwnValues(onEnd);
+  const { lab, clone, onError, owesVerdict } = withOwnValues(() => assembleLab(given, readProject, original));
+  const onEnd = (): void => verdict.set(owesVerdict());
+  onEnd();
   const whole: CreatedLab = Object.assign(lab, {
     clone: (cloneOptions: CloneOptions = {}) => clone(cloneOptions, created.clone),
   });
@@ -158,13 +154,10 @@ interface Original {
   readonly copyInto: (session: Session, lab: Lab) => void;
 }
 
-interface AssembledLab extends OpenLab, Pick<CallHooks, 'onError'> {
-  readonly lab: Lab & Pick<CreatedLab, 'finish'>;
+interface AssembledLab extends Pick<CallHooks, 'onError'> {
+  readonly lab: Lab & Pick<CreatedLab, 'finish' | 'discard'>;
   readonly clone: (given: CloneOptions, entry: () => CreatedLab) => CreatedLab;
-  readonly properties: Session['properties'];
-  readonly owesVerdicts: () => boolean;
-  /** Whether nothing has happened since a call threw. A test that expects the error may never reach its `finish`. */
-  readonly hasJustThrown: () => boolean;
+  readonly owesVerdict: () => boolean;
 }
 
 function assembleLab(
@@ -197,9 +190,9 @@ function assembleLab(
   const [session, io] = started;
   const guesses = project?.enter(session);
   const errors = new LabErrors(session, original?.errors);
-  let isRunning = true;
+  let ending: 'has finished' | 'was discarded' | undefined;
   const requireRunning = (): void => {
-    if (!isRunning) throw new ScenarioFailure('the lab has finished, and can only be read: create another');
+    if (ending) throw new ScenarioFailure(`the lab ${ending}, and can only be read: create another`);
   };
   const lab = openLab(
     session,
@@ -209,7 +202,7 @@ function assembleLab(
       locate: () => 'createLab',
       locations: new Map(),
       limits,
-      isRunning: () => isRunning,
+      isRunning: () => ending === undefined,
       stopError: () => errors.ofRun(),
       around: (action) => {
         requireRunning();
@@ -222,50 +215,42 @@ function assembleLab(
   // After `openLab`, so that the watchers of the world have the same order as in the original.
   original?.copyInto(session, lab);
   const finish: CreatedLab['finish'] = () => {
-    isRunning = false;
+    if (ending === 'was discarded') requireRunning();
+    ending = 'has finished';
     const outcome = outcomeOfRun(endRun());
     if (!outcome.passed) throw errors.ofRun(outcome.failure);
     const review = reviewSession(session, { accept: accepted }, guesses);
     printNewCaveats('createLab', review);
     return { ...outcome, seed: lab.seed, ...caveatsMember(review.caveats) };
   };
-  // A lab that does nothing after it was cloned has left the verdicts to its clone.
-  const progress = (): string => `${session.swarm.world.digest} ${session.properties.results.length}`;
-  let clonedAt: string | undefined;
-  let thrownAt: string | undefined;
+  const discard = (): void => {
+    ending ??= 'was discarded';
+  };
+  // The verdict on what a clone has inherited is left to the original.
+  const inherited = original === undefined ? 0 : session.properties.results.length;
+  const owesVerdict = (): boolean => {
+    const { results, cannotPass } = session.properties;
+    const isOpen = results.slice(inherited).some(({ isJudged }) => !isJudged || cannotPass);
+    return isOpen && ending === undefined && !errors.hasThrown;
+  };
   // The first world of the clone is replaced at once, so it is as small as possible.
   const settings = { managers: 1, invariants, accept, ...(limits && { limits }) };
   const sameProject = project && (() => ({ ...project, enter: () => guesses ?? [] }));
-  const asOriginal = (newSeed?: Seed): Original => ({
-    errors,
-    copyInto: (newSession, newLab) => {
-      cloneSession(session, newSession, newSeed?.toString());
-      Lab.continueFrom(lab, newLab);
-    },
-  });
   const clone: AssembledLab['clone'] = (cloneOptions, entry) => {
     checkClone('clone', cloneOptions);
     requireRunning();
-    const cloned = startLab(settings, entry, sameProject, asOriginal(cloneOptions.seed));
-    clonedAt = progress();
-    return cloned;
+    return startLab(settings, entry, sameProject, {
+      errors,
+      copyInto: (newSession, newLab) => {
+        cloneSession(session, newSession, cloneOptions.seed?.toString());
+        Lab.continueFrom(lab, newLab);
+      },
+    });
   };
   return {
-    lab: Object.assign(lab, { finish }),
+    lab: Object.assign(lab, { finish, discard }),
     clone,
-    properties: session.properties,
-    owesVerdicts: () => isRunning && (clonedAt === undefined || clonedAt !== progress()),
-    hasJustThrown: () => thrownAt !== undefined && thrownAt === progress(),
-    finishCopy: () => assembleLab(settings, sameProject, asOriginal()).finishItself(),
-    // The lab stays usable, because the teardown of a fixture may come later.
-    finishItself: () => {
-      endRun();
-      const isViolated = session.properties.failures.some(({ verdict }) => verdict !== 'not tested');
-      return isViolated ? errors.ofRun().message : undefined;
-    },
-    onError: (error) => {
-      thrownAt = progress();
-      errors.complete(error);
-    },
+    owesVerdict,
+    onError: (error) => errors.complete(error),
   };
 }

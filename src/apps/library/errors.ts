@@ -20,6 +20,8 @@ export class LabErrors {
   readonly #setupLength: number;
   /** The report of the first violation. The swarm goes on changing, so it is written at once. */
   #report: string | undefined;
+  /** Whether the caller has received the failures of the properties in the current world. */
+  hasThrown = false;
 
   /** @param original those of the lab of which this one is a clone */
   constructor(session: Session, original?: LabErrors) {
@@ -37,11 +39,13 @@ export class LabErrors {
     session.onWorldReplaced(() => {
       session.properties.forgetViolations();
       this.#report = undefined;
+      this.hasThrown = false;
     }, /* isFirst */ true);
   }
 
   /** The error for the properties that have failed. */
   ofRun(text = this.#session.properties.failures.map(propertyFailureText).join('\n')): Error {
+    this.hasThrown = true;
     const { thrown } = this.#session.properties;
     return new ScenarioFailure(
       this.#message(text, this.#report),

@@ -106,7 +106,12 @@ export function assertScenario<Result>(
 ): Promise<unknown> {
   // The error is created before the first `await`, so that its stack has the line of the caller.
   const verdictError = new ScenarioFailure();
-  return awaitedTest('assertScenario', () => assertSeeds(target, given, verdictError), given?.signal);
+  return awaitedTest(
+    assertScenario,
+    'assertScenario',
+    () => assertSeeds(target, given, verdictError),
+    given?.signal,
+  );
 }
 
 async function assertSeeds<Result>(

@@ -1,14 +1,14 @@
 // Notices a test that has forgotten `await`. The test runner would report a pass, and exit before the verdict.
 
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
-import { printError } from '../../tools/io/output.ts';
-import { atTestEnd, checkAtFileEnd, withdrawCheck } from '../../tools/io/test-runner.ts';
-import { placeOf } from '../library/unfinished.ts';
+import { printErrorOnce } from '../../tools/io/output.ts';
+import { allowToEnd, OwedVerdict } from '../../tools/io/owed-verdicts.ts';
 import { throwMasked } from './error-text.ts';
 
 /** `await`, `catch` and `Promise.all` all call `then` on an instance of a subclass. */
 class WatchedPromise<Result> extends Promise<Result> {
   isUsed = false;
+  onUse = (): void => {};
 
   // biome-ignore lint/suspicious/noThenProperty: it is a promise
   override then<Fulfilled = Result, Rejected = never>(
@@ -16,50 +16,50 @@ class WatchedPromise<Result> extends Promise<Result> {
     onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
   ): Promise<Fulfilled | Rejected> {
     this.isUsed = true;
+    this.onUse();
     return super.then(onFulfilled, onRejected);
   }
 }
 
-/** The frame in which `fc.property` calls its predicate, as the caller of the first frame. */
-const calledBySyncProperty = /^.*\n.*\n\s+at Property\.predicate \(.*fast-check/;
-/** The frames of fast-check's time limits, which end a test without waiting for its last run. */
-const calledWithTimeLimit = /at (?:SkipAfterProperty|TimeoutProperty|timeLimitRunner|timeoutRunner)\b/;
-
-let rejections = 0;
-
 /**
- * Runs a test of the public API. Warns if nothing waits for its result, fails the test file if that ends first, and
- * masks the hidden values in its error.
- * @param name the function that the user has called
+ * Runs a test of the public API, which owes its verdict until something has received it or its signal is aborted.
+ * Masks the hidden values in its error.
+ * @param entry the function that the user has called, and `name` its name
  */
 export function awaitedTest<Result>(
+  entry: (...args: never[]) => unknown,
   name: string,
   run: () => Promise<Result>,
-  signal?: AbortSignal,
-): Promise<Result> {
-  const call = new Error();
-  Error.captureStackTrace(call, awaitedTest);
-  const { stack = '' } = call;
-  if (calledBySyncProperty.test(stack))
-    throw new Error(`fc.property cannot wait for ${name}: use fc.asyncProperty, or holds(...).assert(plans)`);
-  const remedy = /at Property\.run /.test(stack) ? 'use fc.asyncProperty, and await it' : 'add await';
-  const key = Symbol(name);
-  const problem = `${placeOf(call, 1)}: the test file has ended before the verdict of ${name}: ${remedy}`;
-  const earlierRejections = rejections;
-  // `Promise.all` stops waiting for the other searches when one rejects.
-  const isGivenUp = (): boolean => signal?.aborted || (promise.isUsed && rejections > earlierRejections);
-  if (!calledWithTimeLimit.test(stack)) checkAtFileEnd(key, () => (isGivenUp() ? undefined : problem));
-  // A test that has timed out leaves its search behind.
-  atTestEnd((hasPassed) => hasPassed || withdrawCheck(key));
-  // This is queued before the test's first step, because a runner may exit soon.
-  void yieldToTimers().then(() => {
-    if (!promise.isUsed)
-      printError(
-        `swarmlab: warning: nothing waits for ${name}, so the test can pass without its verdict: ${remedy}`,
-      );
+  given?: AbortSignal,
+): WatchedPromise<Result> {
+  // The test itself rejects a signal of the wrong type.
+  const signal = given instanceof AbortSignal ? given : undefined;
+  const owed = new OwedVerdict(entry, `there was no verdict from ${name}: add await`);
+  let hasEnded = false;
+  const update = (): void => owed.set(!(hasEnded && promise.isUsed) && signal?.aborted !== true);
+  const verdict = run().finally(() => {
+    hasEnded = true;
+    signal?.removeEventListener('abort', update);
+    if (promise.isUsed) update();
   });
-  const verdict = run().finally(() => withdrawCheck(key));
-  verdict.catch(() => rejections++);
   const promise = new WatchedPromise<Result>((resolve) => resolve(verdict.catch(throwMasked)));
+  promise.onUse = () => hasEnded && update();
+  signal?.addEventListener('abort', update);
+  update();
+  return promise;
+}
+
+/** As `awaitedTest`, for one call of a predicate of fast-check. */
+export function awaitedRun(entry: (...args: never[]) => unknown, run: () => Promise<void>): Promise<void> {
+  const running = run();
+  const promise = awaitedTest(entry, 'holds(...)', () => running);
+  // If fast-check is still at work, it starts its next run before the timers fire.
+  allowToEnd(running.then(yieldToTimers, yieldToTimers));
+  // fast-check takes the promise for a failure, and does not say why.
+  void yieldToTimers().then(
+    () =>
+      promise.isUsed ||
+      printErrorOnce('swarmlab: nothing waits for holds(...): await it, or use fc.asyncProperty'),
+  );
   return promise;
 }

@@ -42,7 +42,7 @@ import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import { printCaveats, problemsText } from '../library/review-text.ts';
-import { awaitedTest } from './awaited.ts';
+import { awaitedRun, awaitedTest } from './awaited.ts';
 import { fc } from './fast-check.ts';
 import { type AbortOptions, checkSignal } from './open-system.ts';
 import {
@@ -128,19 +128,17 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const merged: HoldsOptions & StepOptions = Object.assign({}, ...settings);
   const tests = new PlanTests({ ...expectations, ...stepOptionsOf(merged) }, merged);
-  const predicate = Object.assign(
-    (plan: TestPlan) => awaitedTest('holds(...)', () => tests.assertOne(plan)),
-    {
-      assert: (...args: Parameters<PlanTests['assert']>) =>
-        awaitedTest('holds(...).assert', () => tests.assert(...args), args[1]?.signal),
-      assertEveryRequest: (...args: Parameters<PlanTests['assertEveryRequest']>) =>
-        awaitedTest(
-          'holds(...).assertEveryRequest',
-          () => tests.assertEveryRequest(...args),
-          args[1]?.signal,
-        ),
-    },
-  );
+  const one = (plan: TestPlan): Promise<void> => awaitedRun(one, () => tests.assertOne(plan));
+  const assert: PlanTests['assert'] = (...args) =>
+    awaitedTest(assert, 'holds(...).assert', () => tests.assert(...args), args[1]?.signal);
+  const assertEveryRequest: PlanTests['assertEveryRequest'] = (...args) =>
+    awaitedTest(
+      assertEveryRequest,
+      'assertEveryRequest',
+      () => tests.assertEveryRequest(...args),
+      args[1]?.signal,
+    );
+  const predicate = Object.assign(one, { assert, assertEveryRequest });
   const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
   return Object.defineProperties(Object.assign(predicate, initial), {
     runs: { get: () => tests.runs },

@@ -5,7 +5,7 @@ import { eventBudget, type MayContinue } from '../../tools/campaign/counterexamp
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
 import { columnsOf, printError, printErrorOnce } from '../../tools/io/output.ts';
-import { vitestTimeout } from '../../tools/io/vitest-worker.ts';
+import { vitestTimeout } from '../../tools/io/test-runner.ts';
 import { EarlyLines } from '../../tools/report/early-lines.ts';
 import { openingEntry } from '../../tools/report/failure-entry.ts';
 import type { Entry } from '../../tools/report/report.ts';

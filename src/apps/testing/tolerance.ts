@@ -101,7 +101,7 @@ export function tolerance<Result = void>(
   targets: TestTarget<Result> | readonly TestTarget[],
   given: ToleranceOptions = {},
 ): Promise<ToleranceReport> {
-  return awaitedTest('tolerance', () => searchAll(targets, given), given?.signal);
+  return awaitedTest(tolerance, 'tolerance', () => searchAll(targets, given), given?.signal);
 }
 
 async function searchAll<Result>(

@@ -66,7 +66,7 @@ export class PortableProperties extends Properties {
       throw new ScenarioFailure(
         `a clone cannot check ${JSON.stringify(custom)}, because its function would read the original lab: state it in each clone instead`,
       );
-    if (original.hasFailed || original.abandoned.size + original.unmetSometimes.length > 0)
+    if (original.cannotPass)
       throw new ScenarioFailure('a lab cannot be cloned after a property has failed: clone it earlier');
     const { state, exposures } = copyPlain({ state: original.#state, exposures: original.exposures.state });
     this.#resume(state);

@@ -135,6 +135,11 @@ export class Properties {
     return this.#failures.length > 0;
   }
 
+  /** Whether a property has failed, or has ended in a way that fails at the end of the run. */
+  get cannotPass(): boolean {
+    return this.hasFailed || this.abandoned.size + this.unmetSometimes.length > 0;
+  }
+
   /** Whether the violations so far end the run. */
   get endsRun(): boolean {
     if (!this.hasFailed || !this.keepsGoing) return this.hasFailed;

@@ -1,105 +1,96 @@
-// Fails a test file of Vitest, Jest or `node:test` when it ends. Their hooks need an import, or must be added before
-// the tests start. So this file finds the runner through its global state, and does nothing if it finds none.
+// The only file that reads the private state of Vitest, Jest and `node:test`. Their public hooks need an import, or
+// must be added before the tests start.
 
-import { atProgramEnd } from './program-end.ts';
+import { printError } from './output.ts';
 
-type TestListener = (hasPassed: boolean) => void;
+/** Tells why a test file or program must fail at its end. */
+export interface EndCheck {
+  /** The check waits for these. A process does so anyway. */
+  readonly briefRuns: Iterable<Promise<unknown>>;
+  readonly problem: () => string | undefined;
+}
 
-interface TestRunner {
-  /** Identifies the running file. */
+export interface TestRunner {
+  /** Identifies the running test file or program. */
   readonly file: unknown;
-  /** The file fails if the listener throws. */
-  readonly atFileEnd: (listener: () => void) => void;
-  readonly atTestEnd: (listener: TestListener) => void;
+  /** The check comes after the user's teardown. Call this once for each file. */
+  readonly checkAtEnd: (check: EndCheck) => void;
+  /** Calls the listener if the running test fails or is skipped. It does nothing if that test is not known. */
+  readonly onTestAbandoned: (listener: () => void) => void;
 }
 
-/** For each lab or search, a function that returns why the file must fail. */
-const checks = new Map<symbol, () => string | undefined>();
-const maxProblems = 10;
-let watchedFile: unknown;
-
-/** Replaces the earlier check of this key. Returns false if there is no test runner. */
-export function checkAtFileEnd(key: symbol, check: () => string | undefined): boolean {
-  const runner = testRunner();
-  if (runner === undefined) return false;
-  if (runner.file !== watchedFile) {
-    watchedFile = runner.file;
-    checks.clear();
-    runner.atFileEnd(runChecks);
-  }
-  checks.set(key, check);
-  return true;
-}
-
-export function withdrawCheck(key: symbol): void {
-  checks.delete(key);
-}
-
-/** Among concurrent tests, the listener may be called at the end of another test. Outside a test, it may not be called. */
-export function atTestEnd(listener: TestListener): void {
-  testRunner()?.atTestEnd(listener);
-}
-
-function runChecks(): void {
-  const problems = [...checks.values()].flatMap((check) => check() ?? []);
-  checks.clear();
-  if (problems.length > 0) throw new Error(problems.slice(0, maxProblems).join('\n'));
-}
-
-function testRunner(): TestRunner | undefined {
-  return vitest() ?? jest() ?? nodeTest();
+export function testRunner(): TestRunner {
+  return vitest() ?? jest() ?? program;
 }
 
 interface VitestTask {
   readonly file: { readonly filepath: string };
-  readonly result?: { readonly state: string };
+  readonly suite?: VitestTask;
+  readonly concurrent?: boolean;
+  readonly timeout?: number;
   readonly context?: { onTestFinished(listener: () => void, timeout: number): void };
+  readonly result?: {
+    state: string;
+    errors?: readonly Pick<Error, 'name' | 'message'>[];
+    readonly startTime?: number;
+    readonly retryCount?: number;
+    readonly repeatCount?: number;
+  };
 }
 
-interface VitestWorker {
-  readonly current?: VitestTask;
-  readonly config: { readonly sequence: { readonly hooks: string } };
+interface VitestRunnerClass {
+  readonly prototype: { onAfterRunSuite: (suite: VitestTask) => Promise<void> };
 }
 
-type HooksOf = (file: VitestTask['file']) => { readonly afterAll: (() => void)[] } | undefined;
-
-interface VitestExports {
-  readonly TestRunner?: { readonly getSuiteHooks: HooksOf };
-  readonly beforeAll: (listener: () => void) => void;
+function vitestTask(): VitestTask | undefined {
+  return Reflect.get(globalThis, '__vitest_worker__')?.current;
 }
 
-/** Before version 4.1, Vitest exports this function from another entry point. */
-const oldHooksOf: HooksOf = (file) => {
-  try {
-    return process
-      .getBuiltinModule('node:module')
-      .createRequire(file.filepath)('vitest/suite')
-      .getHooks(file);
-  } catch {
-    return undefined;
-  }
-};
+/** Among concurrent tests, the current task may be another test. */
+function isAlone(task: VitestTask | undefined): boolean {
+  return task === undefined || (task.concurrent !== true && isAlone(task.suite));
+}
+
+/** The timeout of the running test, and its start since the epoch, in milliseconds. Undefined if they are unknown. */
+export function vitestTimeout(): { readonly timeout: number; readonly startTime: number } | undefined {
+  const task = vitestTask();
+  const { startTime, retryCount, repeatCount } = task?.result ?? {};
+  // A test that is run again keeps its first start time.
+  if (!task?.timeout || startTime === undefined || retryCount || repeatCount) return undefined;
+  return task.timeout > 0 && isAlone(task) ? { timeout: task.timeout, startTime } : undefined;
+}
 
 function vitest(): TestRunner | undefined {
-  const worker: VitestWorker | undefined = Reflect.get(globalThis, '__vitest_worker__');
-  const api: VitestExports | undefined = Reflect.get(globalThis, '__vitest_index__');
-  const task = worker?.current;
-  if (task === undefined || api === undefined) return undefined;
-  const hooksOf = api.TestRunner?.getSuiteHooks ?? oldHooksOf;
-  const atFileEnd: TestRunner['atFileEnd'] = (listener) => {
-    const hooks = hooksOf(task.file)?.afterAll;
-    // A file has no hooks while its tests are collected.
-    if (hooks === undefined) api.beforeAll(() => atFileEnd(listener));
-    // The user's hooks may finish a lab, so this one must be the last. By default, they run in reverse order.
-    else if (worker?.config.sequence.hooks === 'stack') hooks.unshift(listener);
-    else hooks.push(() => void hooks.push(listener));
-  };
+  const task = vitestTask();
+  if (task === undefined) return undefined;
+  const { file } = task;
   return {
-    file: task.file,
-    atFileEnd,
-    atTestEnd: (listener) => {
+    file,
+    // Not an `afterAll` hook, because the teardown of fixtures comes after those.
+    checkAtEnd: (check) => {
+      // Before version 4.1, Vitest exports the class from another entry point.
+      const { prototype }: VitestRunnerClass =
+        Reflect.get(globalThis, '__vitest_index__').TestRunner ??
+        process.getBuiltinModule('node:module').createRequire(file.filepath)('vitest/runners')
+          .VitestTestRunner;
+      const original = prototype.onAfterRunSuite;
+      prototype.onAfterRunSuite = async function (suite) {
+        if (Object.is(suite, suite.file)) {
+          prototype.onAfterRunSuite = original;
+          await Promise.all(check.briefRuns);
+          const message = check.problem();
+          if (message !== undefined && suite.result !== undefined) {
+            suite.result.state = 'fail';
+            suite.result.errors = [...(suite.result.errors ?? []), { name: 'Error', message }];
+          }
+        }
+        return original.call(this, suite);
+      };
+    },
+    onTestAbandoned: (listener) => {
       try {
-        task.context?.onTestFinished(() => listener(task.result?.state === 'pass'), /* no timeout */ 0);
+        if (isAlone(task))
+          task.context?.onTestFinished(() => void (task.result?.state === 'pass' || listener()), 0);
       } catch {
         // Vitest refuses the hook while it runs those of `onTestFinished`.
       }
@@ -107,42 +98,71 @@ function vitest(): TestRunner | undefined {
   };
 }
 
-/** As `handleTestEvent` of a Jest environment. */
-type JestHandler = (
-  event: { readonly name: string; readonly test?: { readonly errors: unknown[]; readonly failing: boolean } },
-  state: { readonly unhandledErrors: unknown[] },
-) => void;
+interface JestTest {
+  readonly errors: readonly unknown[];
+  readonly failing: boolean;
+  readonly concurrent: boolean;
+}
 
-const jestListeners: TestListener[] = [];
+interface JestState {
+  readonly currentlyRunningTest: JestTest | null;
+  readonly unhandledErrors: unknown[];
+}
+
+/** As `handleTestEvent` of a Jest environment. */
+type JestHandler = (event: { readonly name: string; readonly test?: JestTest }) => void | Promise<void>;
+
+const jestListeners: (() => void)[] = [];
 
 function jest(): TestRunner | undefined {
   const handlers: JestHandler[] | undefined = Reflect.get(globalThis, Symbol.for('EVENT_HANDLERS'));
-  if (handlers === undefined) return undefined;
+  const key =
+    handlers &&
+    Object.getOwnPropertySymbols(globalThis).find((each) => each.description === 'JEST_STATE_SYMBOL');
+  if (handlers === undefined || key === undefined) return undefined;
+  const state: JestState = Reflect.get(globalThis, key);
+  const afterRun = async (check: EndCheck): Promise<void> => {
+    await Promise.all(check.briefRuns);
+    const problem = check.problem();
+    if (problem !== undefined) state.unhandledErrors.push(new Error(problem));
+  };
   return {
     file: handlers,
-    atFileEnd: (listener) =>
-      handlers.push(({ name, test }, { unhandledErrors }) => {
+    checkAtEnd: (check) =>
+      handlers.push(({ name, test }) => {
         if (name === 'test_done')
-          for (const each of jestListeners.splice(0)) each(test?.errors.length === 0 && !test.failing);
-        try {
-          if (name === 'run_finish') listener();
-        } catch (error) {
-          unhandledErrors.push(error);
-        }
+          for (const listener of jestListeners.splice(0))
+            if (test?.errors.length || test?.failing) listener();
+        return name === 'run_finish' ? afterRun(check) : undefined;
       }),
-    atTestEnd: (listener) => jestListeners.push(listener),
+    onTestAbandoned: (listener) => {
+      if (state.currentlyRunningTest?.concurrent === false) jestListeners.push(listener);
+    },
   };
 }
 
-function nodeTest(): TestRunner | undefined {
-  // Not NODE_TEST_CONTEXT, because a program that a test starts inherits that variable.
-  const loaded: readonly string[] | undefined = Reflect.get(globalThis.process ?? {}, 'moduleLoadList');
-  if (!loaded?.includes('NativeModule internal/test_runner/harness')) return undefined;
-  return {
-    // Each file has its own process.
-    file: process,
-    atFileEnd: atProgramEnd,
-    atTestEnd: (listener) =>
-      process.getBuiltinModule('node:test').after((test) => listener(Reflect.get(test, 'passed') !== false)),
-  };
-}
+/** A plain program, or a file of `node:test`, which has its own process. A browser has no end to check. */
+const program: TestRunner = {
+  file: 'program',
+  checkAtEnd: (check) => {
+    const atExit = (): void => {
+      const problem = process.exitCode ? undefined : check.problem();
+      if (problem === undefined) return;
+      printError(problem);
+      process.exitCode = 1;
+    };
+    // The second listener makes the check the last one, because others may tear down or set the exit code.
+    globalThis.process
+      ?.on?.('exit', atExit)
+      .once('beforeExit', () => process.off('exit', atExit).on('exit', atExit));
+  },
+  onTestAbandoned: (listener) => {
+    // `after` would start the runner in a program that has only imported it.
+    const loaded: readonly string[] | undefined = Reflect.get(globalThis.process ?? {}, 'moduleLoadList');
+    if (
+      loaded?.includes('NativeModule internal/test_runner/harness') &&
+      process.listeners('beforeExit').some(({ name }) => name === 'exitHandler')
+    )
+      process.getBuiltinModule('node:test').after((test) => void (Reflect.get(test, 'error') && listener()));
+  },
+};

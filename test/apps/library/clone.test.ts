@@ -26,6 +26,19 @@ test.each<[string, RegExp, (lab: CreatedLab) => unknown]>([
   const lab = createLab({ managers: 1 });
   prepare(lab);
   expect(() => lab.clone()).toThrow(message);
+  lab.discard();
+});
+
+test('a discarded lab can only be read, and a finished one keeps its outcome', () => {
+  const [lab, finished] = [createLab({ managers: 1 }), createLab({ managers: 1 })];
+  lab.property('sometimes node manager1 down');
+  lab.discard();
+  expect(lab.leader()).toBe('manager1');
+  for (const call of [lab.finish, lab.clone, () => lab.wait('1s')])
+    expect(call).toThrow('the lab was discarded');
+  const { digest } = finished.finish();
+  finished.discard();
+  expect(finished.finish().digest).toBe(digest);
 });
 
 test('a lab is cloned once its functions have ended, but not during another call', () => {

@@ -18,31 +18,7 @@ const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', e
 
 const guide = codeBlocks(readFileSync(join(root, 'docs/reference/scenario-api.md'), 'utf8'));
 
-const stated = `
-import { readFile } from 'node:fs/promises';
-import { createLab } from 'swarmlab';
-function stated(name) {
-  const lab = createLab({ managers: 1 });
-  lab.invariant(name, () => lab.leader() !== undefined);
-  return lab;
-}
-const shared = stated('shared');
-async function run() {
-  stated('forgotten');
-  stated('ended').endProperty('ended');
-  try { stated('violated').crash('manager1'); } catch {}
-  const template = createLab({ managers: 1 });
-  template.property('has quorum');
-  template.clone().finish();
-  template.clone({ seed: 2 });
-  const late = stated('late');
-  await readFile('index.html');
-  late.finish();
-}`;
-
 inFolderWith({
-  'plain.mjs': `${stated}\nawait run(); shared.finish();`,
-  'a.test.mjs': `${stated}\nimport { afterAll, test } from 'vitest'; test('it', run); afterAll(() => shared.finish());`,
   'board.js': guide.find(({ code }) => code.includes('document.'))?.code ?? '',
   'digest.mjs': `
     import { createLab } from 'swarmlab';
@@ -64,7 +40,7 @@ beforeAll(() => {
   cpSync(join(root, 'package.json'), 'node_modules/swarmlab/package.json');
   for (const name of ['index.js', 'chunks'])
     cpSync(join(dirname(cli), name), `node_modules/swarmlab/dist/${name}`, { recursive: true });
-  for (const name of ['immer', 'seedrandom', 'vite', 'vitest', 'esbuild'])
+  for (const name of ['immer', 'seedrandom', 'vite', 'esbuild'])
     symlinkSync(join(root, 'node_modules', name), `node_modules/${name}`, 'junction');
 });
 
@@ -73,16 +49,6 @@ function node(...args: readonly string[]) {
   expect(result.status, result.stdout + result.stderr).toBe(0);
   return result;
 }
-
-test.each([
-  ['plain.mjs', ['plain.mjs']],
-  ['a.test.mjs', ['node_modules/vitest/vitest.mjs', 'run']],
-])('%s gets a warning only for the labs that it never finishes', (file, args) => {
-  expect(node(...args).stderr.match(/swarmlab: .*/g)).toEqual([
-    expect.stringMatching(`${file}:5:\\d+: "forgotten" got no verdict`),
-    expect.stringMatching(`${file}:17:\\d+: "has quorum" got no verdict`),
-  ]);
-});
 
 test.skipIf(!hasBrowser).each([
   [

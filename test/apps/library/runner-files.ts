@@ -1,152 +1,216 @@
-// Test files of a user who forgets `finish` or `await`, and sound ones that look alike.
+// Test files of a user who forgets `finish`, `close` or `await`, and sound ones that look alike.
 
 const preamble = `
 import assert from 'node:assert';
 import * as fc from 'fast-check';
 import { createLab } from 'swarmlab';
-import { assertScenario, holds, plans, tolerance } from 'swarmlab/testing';
 const cluster = { managers: 1, workers: 2 };
 const property = 'web.running >= 1 within 10s';
 const create = 'service create --name web --constraint node.hostname==worker1 nginx';
-const swarms = plans({ cluster, setup: ['docker ' + create] });
-function deployed() { const lab = createLab(cluster); lab.docker(create); return lab; }
-function stated() { const lab = deployed(); lab.property(property); return lab; }
-// These two violate their property unless worker1 is repaired.
+function deployed(seed) { const lab = createLab({ cluster, seed }); lab.docker(create); return lab; }
+function stated(seed) { const lab = deployed(seed); lab.property(property); return lab; }
+// It violates its property unless worker1 is repaired.
 function doomed() { const lab = stated(); lab.crash('worker1'); return lab; }
-function guarded() {
-  const lab = deployed();
-  lab.invariant('it is early', () => lab.seconds < 15);
-  lab.crash('worker1');
-  return lab;
-}
+`;
+
+const searches = `
+import { assertScenario, holds, plans, tolerance } from 'swarmlab/testing';
+const swarms = plans({ cluster, setup: ['docker ' + create] });
 function script(lab) { lab.docker(create); lab.property('web.running >= 0'); }
 const endless = (signal) => holds('web.running >= 0').assert(swarms, { numRuns: 100000, signal });
+const rejecting = () => assertScenario(() => { throw new Error('mistake'); });
 `;
 
-const soundLabs = `
-test('a property that holds', () => void stated().crash('worker2'));
-test('a property that is not tested', () => void deployed().property('db.running >= 1'));
-test('abandoned clones', () => { const lab = doomed(); lab.clone(); lab.clone({ seed: 2 }).wait('1s'); });
+const server = "import { startSwarm } from 'swarmlab/server';\n";
 
-const shared = [doomed()];
-beforeAll(() => void shared.push(doomed(), guarded()));
-test('creates labs for the next test', () => void shared.push(doomed(), guarded()));
-test('finds them unfinished', () => { for (const lab of shared) { assert(lab.seconds < 13); lab.wait('1ms'); } });
-afterAll(() => { for (const lab of shared) { lab.repair(); try { lab.finish(); } catch {} } });
-
-let current;
-test('an invariant reads a shared variable', () => {
-  current = deployed();
-  current.invariant('web runs', () => current.alive('web').length === 1);
-  current.crash('worker2');
-});
-test('which then holds another lab', () => { current = deployed(); current.crash('worker1'); });
-
+const sound = `${searches}${server}
+test('a lab without a property', () => void deployed().crash('worker1'));
+test('a finished lab', () => void stated().finish());
+test('a property that has ended', () => stated().endProperty('all'));
+test('a discarded lab', () => doomed().discard());
 test('a caught violation', () => assert.throws(() => doomed().wait('1m'), /is violated/));
-test('a caught timeout', () => assert.throws(() => doomed().until('web.running = 2', '1s')));
-test('a failure that fast-check shrinks', () => {
-  const predicate = (seconds) => { const lab = doomed(); assert(seconds < 2); lab.finish(); };
-  assert.throws(() => fc.assert(fc.property(fc.nat(9), predicate), { seed: 1 }));
+test('a violation at the end', () => assert.throws(() => doomed().finish(), /is violated/));
+test('clones that state nothing', () => { const lab = doomed(); lab.clone().clone().wait('1s'); lab.discard(); });
+test('a finished clone', () => { const clone = deployed().clone(); clone.property(property); clone.finish(); });
+test('a loop over seeds', () => { for (let seed = 1; seed <= 6; seed++) stated(seed).finish(); });
+test('fc.pre', () => {
+  const predicate = (seed) => { const lab = stated(seed); if (seed < 5) lab.discard(); fc.pre(seed >= 5); lab.finish(); };
+  fc.assert(fc.property(fc.nat(9), predicate), { seed: 1, numRuns: 4, examples: [[1]] });
 });
-`;
 
-const soundSearches = `
-test('concurrent searches, of which one rejects', () =>
-  assert.rejects(Promise.all([endless(), assertScenario(() => { throw new Error('mistake'); })]), /mistake/));
-test("fast-check's time limit", () =>
-  fc.check(fc.asyncProperty(swarms, holds('web.running >= 0')), { interruptAfterTimeLimit: 1 }).then(() => {}));
+const shared = [stated()];
+beforeAll(() => void shared.push(stated()));
+test('creates a lab for the next test', () => void shared.push(doomed()));
+test('uses the shared labs', () => { for (const lab of shared) lab.wait('1ms'); });
+afterAll(() => { for (const lab of shared) { lab.repair(); lab.finish(); } });
+
+test('a closed swarm', async () => { await (await startSwarm({ cluster, properties: ['has quorum'] })).close(); });
+test('a search that is awaited later', async () => {
+  const search = assertScenario(script, { seeds: [1] });
+  await assertScenario(script, { seeds: [1, 2, 3] });
+  await search;
+});
+test('an expected rejection', () => assert.rejects(rejecting(), /mistake/));
 test('an aborted search', () => {
   const controller = new AbortController();
   endless(controller.signal).catch(() => {});
   controller.abort();
 });
-`;
-
-const soundInVitest = `
-for (const name of ['one', 'two'])
-  test.concurrent(name, async () => {
-    const lab = doomed();
-    await new Promise(name === 'one' ? queueMicrotask : setImmediate);
-    assert.throws(() => lab.finish(), /is violated/);
-  });
-test.fails('an expected failure', () => { doomed(); assert.fail(); });
-test.fails('a timeout', () => endless(), 1);
-test('a skipped test', ({ skip }) => { doomed(); skip(); });
-test('a lab in a hook', ({ onTestFinished }) => onTestFinished(() => void stated()));
-const references = [];
-for (const name of ['first', 'second', 'third'])
-  test(name + ' lab without finish', () => void references.push(new WeakRef((stated().marker = {}))));
-// V8's compiler may still hold one of them.
 test('labs are not kept', async () => {
+  const references = [1, 2, 3].map(() => { const lab = doomed(); lab.discard(); return new WeakRef((lab.marker = {})); });
   await new Promise(setImmediate);
   gc();
+  // V8's compiler may still hold one of them.
   assert(references.some((each) => each.deref() === undefined));
+});
+test("fast-check's time limit", async () => {
+  const predicate = holds('web.running >= 0');
+  // Version 5 has a plugin for it.
+  const limit = fc.interruptAfterTimeLimit ? { plugins: [fc.interruptAfterTimeLimit(1)] } : { interruptAfterTimeLimit: 1 };
+  await fc.assert(fc.asyncProperty(swarms, predicate), limit).catch(() => {});
 });
 `;
 
-const soundInNode = `test('a test that is to do', { todo: true }, () => { doomed(); assert.fail(); });`;
+const concurrent = (last: string): string => `
+for (const name of ['one', 'two'])
+  test.concurrent(name, async () => {
+    const lab = stated();
+    await new Promise(name === 'one' ? queueMicrotask : setImmediate);
+    if (name === 'one') lab.finish(); else ${last};
+  });`;
 
-const lacksFinish = /\.mjs:\d+:\d+: the test lacks lab\.finish\(\), which would have thrown:\s.*is violated/;
-const lacksAwait = /\.m?js:\d+:\d+: the test file has ended before the verdict of .*: add await/;
+const flaky =
+  'let tries = 0; const flaky = () => { const lab = stated(); assert(tries++ > 0); return lab; };';
+
+const fixture = (scope: string, teardown: string): string => `
+test.extend({ lab: [async ({}, use) => { const lab = stated(); await use(lab); ${teardown} }, { scope: '${scope}' }] })(
+  'a fixture of the ${scope}', ({ lab }) => void lab.crash('worker1'));`;
+
+const lacksFinish =
+  /\.mjs:\d+:\d+: there was no verdict on the properties of this lab: end it with lab\.finish/;
+const lacksClose = /\.mjs:\d+:\d+: there was no verdict on the properties of this swarm: .*swarm\.close/;
+const lacksAwait = /\.m?js:\d+:\d+: there was no verdict from .*: add await/;
+
+export const runnerNames = ['vitest', 'jest', 'node', 'plain'] as const;
+type Runner = (typeof runnerNames)[number];
 
 interface UserFile {
-  readonly code: string;
+  /** For all runners, or for those that have the feature. */
+  readonly code: string | Partial<Record<Runner, string>>;
   /** The error with which the file fails. Without one, it passes. */
   readonly error?: RegExp;
 }
 
-const labFiles: Record<string, UserFile> = {
-  finish: { code: "test('it', () => void doomed()); test('next', () => {});", error: lacksFinish },
-  invariant: { code: "test('it', () => void guarded());", error: lacksFinish },
-  shared: { code: "const lab = stated(); test('it', () => void lab.crash('worker1'));", error: lacksFinish },
-  lazy: {
-    code: "let lab; test('it', () => { lab = stated(); }); test('next', () => void lab.crash('worker1'));",
-    error: lacksFinish,
-  },
-  loop: {
-    code: "test('it', () => { doomed(); for (let i = 0; i < 10; i++) stated(); });",
-    error: lacksFinish,
-  },
-  'after-error': {
-    code: "test('it', () => { const lab = stated(); assert.throws(() => lab.docker('bad')); lab.crash('worker1'); });",
-    error: lacksFinish,
-  },
-  sync: {
-    code: "test('it', () => fc.assert(fc.property(swarms, holds(property)), { includeErrorInReport: true }));",
-    error: /fc\.property cannot wait for holds\(\.\.\.\): use fc\.asyncProperty/,
-  },
-};
+const expectedFailure = (body: string, after = '') => ({
+  vitest: `test.fails('it', () => { ${body} }); ${after}`,
+  jest: `test.failing('it', () => { ${body} }); ${after}`,
+  node: `test('it', { todo: true }, () => { ${body} }); ${after}`,
+});
 
-const searchFiles: Record<string, UserFile> = {
-  assert: { code: "test('it', () => void endless());", error: lacksAwait },
+const retried = (body: string) => ({
+  vitest: `${flaky} test('it', { retry: 1 }, () => { ${body} });`,
+  jest: `import { jest } from '@jest/globals'; jest.retryTimes(1); ${flaky} test('it', () => { ${body} });`,
+});
+
+/** A process waits for a search by itself, so only these runners can end before its verdict. */
+const endingEarly = (code: string) => ({ vitest: searches + code, jest: searches + code });
+
+const lab = (code: UserFile['code']): UserFile => ({ code, error: lacksFinish });
+
+const files: Record<string, UserFile> = {
+  sound: { code: sound },
+  'sound-failure': { code: expectedFailure('doomed(); assert.fail();') },
+  'sound-retry': { code: retried('flaky().finish();') },
+  'sound-concurrent': { code: { vitest: concurrent('lab.finish()'), jest: concurrent('lab.finish()') } },
+  'sound-vitest': {
+    code: {
+      vitest: `${searches}${server}
+        ${fixture('test', 'lab.repair(); lab.finish();')}
+        ${fixture('file', 'lab.repair(); lab.finish();')}
+        beforeAll(() => { const lab = stated(); return () => void lab.finish(); });
+        test.fails('a timeout', () => endless(), 1);
+        test('a skipped test', ({ skip }) => { doomed(); skip(); });
+        test('a hook', ({ onTestFinished }) => onTestFinished(() => void stated().finish()));
+        test('an open swarm without a property', async () => void (await startSwarm(cluster)));`,
+    },
+  },
+  'sound-exit': { code: { plain: "const lab = stated(); process.on('exit', () => lab.finish());" } },
+
+  holding: lab("test('it', () => void stated()); test('next', () => {});"),
+  invariant: lab("test('it', () => void deployed().invariant('it is early', () => true));"),
+  shared: lab("const lab = stated(); test('it', () => void lab.crash('worker1'));"),
+  loop: lab("test('it', () => { doomed(); for (let seed = 1; seed <= 6; seed++) stated(seed).finish(); });"),
+  'after-error': lab("test('it', () => assert.throws(() => doomed().until('web.running = 2', '1s')));"),
+  'new-world': lab(`test('it', () => {
+    const lab = deployed(); lab.fork('start'); lab.property(property); lab.crash('worker1');
+    assert.throws(() => lab.wait('1m'), /is violated/); lab.loadWorld('start');
+  });`),
+  unmet: lab(
+    "test('it', () => { const lab = deployed(); lab.property('sometimes web.running = 2'); lab.endProperty('all'); });",
+  ),
+  original: lab("test('it', () => void stated().clone().finish());"),
+  clone: lab(
+    "test('it', () => { const lab = stated(); lab.clone().property('has quorum'); lab.finish(); });",
+  ),
+  pre: lab(`test('it', () => {
+    const predicate = (seed) => { const lab = stated(seed); fc.pre(seed >= 5); lab.finish(); };
+    fc.assert(fc.property(fc.nat(9), predicate), { seed: 1, numRuns: 2, examples: [[1]] });
+  });`),
+  'beside-failure': lab(expectedFailure('assert.fail();', 'beforeAll(() => void doomed());')),
+  'after-failure': lab(
+    expectedFailure(
+      'lab = stated(); assert.fail();',
+      "var lab; test('next', () => void lab.crash('worker1'));",
+    ),
+  ),
+  retry: lab(retried('flaky();')),
+  concurrent: lab({ vitest: concurrent('return'), jest: concurrent('return') }),
+  'concurrent-failure': lab({
+    vitest: `test.concurrent('it', async () => { await new Promise(setImmediate); doomed(); });
+      test.concurrent.fails('other', async () => { for (const _ of [1, 2]) await new Promise(setImmediate); assert.fail(); });`,
+  }),
+  fixture: lab({ vitest: fixture('file', '') }),
+  'own-exit-code': lab({ plain: "stated(); process.on('exit', () => { process.exitCode = 0; });" }),
+  swarm: {
+    // Its ports keep a process alive.
+    code: {
+      vitest: `${server} test('it', async () => void (await startSwarm({ cluster, properties: ['has quorum'] })));`,
+      jest: `${server} test('it', async () => void (await startSwarm(cluster)).lab.property('has quorum'));`,
+      plain: `${server} await (await startSwarm(cluster)).run('lab property "has quorum"'); process.exit(0);`,
+    },
+    error: lacksClose,
+  },
   scenario: {
-    code: "test('it', () => void assertScenario(script, { seeds: [1, 2, 3, 4, 5] }));",
+    code: `${searches} test('it', () => void assertScenario(script, { seeds: [1] }));`,
     error: lacksAwait,
   },
-  tolerance: { code: "test('it', () => void tolerance(script));", error: lacksAwait },
+  tolerance: { code: endingEarly("test('it', () => void tolerance(script));"), error: lacksAwait },
+  helper: {
+    code: endingEarly(`test('it', () => void (async () => { await endless(); })());
+      test('next', () => assert.rejects(rejecting()));`),
+    error: lacksAwait,
+  },
   predicate: {
-    code: "test('it', () => void fc.assert(fc.asyncProperty(swarms, holds('web.running >= 0'))));",
+    code: endingEarly(
+      "test('it', () => void fc.assert(fc.asyncProperty(swarms, holds('web.running >= 0'))));",
+    ),
     error: lacksAwait,
   },
 };
 
-const runners = {
-  vitest: {
-    imports: "import { afterAll, beforeAll, test } from 'vitest';",
-    files: { ...labFiles, ...searchFiles, sound: { code: soundLabs + soundInVitest + soundSearches } },
-  },
-  // It waits for a forgotten search by itself.
-  node: {
-    imports: "import { after as afterAll, before as beforeAll, test } from 'node:test';",
-    files: { ...labFiles, sound: { code: soundLabs + soundInNode } },
-  },
+const imports: Record<Runner, string> = {
+  vitest: "import { afterAll, beforeAll, test } from 'vitest';",
+  jest: '',
+  node: "import { after as afterAll, before as beforeAll, test } from 'node:test';",
+  plain:
+    'const steps = [[], [], []]; const [beforeAll, test, afterAll] = steps.map((list) => (...args) => list.push(args.at(-1)));',
 };
 
-export function userFiles(runner: keyof typeof runners): readonly (UserFile & { readonly path: string })[] {
-  const { imports, files } = runners[runner];
-  return Object.entries<UserFile>(files).map(([name, file]) => ({
-    ...file,
-    path: `${runner}/${name}.test.mjs`,
-    code: imports + preamble + file.code,
-  }));
+export function userFiles(runner: Runner) {
+  const end = runner === 'plain' ? '\nfor (const step of steps.flat()) await step();' : '';
+  return Object.entries(files).flatMap(([name, { code, error }]) => {
+    const body = typeof code === 'string' ? code : code[runner];
+    const path = `${runner}/${name}.test.mjs`;
+    return body === undefined ? [] : [{ path, error, code: imports[runner] + preamble + body + end }];
+  });
 }

@@ -1,54 +1,82 @@
-// The built package in real test runners. The step `jest` of the full run covers Jest.
+// The built package in real test runners. The step `runners` of the full run sets TEST_RUNNERS to a `node_modules` with
+// Jest, and with the oldest or the newest supported versions.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { root } from '../../support/builds.ts';
 import { cli } from '../../support/built.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { inFolderWith } from '../testing/folder.ts';
-import { userFiles } from './runner-files.ts';
+import { runnerNames, userFiles } from './runner-files.ts';
 
-const [ofVitest, ofNode] = [userFiles('vitest'), userFiles('node')];
+const { TEST_RUNNERS } = process.env;
+const own = join(root, 'node_modules');
 
-inFolderWith(Object.fromEntries([...ofVitest, ...ofNode].map(({ path, code }) => [path, code])));
+inFolderWith({
+  ...Object.fromEntries(runnerNames.flatMap(userFiles).map(({ path, code }) => [path, code])),
+  'package.json': '{}',
+  'mock.mjs': `import { mock } from 'node:test'; import { createLab } from 'swarmlab';
+    const lab = createLab({ managers: 1, onLine: mock.fn() }); lab.property('has quorum'); console.log(lab.finish().passed);`,
+});
 
 beforeAll(() => {
   mkdirSync('node_modules/swarmlab', { recursive: true });
   cpSync(join(root, 'package.json'), 'node_modules/swarmlab/package.json');
   cpSync(dirname(cli), 'node_modules/swarmlab/dist', { recursive: true });
-  for (const name of ['fast-check', 'immer', 'seedrandom', 'tsx', 'vitest'])
-    symlinkSync(join(root, 'node_modules', name), `node_modules/${name}`, 'junction');
+  for (const name of ['immer', 'seedrandom', 'tsx'])
+    symlinkSync(join(own, name), `node_modules/${name}`, 'junction');
+  for (const name of ['fast-check', 'vitest'])
+    symlinkSync(join(TEST_RUNNERS ?? own, name), `node_modules/${name}`, 'junction');
 });
 
 function node(...args: readonly string[]) {
-  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS} --expose-gc` };
+  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --expose-gc` };
   return spawnSync(process.execPath, args, { encoding: 'utf8', env });
 }
 
-function expectVitestResults(...flags: readonly string[]): void {
-  const args = ['run', '--dir=vitest', '--reporter=json', '--maxWorkers=1', '--testTimeout=0', ...flags];
-  const { stdout, stderr } = node('node_modules/vitest/vitest.mjs', ...args);
-  expect(stdout, stderr).not.toBe('');
-  const results: readonly { name: string }[] = JSON.parse(stdout).testResults;
-  for (const { path, error } of ofVitest) {
+/** Both runners write the same JSON. */
+function expectResults(runner: 'vitest' | 'jest', args: readonly string[]): void {
+  const { stderr, status } = node(...args, `--outputFile=${runner}.json`);
+  expect(status, stderr).toBe(1);
+  const results: readonly { name: string }[] = JSON.parse(readFileSync(`${runner}.json`, 'utf8')).testResults;
+  for (const { path, error } of userFiles(runner)) {
     const result = results.find(({ name }) => name.endsWith(path));
-    expect(result, JSON.stringify(result)).toMatchObject({ status: error ? 'failed' : 'passed' });
-    if (error) expect(JSON.stringify(result).replaceAll('\\n', '\n')).toMatch(error);
+    const text = JSON.stringify(result);
+    expect.soft(result, text).toMatchObject({ status: error ? 'failed' : 'passed' });
+    if (error) expect.soft(text).toMatch(error);
   }
 }
 
-test('vitest fails exactly the files that have forgotten a verdict', () => expectVitestResults());
+const vitest =
+  'node_modules/vitest/vitest.mjs run --dir=vitest --reporter=json --maxWorkers=1 --testTimeout=0';
 
-test.each([['--pool=threads'], ['--no-isolate'], ['--sequence.hooks=list']])(
-  'so does vitest %s',
-  inFullRun,
-  (flag) => expectVitestResults(flag),
+test('vitest fails exactly the files that have forgotten a verdict', () =>
+  expectResults('vitest', vitest.split(' ')));
+
+test.each([['--pool=threads'], ['--no-isolate']])('so does vitest %s', inFullRun, (flag) =>
+  expectResults('vitest', [...vitest.split(' '), flag]),
 );
 
-test.each(ofNode)('node:test gives $path the right result', ({ path, error }) => {
-  const { status, stdout } = node('--test', '--test-reporter=spec', path);
-  expect(status, stdout).toBe(error ? 1 : 0);
-  if (error) expect(stdout).toMatch(error);
+test.skipIf(TEST_RUNNERS === undefined)('so does Jest', () => {
+  const flags = '--roots=jest --testRegex=mjs$ --json --runInBand --forceExit --testTimeout=600000'.split(
+    ' ',
+  );
+  expectResults('jest', ['--experimental-vm-modules', `${TEST_RUNNERS}/jest/bin/jest.js`, ...flags]);
+});
+
+test.each([...userFiles('node'), ...userFiles('plain')])(
+  '$path gets the right exit code',
+  ({ path, code, error }) => {
+    // `node --test` ignores the exit code of a file in which a test that is to do has failed.
+    const flags = path.startsWith('node') && !code.includes('todo') ? ['--test'] : [];
+    const { status, stdout, stderr } = node(...flags, path);
+    expect(status, stdout + stderr).toBe(error ? 1 : 0);
+    if (error) expect(stdout + stderr).toMatch(error);
+  },
+);
+
+test('a program that imports only the mocks of node:test starts no runner', () => {
+  expect(node('mock.mjs').stdout).toBe('true\n');
 });

@@ -3,6 +3,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import { runInNewContext } from 'node:vm';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { startSwarm } from '../../../src/server.ts';
 import { type Lab, plans } from '../../../src/testing.ts';
@@ -81,13 +82,14 @@ test('a served swarm fails its invariant when it closes', async () => {
   await expect(swarm.close()).rejects.toThrow('"web is up" is violated');
 });
 
-test('a test that nothing waits for prints a warning', async () => {
+test('a predicate that nothing waits for names fc.asyncProperty', async () => {
+  const [plan] = fc.sample(plans({ cluster, setup: [] }), { numRuns: 1, seed: 1 });
   const { err } = await quietly(async () => {
-    const forgotten = assertScenario(pinned);
+    const forgotten = plan && holds('has quorum within 10m')(plan);
     await setImmediate();
     await forgotten;
   });
-  expect(err).toContain('nothing waits for assertScenario');
+  expect(err).toContain('nothing waits for holds(...): await it, or use fc.asyncProperty');
 });
 
 test("an error of another realm, as in Jest's sandbox, stays the error of the test", async () => {
