@@ -42,9 +42,10 @@ process.kill(process.pid, 'SIGINT');
 /**
  * The first Ctrl-C calls the SIGINT listeners of the process, and abandons the runs after a grace period. The second
  * ends the process. Add a listener before this call, because Node.js replaces the handler when it gets its first one.
- * @returns a function that ends the thread
+ * @returns a function that ends the thread. Undefined if Node.js permits none: Ctrl-C then takes effect between two runs
  */
-export function receiveCtrlC(): () => Promise<unknown> {
+export function receiveCtrlC(): (() => Promise<unknown>) | undefined {
+  if (process.permission?.has('worker') === false) return undefined;
   const pressedAt = new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT));
   const isReady = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const timeLeft = (): number => (pressedAt[0] || Number.POSITIVE_INFINITY) + grace - Date.now();
