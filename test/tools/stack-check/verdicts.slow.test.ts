@@ -43,12 +43,12 @@ describe('every service is observed', () => {
     expect(cell(result, 'api', 'machine drained')?.requests?.sent).toBeGreaterThan(0);
   });
 
-  test('a service that waits for a silent manager gets a note, and no pass in that trial', async () => {
+  test('a service that waits for a silent manager gets a note, and the verdict of the trial without that race', async () => {
     const trial = 'leader lost during an update';
     const agents = [1, 2, 3].map((n) => `  agent${n}: { image: example/agent, deploy: { mode: global } }`);
     const result = await check(agents.join('\n'), '', { groups: new Set([trial]) });
     const [service = ''] = result.facts.find(({ name }) => name === 'silent-manager')?.services ?? [];
-    expect(cell(result, service, trial)?.verdict).toBe('not applicable');
+    expect(cell(result, service, trial)?.verdict).toBe('held');
     expect(found(result)).toEqual([]);
     // An updater that waits for the lost leader's task leaves no service untested.
     expect([1, 2, 3].map((n) => cell(result, `agent${n}`, trial)?.verdict)).not.toContain('not tested');

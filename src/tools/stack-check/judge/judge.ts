@@ -189,7 +189,8 @@ function judgeService(
   }
   if (lostQuorum(result)) return only(blocked(msg('hadNoQuorum')));
   // No setting of a service helps if it must run on managers, as a global agent must. A note names the risk.
-  if (seen.awaitsSilentManager) return only(notApplicable(msg('awaitsSilentManager')));
+  if (seen.awaitsSilentManager)
+    return only(trial.isRepeat ? undefined : { reason: msg('awaitsSilentManager') });
   const subject = {
     service,
     trial,

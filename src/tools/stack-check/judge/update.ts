@@ -30,7 +30,7 @@ function goodUpdate(subject: ServiceTrial): Judgement {
   if (seen.update === undefined) return { reason: msg('updateNotStarted') };
   // Tasks wait because the leader's machine is gone. The trials that only lose a machine judge that.
   if (trial.group !== 'new image' && (seen.awaitsLostTask || (seen.shortfall?.pending ?? 0) > 0))
-    return notApplicable(msg('updateAwaitsMachine'));
+    return trial.isRepeat ? undefined : notApplicable(msg('updateAwaitsMachine'));
   const violation = trial.group === 'new image' ? (incomplete(subject) ?? outage(subject)) : undefined;
   // Swarm stops an update whose new task is lost with its machine. `recovery` judges what runs afterwards.
   if (violation !== undefined || hasUpdateEnded(seen)) return violation;

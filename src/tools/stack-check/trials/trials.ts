@@ -33,6 +33,8 @@ export interface Trial {
   readonly isPreparation?: true;
   /** Only the services that answer addresses are updated, and only those addresses are judged. */
   readonly isRelease?: true;
+  /** It repeats a trial with the harmful side of a race. If the race prevents a verdict, that of the first one counts. */
+  readonly isRepeat?: true;
   /** The names of the services that are judged. Default: all. */
   readonly judges?: readonly string[];
 }
@@ -157,6 +159,7 @@ export function onHarmfulSide(trial: Trial, name: RaceName): Trial {
   return {
     ...trial,
     ...named(msg('onHarmfulSide', trial.message, name)),
+    isRepeat: true,
     steps: [[{ type: raceLine({ name, mode: 'always' }) }, ...first], ...later],
   };
 }
