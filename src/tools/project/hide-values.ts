@@ -7,7 +7,8 @@ import { type Project, stackFilesOf } from './project.ts';
 
 export function withShownValues(project: Project): Project {
   const shown = shownValuesOf(project);
-  const stacks = project.stacks.map((stack) => {
+  // Shards are of one project even if their machines have different secret files.
+  const stacks = project.stacks.map(({ absentFiles, ...stack }) => {
     const given = new Map(stack.env);
     return { ...stack, env: [...shown.of(stack.stack)].filter(([name]) => given.has(name)) };
   });

@@ -5,6 +5,7 @@ import { boundsOf } from '../../lab/properties/bounds.ts';
 import { limitsOutages } from '../../lab/properties/result.ts';
 import { type Assumption, assumptionInEnglish, withAssumedStartup } from '../project/assumptions.ts';
 import { list, type Message, msg } from '../project/catalogue/message.ts';
+import type { StackFile } from '../project/load/stack-file.ts';
 import { userProperties } from '../project/properties.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
@@ -36,6 +37,14 @@ export function stackCaveats(
     })),
     ...caveatsOf({ outcomes: [trials], properties: [], notes: [] }),
   ];
+}
+
+/** A checkout often lacks the secret files that a deploy gets, so a missing file is no finding. */
+export function absentFileCaveats(stacks: readonly StackFile[]): readonly StackCaveat[] {
+  return [...new Set(stacks.flatMap(({ absentFiles = [] }) => absentFiles))].map((subject) => {
+    const message = checkMessage('absentFile', subject);
+    return { id: 'missing-file', kind: 'condition', subject, text: inEnglish(message), message };
+  });
 }
 
 /** No trial cuts a machine off, which is what breaks an upper bound. */

@@ -27,7 +27,7 @@ import { review } from '../sweep/review.ts';
 import { withAcceptances } from './acceptance.ts';
 import { inEnglish, list, msg } from './catalogue/message.ts';
 import { byCause, type Locate } from './causes.ts';
-import { stackCaveats, upperBoundCaveats } from './caveats.ts';
+import { absentFileCaveats, stackCaveats, upperBoundCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
 import { note, placeholderNote } from './judge/facts.ts';
 import { needsSeveralMachines, withOneMachine } from './one-machine.ts';
@@ -170,6 +170,7 @@ function resultOf(all: Trials, project: CheckedProject): Omit<StackResult, 'stac
   );
   const assumptions = assumptionsOf(project, services);
   const caveats = [
+    ...absentFileCaveats(stacks),
     ...skippedCaveats(skipped),
     ...stackCaveats(assumptions, services, guessesOf(project, services), { notSimulated }),
     ...upperBoundCaveats(settings.properties, services),

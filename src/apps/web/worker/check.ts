@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { withoutRejected } from '../../../tools/project/deploy/deploy.ts';
+import { mayBeRead } from '../../../tools/project/load/file-names.ts';
 import type { FileTree } from '../../../tools/project/load/file-tree.ts';
 import { loadProject } from '../../../tools/project/load/load-project.ts';
 import { placeText } from '../../../tools/project/load/locate.ts';
@@ -49,11 +50,14 @@ async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
   const t = await catalogueOf(language);
   const tree = treeOf(order);
   const onChoice = (lines: readonly string[]): void => post({ kind: 'choice', lines });
-  const project = await withoutRejected(loadProject(tree, [path], { name }, { onChoice }));
+  const isOneFile = !isWholeProjectIn(tree, path);
+  // The page has no files beside a single stack file, and only some files of a folder.
+  const wouldHave = (file: string): boolean => !isOneFile && mayBeRead(file);
+  const project = await withoutRejected(loadProject(tree, [path], { name }, { onChoice, wouldHave }));
   const stacks = stackFilesOf(project);
   const settings = { ...readSettings(...project.settings), skipped: project.skipped };
   const builder = new GridBuilder(t);
-  const context = { project, isOneFile: !isWholeProjectIn(tree, path), builder, t };
+  const context = { project, isOneFile, builder, t };
   const result = await checkStack(stacks, {
     ...settings,
     onResult: (trial, setting) => {

@@ -2,6 +2,7 @@
 
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
+import { placeholder } from '../../io/hiding/rules.ts';
 import type { Project, StackText } from '../project.ts';
 import { MountedFiles } from '../proxy-files/mounted.ts';
 import { readProxyFiles } from '../proxy-files/read.ts';
@@ -29,6 +30,8 @@ export interface LoadOptions {
   readonly isRedeployed?: boolean;
   /** A script of the folder is under test, so what its commands deploy must not be there before it starts. */
   readonly ignoresCommands?: boolean;
+  /** Whether the tree would have a file, by its path below the root, if it existed. Default: yes. */
+  readonly wouldHave?: (path: string) => boolean;
   /** The real swarm that `swarm` describes. */
   readonly cluster?: ClusterRequest;
   /** Gets the stacks that were found in a folder, as lines of YAML. */
@@ -63,11 +66,17 @@ export function loadProject(
   const all = loaded.map(({ open }) => open);
   const stacks = loaded.map(({ file, open }, position): StackText => {
     const proxyFiles = readProxyFiles(mounted, open, all);
+    const absentFiles = open.files
+      .flatMap((path) =>
+        isIn(path, folder) && !path.includes(placeholder) ? path.slice(folder.length + 1) : [],
+      )
+      .filter((path) => how.wouldHave?.(path) !== false && tree.stat(tree.join(root, path)) === undefined);
     return {
       ...file,
       env: [...open.variables].filter(([variable]) => file.env.has(variable)),
       position,
       ...(isRedeployed && { realFiles: realFiles(confined(tree, root), open.files, root) }),
+      ...(absentFiles.length > 0 && { absentFiles }),
       ...(proxyFiles.length > 0 && { proxyFiles }),
     };
   });

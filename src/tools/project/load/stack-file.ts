@@ -36,6 +36,8 @@ export interface StackFile extends Source {
   readonly folder?: string;
   /** The real texts of its configs, secrets and env files, by their paths there. Default: placeholders. */
   readonly realFiles?: readonly (readonly [path: string, text: string])[];
+  /** Its configs, secrets and env files that the project's folder lacks, by their paths below that folder. */
+  readonly absentFiles?: readonly string[];
   /** What the Dockerfiles of the services say, by image. */
   readonly builds?: readonly (readonly [image: string, settings: ImageSettings])[];
   /** What the mounted settings of its proxies say, by the key of each service. */

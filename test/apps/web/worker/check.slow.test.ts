@@ -237,3 +237,13 @@ test('the Chinese page has Chinese findings, caveats and reasons', async () => {
   ];
   expect(texts.filter((text) => !/\p{Script=Han}/u.test(text ?? ''))).toEqual([]);
 });
+
+test('the page misses a file only if it would have read it', async () => {
+  const stack =
+    'services: { web: { image: nginx, env_file: web.env, secrets: [key] } }\nsecrets: { key: { file: key.pem } }';
+  const missing = async (path: string) =>
+    textsOf(
+      (await inPage({ 'stack.yml': stack, 'swarmlab.yml': 'managers: 1\nworkers: 0' }, { path })).report,
+    ).match(/(?<=the missing file )\S+/g);
+  expect([new Set(await missing('.')), await missing('stack.yml')]).toEqual([new Set(['web.env']), null]);
+});

@@ -55,6 +55,8 @@ export const trials = {
     'if the leader is lost during an update, a manager can stop reporting its tasks for 16 minutes. Restart Docker there, or avoid it with the constraint node.role == worker',
   limitedAttempts: () =>
     'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt. Attempts add up within the window, or without one until the next update',
+  absentFile: (path: string) =>
+    `the missing file ${path} exists when you deploy: docker stack deploy fails without it`,
   neverCutOff: (service: string, property: string) =>
     `no machine of ${service} is cut off: swarm then starts another container, which can break "${property}". Test that with swarmlab campaign`,
   togetherOnOne: () =>

@@ -68,6 +68,7 @@ export const trials: typeof english = {
     '如果领导者在更新期间丢失，管理节点可能在 16 分钟内不再报告它的任务。可以重启那里的 Docker，或用约束 node.role == worker 避免',
   limitedAttempts: () =>
     '副本用完 max_attempts 后不再重启。机器丢失也算一次尝试。次数在 window 内累计；没有 window 时，一直累计到下一次更新',
+  absentFile: (path) => zh`部署时存在目前缺少的文件 ${path}：没有它，docker stack deploy 会失败`,
   neverCutOff: (service, property) =>
     zh`${service} 所在的机器没有被隔断：否则 swarm 会再启动一个容器，可能违反 ${property}。请用 swarmlab campaign 测试`,
   togetherOnOne: () =>
