@@ -121,13 +121,8 @@ async function openSession(flags: ServeFlags): Promise<Served> {
   if (project === undefined) for (const each of properties) session.properties.add(each, true);
   const guesses =
     project === undefined ? [] : (await import('./enter-project.ts')).enterProject(session, project, flags);
-  // Without a project, `--fail-on` takes the accepted caveats from `swarmlab.yml` in the current folder.
-  const hasEntries = (project ?? flags.failOn) !== undefined;
-  return {
-    session,
-    guesses,
-    caveatOptions: hasEntries ? await caveatOptionsOf(project ?? '.', flags) : flags,
-  };
+  // Without a project, the accepted caveats come from `swarmlab.yml` in the current folder.
+  return { session, guesses, caveatOptions: await caveatOptionsOf(project ?? '.', flags) };
 }
 
 function listenFailure({ host, port }: ServeFlags, error: unknown): string {

@@ -78,6 +78,7 @@ function sleep(time: number): readonly string[] {
   return time === 0 ? [] : [`sleep ${time / second}`];
 }
 
+/** The user's properties judge the recovery, so the timeout of a generated wait fails nothing. */
 function repairLine(
   cluster: ClusterRequest,
   drained: readonly string[],
@@ -87,13 +88,13 @@ function repairLine(
   const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
   return [
     'lab repair',
-    ...restarting.map((machine) => `lab wait until 'docker --context ${machine} version'`),
+    ...restarting.map((machine) => `lab wait until 'docker --context ${machine} version' || true`),
     // Managers that return with a higher term first depose the old leader, and docker commands fail until the
     // next election.
-    ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),
+    ...(awaitsLeader ? ['sleep 5', 'lab wait leader || true'] : []),
     // The manager that runs this line may have been off.
-    ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),
+    ...(drained.length > 0 ? ["lab wait until 'docker node ls' || true"] : []),
     ...drained.map((machine) => `docker node update --availability ${availability(machine)} ${machine}`),
-    'lab wait converged',
+    'lab wait converged || true',
   ].join('; ');
 }

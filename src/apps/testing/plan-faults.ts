@@ -70,5 +70,5 @@ export function hasGeneratedFaults(plan: TestPlan): boolean {
 
 /** `faults()` returns plain strings for `planOf`, so only their repair lines show that they were generated. */
 export function hasFaultLines({ lines }: TestPlan): boolean {
-  return lines.some(({ type }) => /^lab repair;.* lab wait converged$/.test(type));
+  return lines.some(({ type }) => /^lab repair;.* lab wait converged(?: \|\| true)?$/.test(type));
 }

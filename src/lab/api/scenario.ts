@@ -47,8 +47,6 @@ export interface Outcome {
   readonly digest: string;
   /** The number of assertions that passed. */
   readonly assertions: number;
-  /** How many `lab wait` commands failed without a test of their exit status. Absent if none did. */
-  readonly timedOutWaits?: number;
   /** Which of the requested invariants could not be checked, and why. Absent if all were. */
   readonly unchecked?: string;
   /** What the run was asked for and did not simulate. Absent if there was nothing. */

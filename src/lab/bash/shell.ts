@@ -5,7 +5,7 @@ import { type Omission, omissionOf, omissionText } from '../../simulation/model/
 import { absolute, type FileTree } from './files.ts';
 import { defaultOptions } from './option-names.ts';
 import type { Process, Processes, Signal } from './processes.ts';
-import type { Place, StatusCause } from './status-causes.ts';
+import type { Place, StatusCause, StatusCauses } from './status-causes.ts';
 import { Descriptors, type Input, Output } from './streams.ts';
 import type { Command, ScriptNode } from './syntax.ts';
 import { Variables } from './variables.ts';
@@ -70,6 +70,8 @@ export interface CommandFailure {
   readonly message?: string;
   /** Absent for a line that was typed. */
   readonly place?: Place | undefined;
+  /** Those of its process. A cause that is added here learns whether the script reads the status later. */
+  readonly causes?: StatusCauses;
 }
 
 /** The invocation of a program. */
@@ -301,7 +303,7 @@ export class Shell {
   reportFailure(failure: CommandFailure): void {
     if (failure.words !== undefined) this.reportError(failure);
     if (this.handledDepth === 0 && this.system.rejectWrite === undefined)
-      this.system.onFailure?.({ ...failure, place: this.place });
+      this.system.onFailure?.({ ...failure, place: this.place, causes: this.proc.causes });
   }
 
   /** Reports the error message of a program. A trap runs because of another failure, so its own do not count. */

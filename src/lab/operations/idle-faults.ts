@@ -1,5 +1,5 @@
 // Gives a workload a caveat for each of its own faults that changes nothing, such as the crash of a machine that is
-// off. A repair that changes nothing is harmless, and gets none.
+// off. The test fails if no other fault of the workload changes anything. A repair that changes nothing gets none.
 
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { listOf } from '../base/wording.ts';
@@ -30,6 +30,7 @@ export function noteIdleFault(session: Session, fault: IdleFault): PropertyCavea
     subject: hosts.join(',') || command,
     text: `${location === undefined ? '' : `${location}: `}\`lab ${command}\` changed nothing, because ${reason}`,
     remedy,
+    fails: !faults.ownChanges.hasFault,
   };
   properties.assertions.addCaveat(caveat);
   return caveat;
@@ -81,7 +82,7 @@ export function noteRestart(session: Session, hosts: readonly string[], isDelaye
     reason: `${were(hosts)} ${isFrozen ? 'frozen' : 'on'}, and it only turns machines on`,
     remedy: isFrozen
       ? 'use `lab resume`, or `lab.resume`'
-      : 'call `lab crash` first, or use `lab reboot`; in TypeScript, `lab.crash` or `lab.reboot`',
+      : 'use `lab reboot`, or call `lab crash` first; in TypeScript, `lab.reboot` or `lab.crash`',
   });
   if (caveat === undefined) return;
   for (const key of [...keys, ...(isDelayed ? hosts.map(bootKey) : [])])

@@ -73,6 +73,8 @@ export interface PropertyCaveat {
   readonly remedy: string;
   /** The time that the text gives, in microseconds. Of several runs, a report shows only the longest. */
   readonly duration?: number;
+  /** The run has not tested what it states. A test fails if all of its runs say so. */
+  readonly fails?: boolean;
 }
 
 export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void {

@@ -159,20 +159,22 @@ export class ServiceHistory {
     }
   }
 
-  /** A service that the workload has scaled down to zero is meant to be empty. */
+  /** A service that the workload has scaled down to zero is meant to be empty. Call it when the property ends. */
   noteZeroReplicas(): void {
     const { condition } = this.#result;
     const state = this.#swarm.state();
     if (state === undefined || condition?.kind !== 'converged' || condition.service === undefined) return;
     const name = condition.service;
     const service = state.findByName('service', name);
-    if (service?.spec.mode.kind !== 'replicated' || desiredTaskCount(state, service) > 0) return;
+    if (service === undefined || isJob(service.spec.mode) || desiredTaskCount(state, service) > 0) return;
     if (hasFirstTask(this.#swarm, service.id)) return;
     addCaveat(this.#result, {
       id: 'runs-nowhere',
       subject: name,
       text: `${name} counted as converged with 0 replicas, and has never run`,
-      remedy: 'give it at least one replica',
+      remedy: 'give it at least one replica, or a node that meets its constraints',
+      // A service that was updated may have run before its world was saved.
+      fails: service.previousSpec === undefined,
     });
   }
 
@@ -195,6 +197,7 @@ export class ServiceHistory {
         subject: name,
         text: `${name} has never run, because no node could take its tasks`,
         remedy: `\`docker service ps --no-trunc ${name}\` gives the reason`,
+        fails: this.#result.operator === 'never',
       });
     }
   }

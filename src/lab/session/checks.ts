@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.ts';
 
 export interface Check extends StatusCause {
   /**
-   * An assertion is a `lab expect` or a `lab load --max-failed`. Only assertions and refusals fail a run. An injected
+   * An assertion is a `lab expect` or a `lab load --max-failed`. A wait is recorded once it has failed. An injected
    * fault may have caused a `refusal under faults`, as when it has moved the container that `lab kill` names.
    * So that kind counts as handled, until a run without faults has the same refusal.
    */
@@ -95,12 +95,15 @@ export function isOnSameLine(
   return one?.file === other?.file && one?.line === other?.line;
 }
 
-/** How many assertions have failed without failing the run, because a script or a `catch` has handled them. */
+/** How many assertions and waits have failed without failing the run, because a script or a `catch` has handled them. */
 export function handledFailures({ openChecks, properties }: Session): number {
-  const handled = [...openChecks].filter(({ kind, isTested }) => kind === 'assertion' && isTested);
+  const handled = [...openChecks].filter(
+    ({ kind, isTested }) => (kind === 'assertion' || kind === 'wait') && isTested,
+  );
   return handled.length + properties.assertions.state.unmet.size;
 }
 
-export function checkText({ command, place, message }: Check): string {
-  return `${place === undefined ? '' : `${place.file}: line ${place.line}: `}${command} failed: ${message}`;
+export function checkText({ kind, command, place, message }: Check): string {
+  const remedy = kind === 'wait' ? '. If the wait may fail, append "|| true"' : '';
+  return `${place === undefined ? '' : `${place.file}: line ${place.line}: `}${command} failed: ${message}${remedy}`;
 }

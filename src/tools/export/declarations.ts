@@ -1,6 +1,7 @@
 // The function `the_test` of an exported script: the lines that describe one test to the runner.
 
 import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Session } from '../../lab/session/session.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -55,6 +56,7 @@ export function declarations(test: TranslatedTest, spreads: Spreads): readonly s
     '',
     ...scheduleLines(schedule, prediction, focus),
     ...(test.skipsRepair ? ['no_repair'] : []),
+    ...(handlesTimeouts(test.prediction.checked.run.session) ? ['waits_may_fail'] : []),
     '',
     '# kind KIND INJECTION REPAIR: the functions of each kind of fault.',
     ...kinds.map(kindLine),
@@ -120,4 +122,8 @@ function horizonOf({ checked: { run }, lastChange }: Prediction): number {
   const lastEvent = Math.max(lastChange, ...outages, ...properties.failures.map(({ at }) => at));
   const end = Math.min(repairedAt ?? Number.POSITIVE_INFINITY, lastEvent + lateness);
   return Math.max(0, end - (faults.beganAt ?? run.workloadEnd));
+}
+
+function handlesTimeouts({ openChecks }: Session): boolean {
+  return [...openChecks].some(({ kind, isTested }) => kind === 'wait' && isTested);
 }

@@ -40,11 +40,10 @@ export function outcomeText(
     // A run that never started has no digest.
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
-  const { assertions, timedOutWaits = 0 } = outcome;
+  const { assertions } = outcome;
   const counts = [
     ...(assertions > 0 || metWaits === 0 ? [`${count(assertions, 'check')} held`] : []),
     ...(metWaits > 0 ? [`${count(metWaits, 'wait')} met`] : []),
-    ...(timedOutWaits > 0 ? [`${count(timedOutWaits, 'wait')} timed out`] : []),
   ];
   const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
   return `${name}: ${verdict}, ${counts.join(', ')} (${facts.join(', ')})${unchecked}`;

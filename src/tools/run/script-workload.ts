@@ -30,6 +30,7 @@ import { refusalLines, StandIns } from './stand-ins.ts';
 import {
   type Execution,
   errorLine,
+  type FailedDeploy,
   type Fill,
   firstSignalStatus,
   mustStop,
@@ -103,8 +104,8 @@ class ScriptExecution implements Execution {
   #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
   /** The latest line of standard error, and how many commands had run by then. */
   #lastStderr = { text: '', commands: 0 };
-  /** The location of the first `docker stack deploy` that failed before any fault. */
-  #failedDeploy: string | undefined;
+  /** Each `docker stack deploy` that failed before any injected fault. */
+  readonly #failedDeploys: FailedDeploy[] = [];
   /** The shell of the last command that was not part of a background job. */
   #foreground: Shell | undefined;
   readonly #failedLines = new Set<string>();
@@ -163,8 +164,8 @@ class ScriptExecution implements Execution {
     return this.#failedLines;
   }
 
-  failedDeploy(): string | undefined {
-    return this.#failedDeploy;
+  failedDeploy(): FailedDeploy | undefined {
+    return this.#failedDeploys.find(({ isTested }) => !isTested) ?? this.#failedDeploys[0];
   }
 
   run(): WorkloadFailure | undefined {
@@ -253,7 +254,7 @@ class ScriptExecution implements Execution {
     this.#io.onErrorUnderFaults?.({ line, location, words, message: error });
   }
 
-  #onFailure({ status, words, message, place }: CommandFailure): void {
+  #onFailure({ status, words, message, place, causes }: CommandFailure): void {
     const location = this.location(place);
     // The shell reports the status of a failed docker command again, for its statement.
     if (message === undefined && this.#lastFailure?.location === location) return;
@@ -269,7 +270,14 @@ class ScriptExecution implements Execution {
     // Report only a command's own error: not the bare status of a statement, and not an end by a signal.
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;
     const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');
-    if (isDeploy && this.#session.faults.schedule.faults.length === 0) this.#failedDeploy ??= location;
+    const { schedule, ownChanges } = this.#session.faults;
+    if (isDeploy && schedule.faults.length === 0) {
+      // A test may be about a deploy during an outage, or about a bad release, for which only `--detach=false` waits.
+      const isTested = ownChanges.hasFault || words.some((word) => /^(?:--detach|-d)=/.test(word));
+      const deploy = { location, isTested: isTested || isLineByLine(this.#script.text) };
+      this.#failedDeploys.push(deploy);
+      causes?.add(deploy);
+    }
     this.#io.onFailure?.({ line: words.map(quoted).join(' '), location, words, message: failure.message });
   }
 

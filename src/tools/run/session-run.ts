@@ -12,7 +12,7 @@ import type { TestRun } from './test.ts';
 export interface ScriptOutcome extends Outcome {
   /** The exit status that bash would report. */
   readonly exitCode: number;
-  /** How many assertions of a passing run were false, with the failure handled. Absent if none. */
+  /** How many assertions and waits of a passing run have failed, with the failure handled. Absent if none. */
   readonly handledFailures?: number;
 }
 
@@ -51,7 +51,7 @@ export function assertionLine(check: Check): string {
 }
 
 export function scriptOutcome(run: TestRun): ScriptOutcome {
-  const { beginning, properties, heldCount, timedOutWaits, unchecked, notSimulated } = run.session;
+  const { beginning, properties, heldCount, unchecked, notSimulated } = run.session;
   const exitCode = run.failure?.exitCode ?? Number(problemLines(run).length > 0);
   const handled = exitCode === 0 ? handledFailures(run.session) : 0;
   return {
@@ -59,7 +59,6 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     seed: plainSeed(beginning.seed),
     ...properties.endOfRun,
     assertions: heldCount + properties.heldBesideFailure,
-    ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(handled > 0 && { handledFailures: handled }),
     ...(unchecked !== undefined && { unchecked }),
     ...notSimulated.member,

@@ -9,7 +9,11 @@ import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts'
 
 const maxEdits = 2;
 
-export function unusedImages({ describedImages, swarm }: Session): readonly NotSimulatedEntry[] {
+/** @param isMeant whether a description may be meant for an image that was used */
+export function unusedImages(
+  { describedImages, swarm }: Session,
+  isMeant = isSimilar,
+): readonly (NotSimulatedEntry & { readonly subject: string; readonly remedy: string })[] {
   if (describedImages.size === 0) return [];
   const used = new Set(
     swarm.world.journal
@@ -19,7 +23,7 @@ export function unusedImages({ describedImages, swarm }: Session): readonly NotS
   const undescribed = [...used].filter((name) => !describedImages.has(name));
   return [...describedImages].flatMap((described) => {
     const [similar] = undescribed
-      .filter((name) => !used.has(described) && isSimilar(described, name))
+      .filter((name) => !used.has(described) && isMeant(described, name))
       .sort((a, b) => editDistance(described, a) - editDistance(described, b));
     if (similar === undefined) return [];
     return {
@@ -45,7 +49,9 @@ function imageOf(command: SwarmTypes['body']): string | undefined {
 
 /** Whether two names differ by a typo, or in that one lacks the other's tag or registry. */
 function isSimilar(one: string, other: string): boolean {
-  const lacksPart = (short: string, long: string): boolean =>
-    long.endsWith(`/${short}`) || long.replace(/:[^:/]*$/, ':latest') === short;
   return editDistance(one, other) <= maxEdits || lacksPart(one, other) || lacksPart(other, one);
+}
+
+export function lacksPart(short: string, long: string): boolean {
+  return long.endsWith(`/${short}`) || long.replace(/:[^:/]*$/, ':latest') === short;
 }

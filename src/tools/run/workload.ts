@@ -83,6 +83,12 @@ export interface CommandError {
   readonly message: string;
 }
 
+export interface FailedDeploy {
+  readonly location: string;
+  /** The script has read its status, or may have meant it to fail. */
+  isTested: boolean;
+}
+
 export interface Execution {
   /**
    * Runs the workload to its end, or until a property is violated.
@@ -96,7 +102,7 @@ export interface Execution {
   /** The locations of a script's commands that printed an error, and whose failure it has not handled. */
   failedLines?(): Iterable<string> | undefined;
   /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
-  failedDeploy?(): string | undefined;
+  failedDeploy?(): FailedDeploy | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
   location(): string | undefined;
   /** The requests that a client has sent, as lines of a report. */

@@ -17,7 +17,8 @@ const maxSubjects = 12;
 
 /** A line for each caveat of this kind that is not accepted. Caveats that differ only in their subjects share one. */
 export function caveatTexts(caveats: readonly Caveat[] | undefined, kind: string): readonly string[] {
-  const own = openCaveats(caveats).filter((each) => each.kind === kind);
+  // A caveat that fails the test is printed as the reason of that verdict.
+  const own = openCaveats(caveats).filter((each) => each.kind === kind && !each.fails);
   const groups = groupsOf(own, (each) => [each.id, withoutSubject(each), each.remedy]);
   return groups.map(([{ subject: first, text, remedy }, ...alike]) => {
     const others = [...new Set(alike.flatMap(({ subject }) => (subject === first ? [] : (subject ?? []))))];

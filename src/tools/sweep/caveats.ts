@@ -30,6 +30,8 @@ export interface Caveat {
   readonly remedy?: string;
   /** The reason of the entry under `accept:` that lists it. */
   readonly accepted?: string;
+  /** Set if it fails the test, which has not tested what it states. */
+  readonly fails?: true | undefined;
 }
 
 export interface WithCaveats {
@@ -68,7 +70,11 @@ export function caveatsOf(
   return [
     ...guesses.map(caveatOfGuess),
     ...bootCaveats(properties),
-    ...entries.map(caveatOfEntry),
+    ...entries
+      .map(caveatOfEntry)
+      .filter(
+        ({ id, subject }) => !notes.some((gap) => gap.fails && gap.id === id && gap.subject === subject),
+      ),
     ...balancerCaveats(properties),
     ...raceCaveats(outcomes),
     ...notes.map((gap) => caveatOfGap(gap, properties)),
@@ -132,7 +138,7 @@ function balancerCaveats(evidence: Evidence['properties']): readonly Caveat[] {
 }
 
 function caveatOfGap(
-  { id = 'not-exposed', subject, message, remedy, properties }: Gap,
+  { id = 'not-exposed', subject, message, remedy, properties, fails }: Gap,
   evidence: Evidence['properties'],
 ): Caveat {
   const isProperty = evidence.some(({ property }) => property === subject);
@@ -143,5 +149,6 @@ function caveatOfGap(
     ...((properties ?? isProperty) && { properties: properties ?? [subject] }),
     text: message,
     ...(remedy !== undefined && { remedy }),
+    ...(fails && { fails }),
   };
 }

@@ -17,12 +17,18 @@ export interface Gap {
   readonly subject: string;
   readonly message: string;
   readonly remedy?: string;
+  /** Its caveat fails the test, unless it is accepted. */
+  readonly fails?: true;
 }
 
-/** The caveats of the properties that held and of the runs that passed, each once. */
+/**
+ * The caveats of the properties that held and of the runs that passed, each once.
+ * @param isPart other runs of the sweep may test what these have not
+ */
 export function ownCaveats(
   properties: readonly PropertyEvidence[],
   outcomes: readonly RunOutcome[],
+  isPart = false,
 ): readonly Gap[] {
   const ofProperties = properties
     .filter(({ verdict }) => verdict === 'held')
@@ -33,13 +39,25 @@ export function ownCaveats(
     .flatMap((each) => (hasFailed(each) ? [] : (each.workloadCaveats ?? [])))
     .map((caveat) => ({ subject: 'the workload', ...caveat, affects: [] }));
   // A workload that has lost its own machine has no caveats.
-  const { length: complete } = outcomes.filter(({ lostOwnMachine }) => lostOwnMachine === undefined);
+  const complete = outcomes.filter(({ lostOwnMachine }) => lostOwnMachine === undefined);
   return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).flatMap((alike) => {
-    const [{ id, subject, text, remedy }] = alike;
-    if (unusedSettingIds.includes(id) && alike.length < complete) return [];
+    const failing = alike.find((each) => each.fails);
+    const { id, subject, text, remedy } = failing ?? alike[0];
+    const fails = failing !== undefined && !isPart && failsEveryRun(id, complete);
+    if (!fails && unusedSettingIds.includes(id) && alike.length < complete.length) return [];
     const affected = alike.flatMap(({ affects }) => affects);
-    return { id, subject, message: text, remedy, ...(affected.length > 0 && { properties: affected }) };
+    const more = { ...(affected.length > 0 && { properties: affected }), ...(fails && { fails }) };
+    return { id, subject, message: text, remedy, ...more };
   });
+}
+
+/** Whether all runs of one scenario have a failing caveat with this ID. Its subject may differ from seed to seed. */
+function failsEveryRun(id: string, outcomes: readonly RunOutcome[]): boolean {
+  const hasCaveat = ({ properties, workloadCaveats = [] }: RunOutcome): boolean =>
+    [...workloadCaveats, ...properties.flatMap(({ caveats = [] }) => caveats)].some(
+      (each) => each.id === id && each.fails,
+    );
+  return groupsOf(outcomes, ({ scenario }) => scenario).some((runs) => runs.every(hasCaveat));
 }
 
 /** A recovery that takes more than this share of its limit gets a caveat, and all further seeds of a search. */

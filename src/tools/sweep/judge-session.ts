@@ -7,7 +7,7 @@ import type { Verdict } from './evidence.ts';
 import { judge } from './judge.ts';
 import { held, propertyOutcomes, sidesMember } from './outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from './review.ts';
-import { unusedSettings } from './unused-settings.ts';
+import { sessionCaveats } from './unused-settings.ts';
 
 /** What `startSwarm` returns and `swarmlab serve --json` prints, so the keys are fixed. */
 export interface PropertyVerdict {
@@ -57,7 +57,7 @@ export function reviewSession(
     run: 'the session',
     properties: observed,
     workload: held,
-    workloadCaveats: [...session.properties.assertions.state.caveats.values(), ...unusedSettings(session)],
+    workloadCaveats: sessionCaveats(session),
     ...sidesMember(session.metRaces),
     ...session.notSimulated.member,
   };

@@ -100,7 +100,7 @@ function furtherNotes(
     ...(knowsAllFaults
       ? [...openObligations(properties), ...unexposedAssertions(outcomes), ...missedKinds(outcomes)]
       : []),
-    ...ownCaveats(properties, outcomes),
+    ...ownCaveats(properties, outcomes, isPart),
     ...staleCounterexamples(outcomes),
     ...waitsForRepair(outcomes),
     ...survived.flatMap(({ property, within, recovery }) =>

@@ -66,6 +66,8 @@ export type SideTaken = Pick<MetRace, 'name' | 'subject' | 'isHarmful' | 'isInci
 export interface RunOutcome extends WithNotSimulated {
   /** The name of the run, such as its seed. */
   readonly run: string;
+  /** The name of its scenario, in a sweep that may have several. */
+  readonly scenario?: string;
   readonly properties: readonly PropertyOutcome[];
   /** The workload's own end: its exit code and its assertions. */
   readonly workload: RunVerdict;

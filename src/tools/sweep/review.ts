@@ -1,4 +1,4 @@
-// What `--strict`, `--fail-on caveat` and the entries under `accept:` make of the caveats of a verdict.
+// Decides which caveats fail a test: by default, with `--strict` or `--fail-on caveat`, and despite `accept:`.
 
 import { count } from '../../lab/base/wording.ts';
 import type { CaveatAcceptance } from '../project/load/settings.ts';
@@ -36,16 +36,29 @@ export function review<C extends Caveat>(
 ): Review<C> {
   const caveats = given.map((caveat) => {
     const entry = accept.find((each) => accepts(each, caveat));
-    return entry === undefined ? caveat : { ...caveat, accepted: entry.reason };
+    const own =
+      caveat.fails && (entry !== undefined || !hasPassed) ? { ...caveat, fails: undefined } : caveat;
+    return entry === undefined ? own : { ...own, accepted: entry.reason };
   });
-  if (failOn !== 'caveat' || !hasPassed) return { caveats, problems: [], warnings: [] };
+  if (!hasPassed) return { caveats, problems: [], warnings: [] };
   const open = openCaveats(caveats);
+  const problems = open.filter(({ fails }) => fails).map(problemOf);
+  if (failOn !== 'caveat') return { caveats, problems, warnings: [] };
+  if (open.length > 0) problems.push({ subject: 'every caveat is accepted', message: pasteText(open) });
   return {
     caveats,
-    problems: open.length === 0 ? [] : [{ subject: 'every caveat is accepted', message: pasteText(open) }],
+    problems,
     warnings: accept
       .filter((entry) => isLeftOver(entry, caveats))
       .map((entry) => `warning: { ${keysText(entry)} } under accept: no longer applies to this test`),
+  };
+}
+
+function problemOf({ id, subject = id, text, remedy }: Caveat): Gap {
+  const entry = `{ caveat: ${id}, reason: ... }`;
+  return {
+    subject,
+    message: `not tested: ${text}; ${remedy}. If that is intended, list ${entry} under \`accept\``,
   };
 }
 

@@ -1,15 +1,24 @@
-// The caveats of settings that had no effect on a run: a forced race, and the description of an image.
+// The caveats of what had no effect on a run: a fault, a forced race, and the description of an image.
 
 import type { PropertyCaveat } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { raceNames } from '../../simulation/model/races.ts';
+import { lacksPart, unusedImages } from '../run/unused-images.ts';
 
-const [unmetRace, lateImage] = ['race-not-met', 'late-image'];
+const [unmetRace, lateImage, unusedImage] = ['race-not-met', 'late-image', 'unused-image'];
 
 /** A sweep has these caveats only if all of its runs have them. A search forces a race in only some. */
-export const unusedSettingIds: readonly string[] = [unmetRace, lateImage];
+export const unusedSettingIds: readonly string[] = [unmetRace, lateImage, unusedImage];
 
-export function unusedSettings({ swarm, metRaces, lateImages }: Session): readonly PropertyCaveat[] {
+/** A run without an assertion or a property states nothing, so no caveat fails it. */
+export function hasChecks({ assertedAt, properties }: Session): boolean {
+  return assertedAt !== undefined || properties.results.length > 0;
+}
+
+/** Those that assertions and faults have recorded, and those of unused settings. */
+export function sessionCaveats(session: Session): readonly PropertyCaveat[] {
+  const { swarm, metRaces, lateImages, faults, properties } = session;
+  const isTestWithoutFault = (): boolean => hasChecks(session) && !faults.ownChanges.hasFault;
   const forced = swarm.world.journal.flatMap(({ input }) =>
     input.kind === 'fault' && input.fault.kind === 'race' && input.fault.mode === 'always'
       ? input.fault.name
@@ -17,6 +26,17 @@ export function unusedSettings({ swarm, metRaces, lateImages }: Session): readon
   );
   const isMet = (race: string) => metRaces.some(({ name, isIncidental }) => name === race && !isIncidental);
   return [
+    ...[...properties.assertions.state.caveats.values()].map((each) =>
+      each.fails ? { ...each, fails: isTestWithoutFault() } : each,
+    ),
+    // Another tag may be for another test, but a name without its tag or registry is a mistake.
+    ...(hasChecks(session) ? unusedImages(session, lacksPart) : []).map(({ subject, what, remedy }) => ({
+      id: unusedImage,
+      subject,
+      text: what,
+      remedy,
+      fails: true,
+    })),
     ...raceNames
       .filter((name) => forced.includes(name) && !isMet(name))
       .map((name) => ({
@@ -30,6 +50,8 @@ export function unusedSettings({ swarm, metRaces, lateImages }: Session): readon
       subject: image,
       text: `the image ${image} was described after its containers had started, and none started later`,
       remedy: 'describe it before the command that uses it',
+      // A test may break an image in order to show that a fault restarts no container.
+      fails: !faults.hasInjected && isTestWithoutFault(),
     })),
   ];
 }

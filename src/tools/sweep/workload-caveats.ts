@@ -15,7 +15,7 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
 import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
-import { unusedSettings } from './unused-settings.ts';
+import { hasChecks, sessionCaveats } from './unused-settings.ts';
 
 export function workloadCaveats({
   session,
@@ -28,8 +28,8 @@ export function workloadCaveats({
     ...laterFailures(session),
     ...laterExits(session),
     ...stuckJobs(session),
+    ...sessionCaveats(session),
     ...assertionCaveats(session),
-    ...unusedSettings(session),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
@@ -38,7 +38,7 @@ export function workloadCaveats({
       text: `no assertion came after the fault "${uncheckedFaults}"`,
       remedy: 'wait for the fault before the last assertion, or state a property',
     });
-  if (hasUnfinishedJobs && (session.assertedAt !== undefined || session.properties.results.length > 0))
+  if (hasUnfinishedJobs && hasChecks(session))
     caveats.push({
       id: 'unfinished-job',
       text: 'the script ended before a background job, whose further commands and faults never came',
@@ -47,15 +47,16 @@ export function workloadCaveats({
   if (failedDeploy !== undefined)
     caveats.push({
       id: 'failed-deploy',
-      text: `${failedDeploy}: \`docker stack deploy\` failed, and the script went on`,
-      remedy: 'correct that error, or stop at it with `set -e -o pipefail`',
+      text: `${failedDeploy.location}: \`docker stack deploy\` failed, and the script went on`,
+      remedy: 'correct that error, or append "|| true" if the deploy may fail',
+      fails: !failedDeploy.isTested && hasChecks(session),
     });
   return caveats;
 }
 
 function assertionCaveats(session: Session): readonly PropertyCaveat[] {
-  const { caveats: own, unmet, unqualifiedReads } = session.properties.assertions.state;
-  const caveats = [...own.values()];
+  const { unmet, unqualifiedReads } = session.properties.assertions.state;
+  const caveats: PropertyCaveat[] = [];
   const missed = missedAssertions(session).map(({ text }) => JSON.stringify(text));
   if (missed.length > 0)
     caveats.push({

@@ -86,7 +86,7 @@ describe('a command that fails for a reason of its own fails the test', () => {
     ['lab crash manager1', 'docker node ls'],
     ['systemctl stop docker', 'docker node ls'],
     ['lab crash manager1', web, 'lab repair; lab wait leader', 'docker service scale web=2'],
-    ['lab crash worker1', 'lab wait --timeout 1s node worker1 disconnected'],
+    ['lab crash worker1', 'lab wait --timeout 1s node worker1 disconnected || true'],
   ])('but not %j, whose failure is handled or due to a fault', async (...lines) => {
     expect(await failureOf(plan(...lines), 'all converged')).toBe('held');
   });

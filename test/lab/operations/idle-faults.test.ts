@@ -1,4 +1,5 @@
 // A workload's fault that changes nothing gets one caveat. A repair gets none.
+// The scripts have no check, so they pass. test/tools/sweep/untested.slow.test.ts has those that fail.
 
 import { expect, test } from 'vitest';
 import { createLab, type LabOptions } from '../../../src/apps/library/create-lab.ts';
@@ -8,7 +9,7 @@ import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 
 async function caveatsOf(lines: string, ...flags: string[]): Promise<readonly string[]> {
-  const script = `lab cluster --managers 1 --workers 2\n${lines.replaceAll('; ', '\n')}\nlab expect managers 1\n`;
+  const script = `lab cluster --managers 1 --workers 2\n${lines.replaceAll('; ', '\n')}\n`;
   const { out, code } = await inProcess(['run', 'a.sh', '--json', ...flags], folderWith({ 'a.sh': script }));
   expect(code).toBe(0);
   const { caveats = [] }: { caveats?: { id: string; text: string }[] } = JSON.parse(out);
@@ -63,7 +64,7 @@ test('a created lab passes with the caveat and its remedy', async () => {
   // A process prints each caveat only once, so the output depends on the tests before this one.
   await captured(async () => {
     const { passed, caveats } = lab.finish();
-    expect(JSON.stringify(caveats)).toMatch(/`lab restart` changed nothing.*`lab crash` first/);
+    expect(JSON.stringify(caveats)).toMatch(/`lab restart` changed nothing.*`lab reboot`.*`lab crash` first/);
     expect(passed).toBe(true);
     return 0;
   });

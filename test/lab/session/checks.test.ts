@@ -1,10 +1,9 @@
-// A failed assertion fails the run, unless the script tests its exit status.
+// A failed assertion or wait fails the run, unless the script tests its exit status.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { outcomeText } from '../../../src/tools/io/output.ts';
+import { afterAll, describe, expect, test } from 'vitest';
 import { runScript } from '../../support/run-script.ts';
 import { runLines } from '../properties/run.ts';
 
@@ -140,15 +139,37 @@ test("the script's own exit code is kept", async () => {
   expect((await run('NO; exit 3')).exitCode).toBe(3);
 });
 
-test('the summary counts the waits that failed untested', async () => {
-  const wait = "lab wait --timeout 2s until 'false'";
-  const outcome = await run(
-    `${wait}; ${wait} || true; lab wait managers 2; lab wait 1s; lab wait 1eon || true`,
-  );
-  expect(outcomeText('test.sh', outcome, 0, (_, text) => text)).toContain(
-    'passed, 0 checks held, 2 waits timed out (',
-  );
-  expect(await run('lab wait managers 1')).not.toHaveProperty('timedOutWaits');
+describe.each(["lab wait --timeout 2s until 'false'", 'lab wait --timeout 2s managers 2'])('%s', (wait) => {
+  test.each([
+    'WAIT',
+    'WAIT || true; WAIT',
+    'f() { WAIT; echo done; }; f || true',
+    '(WAIT)',
+    'WAIT | cat || true',
+    'WAIT & wait',
+  ])('fails: %s', async (line) => {
+    const { exitCode, out, err } = await run(line.replaceAll('WAIT', wait));
+    expect(out).toContain('end\n');
+    expect(err).toMatch(/test\.sh: line 2: lab wait failed: .*append "\|\| true"/);
+    expect(exitCode).toBe(1);
+  });
+
+  test.each([
+    'WAIT || true',
+    'if WAIT; then :; fi',
+    '! WAIT',
+    'WAIT; echo $?',
+    'f() { WAIT; }; f || true',
+    '(WAIT) || true',
+    'set -o pipefail; WAIT | cat || true',
+    'WAIT & wait $! || true',
+  ])('passes: %s', async (line) => {
+    expect(await run(line.replaceAll('WAIT', wait))).toMatchObject({ exitCode: 0, handledFailures: 1 });
+  });
+});
+
+test('a wait in the background fails nothing if the script ends first', async () => {
+  expect((await run("lab wait until 'false' &")).exitCode).toBe(0);
 });
 
 test('the lines of a plan follow the same rule, also after a fault', async () => {

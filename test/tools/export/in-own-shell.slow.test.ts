@@ -137,6 +137,17 @@ lab expect db.running = 7\n`;
   expect([code, exitCode]).toEqual([1, 1]);
 });
 
+test.each([
+  ['lab wait --timeout 5s db.running = 7', 'violated'],
+  ["lab wait until 'false' --timeout 2s", 'violated'],
+  ['lab wait --timeout 5s db.running = 7 || true', 'held'],
+])('the workload `%s` is %s, as in swarmlab', async (wait, verdict) => {
+  const folder = new Folder();
+  await folder.export('a.sh', `${db}lab expect has quorum\n${wait}\ntrue\n`);
+  const { output } = await folder.simulate(cluster + confirm);
+  expect([verdictsIn(output)[workload], output]).toEqual([verdict, expect.stringContaining('Confirmed: ')]);
+});
+
 test('does not pass what it has not measured', inFullRun, async () => {
   const folder = new Folder();
   const text = `${db}lab expect tasks db 1\nlab clock worker1 --percent 101\n`;

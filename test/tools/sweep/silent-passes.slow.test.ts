@@ -338,13 +338,13 @@ test('an entry of swarmlab.yml that another command may need gets no warning', (
 });
 
 test.each([
-  ['never failed web', 'true'],
-  ['all converged', 'lab program web --ends-after 5s'],
-  ['never db responds from web', 'docker service create -q --name db nginx'],
-])('"%s" says that web has never run', async (text, setup) => {
+  ['never failed web', 'true', 'failed'],
+  ['all converged', 'lab program web --ends-after 5s', ['runs-nowhere']],
+  ['never db responds from web', 'docker service create -q --name db nginx', 'failed'],
+])('"%s" says that web has never run', async (text, setup, answer) => {
   const placed = (flags: string) =>
     run([small, setup, create(`-d --restart-condition none ${flags}`), 'sleep 20', property(text)]);
-  expect(await placed('--constraint node.labels.typo==x')).toEqual(['runs-nowhere']);
+  expect(await placed('--constraint node.labels.typo==x')).toEqual(answer);
   expect(await placed('')).toEqual([]);
 });
 

@@ -92,7 +92,7 @@ export async function diagnoseRun(
   { checked, failure }: { readonly checked: CheckedRun; readonly failure: PropertyFailure },
 ): Promise<RunFailure> {
   const subject = subjectOf(program, flags);
-  const caveats = flags.failOn === undefined ? {} : await caveatOptionsOf(file, flags);
+  const caveats = await caveatOptionsOf(file, flags);
   const test = givenRuns(subject, seeds, scheduleOf(flags), caveats);
   return await diagnose(subject, checked, failure, { ...test, mayContinue: mayDiagnose });
 }

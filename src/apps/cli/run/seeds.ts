@@ -197,7 +197,14 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
       : undefined;
   const cause =
     checked?.broken && (await causeKeyOfRun(request, flags, { failure: checked.broken, checked }));
-  return { ...outcome, cause, request, outages, output: hasFailed(outcome) ? output : '' };
+  return {
+    ...outcome,
+    scenario: request.program.name,
+    cause,
+    request,
+    outages,
+    output: hasFailed(outcome) ? output : '',
+  };
 }
 
 /** Lists the failed commands that a script has ignored, because a passing run prints no output. */

@@ -14,6 +14,10 @@ import type { Session } from '../session.ts';
 
 type Entry = SwarmWorld['journal'][number];
 
+const repairs: readonly Fault['kind'][] = ['restart', 'resume', 'heal', 'mend', 'open', 'delete-device'];
+/** The commands that stop a container, an engine or its part in the swarm. */
+const disruption = /^node\.(?:kill|signal|stop|stop-daemon|hang|leave|hand-over|(?:pause|remove)-container)$/;
+
 export class OwnChanges {
   readonly #session: Session;
   /** The entries of the journal that are the injector's. */
@@ -34,6 +38,19 @@ export class OwnChanges {
   set injectedPositions(positions: readonly number[]) {
     const { journal } = this.#session.swarm.world;
     for (const entry of positions.flatMap((i) => journal[i] ?? [])) this.#injected.add(entry);
+  }
+
+  /** Whether the workload has caused a fault in this world, by any command. */
+  get hasFault(): boolean {
+    return this.#session.swarm.world.journal.some((entry) => {
+      const { input } = entry;
+      if (this.#injected.has(entry)) return false;
+      if (input.kind === 'fault')
+        return isFault(input.fault) ? !repairs.includes(input.fault.kind) : this.#registrySwitches.has(entry);
+      if (input.kind !== 'command') return false;
+      if (input.body.kind !== 'node.call') return disruption.test(input.body.kind);
+      return input.body.call.method === 'node.update' && input.body.call.spec.availability !== 'active';
+    });
   }
 
   /** Calls an action of the injector, whose inputs are not the workload's. */

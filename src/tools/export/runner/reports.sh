@@ -141,6 +141,7 @@ read_log() {
       update) on_update "${words[@]:2}" ;;
       blocked) problems+=("the workload was stopped: ${words[*]:2}") ;;
       lab) on_lab "${words[2]}" ;;
+      timeout) fail_check "${words[*]:2}" ;;
     esac
     evaluate "$at"
   done

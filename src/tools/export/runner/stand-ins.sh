@@ -141,5 +141,7 @@ wait_until() {
   done
   limit=$(milliseconds "$limit")
   # To `timeout`, 0 means no limit.
-  timeout $((limit > 0 ? (limit + 999) / 1000 : 1)) bash -c 'until bash -c "$1" >/dev/null 2>&1; do [[ -d $2 ]] && sleep 1 || exit; done' bash "$line" "$dir" || return 1
+  timeout $((limit > 0 ? (limit + 999) / 1000 : 1)) bash -c 'until bash -c "$1" >/dev/null 2>&1; do [[ -d $2 ]] && sleep 1 || exit; done' bash "$line" "$dir" && return
+  report timeout wait until "${line//$'\n'/ }"
+  return 1
 }

@@ -18,7 +18,7 @@ declare -a machines=() faults=() properties=() from_the_start=() needed=() compu
 declare -A shape=() is_named=() traits=() steps=() function_of=() repair_of=() wanted_ports=()
 declare -A operator=() within=() condition=() predicted=() why_not=() followed_for=() aim=()
 first_leader='' needs_view='' needs_quorum='' repairs=yes horizon=0 workload_limit=0 predicted_workload=held
-boot_time=0 predicted_services=0
+boot_time=0 predicted_services=0 handles_timeouts=''
 
 # What the workload may use. Only a script has a $workload_name.
 declare -a allowed=() copies=() folders=() windows_scripts=() hidden=() unsafe_lines=()
@@ -71,6 +71,7 @@ during_update() { aim[${#faults[@]}]="$1 $2 $3 $(milliseconds "$4")"; }
 kind() { function_of[$1]=$2 repair_of[$2]=$3; }
 stated_from_the_start() { from_the_start+=("$@"); }
 no_repair() { repairs=''; }
+waits_may_fail() { handles_timeouts=yes; }
 watch_for() { horizon=$(milliseconds "$1"); }
 expect_workload() { predicted_workload=$1 workload_limit=$2; }
 expect_services() { predicted_services=$1; }

@@ -112,13 +112,18 @@ serve_waiters() {
           if [[ ${words[1]} == await && $status == 1 ]] && ((now < asked + limit)); then status=''; fi
         elif ((now >= asked + limit)); then status=1; fi
         if [[ $status == 1 ]]; then
-          text="\`lab $(tr '\n' ' ' <"$dir/call.$id")" text="${text% }\` failed"
-          say "$text"
-          if [[ ${words[1]} != await ]]; then failed_expectation=${failed_expectation:-$text}; fi
+          text=$(tr '\n' ' ' <"$dir/call.$id")
+          fail_check "${text% }"
         fi ;;
     esac
     if [[ -n $status ]]; then unset "waiters[$id]"; reply "$id" "$status"; fi
   done
+}
+
+# fail_check ARGUMENTS: a `lab expect` or `lab wait` has failed. Bash does not show whether the workload handles that.
+fail_check() {
+  say "\`lab $1\` failed"
+  if [[ $1 != 'wait '* || -z $handles_timeouts ]]; then failed_expectation=${failed_expectation:-"\`lab $1\` failed"}; fi
 }
 
 end_property() {
