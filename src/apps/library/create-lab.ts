@@ -226,6 +226,8 @@ function assembleLab(
     const outcome = outcomeOfRun(endRun());
     if (!outcome.passed) throw errors.ofRun(outcome.failure);
     const review = reviewSession(session, { accept: accepted }, guesses);
+    if (review.problems.length > 0)
+      throw errors.ofRun(review.problems.map(({ message }) => message).join('\n'));
     printNewCaveats('createLab', review);
     return { ...outcome, seed: lab.seed, ...caveatsMember(review.caveats) };
   };

@@ -428,19 +428,13 @@ export class Session implements PropertyHost {
   readonly openChecks = new Set<Check>();
 
   /**
-   * The assertions that fail the run. Read them at the end of the run: until then an assertion may still
+   * The assertions, waits and refusals that fail the run. Read them at the end of the run: until then an assertion may still
    * finish, or the script may test its exit status.
    */
   get failedAssertions(): readonly Check[] {
     return [...this.openChecks].filter(
-      ({ command, isTested, isUnreadable }) =>
-        command !== 'lab wait' && !isTested && isUnreadable?.() !== false,
+      ({ isTested, isUnreadable }) => !isTested && isUnreadable?.() !== false,
     );
-  }
-
-  /** How many waits have timed out or given up without the script testing their exit status. */
-  get timedOutWaits(): number {
-    return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
   }
 
   /** The known differences that `all settled with exemptions` has had to ignore, by name. */

@@ -2,6 +2,7 @@
 // `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
 
 import { Rejection } from '../../lab/base/failure.ts';
+import { markTested } from '../../lab/bash/status-causes.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
@@ -15,7 +16,7 @@ import { throwIfAbandoned, watchForAbandonment } from '../io/abandon.ts';
 import { hideValuesIn } from '../io/hiding/watch.ts';
 import { strictProblem } from './not-simulated.ts';
 import { unusedImages } from './unused-images.ts';
-import type { Execution } from './workload.ts';
+import type { Execution, FailedDeploy } from './workload.ts';
 import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
 
 export interface Test {
@@ -76,8 +77,8 @@ export interface TestRun {
   readonly wasCutShort: boolean;
   /** Whether a script has ended before its background jobs, which then do nothing more. */
   readonly hasUnfinishedJobs: boolean;
-  /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
-  readonly failedDeploy: string | undefined;
+  /** A `docker stack deploy` after whose failure a script has continued, before any fault. */
+  readonly failedDeploy: FailedDeploy | undefined;
   /** The locations of a script's commands that printed an error, and whose failure it has not handled. */
   readonly failedLines: readonly string[];
   /** The record of the run; undefined if its world was saved without commands. */
@@ -164,17 +165,21 @@ function* stepsOf(
     // A workload that a violation or a fault has ended may have been about to use the image.
     if (!wasCutShort && (failure === undefined || !session.faults.hasInjected))
       for (const entry of unusedImages(session)) session.notSimulated.add(entry);
-    // Excuse a command that failed while its own machine was unreachable, unless an assertion failed too.
+    // Excuse a command or a wait that failed while its own machine was unreachable, unless an assertion failed too.
     // The workload has then ended early, so withdraw the properties about what it has not created.
-    const ownMachine =
-      failure && isFailedCommand(failure)
-        ? unreachableOwnMachine(session, failure.at ?? workloadEnd)
-        : undefined;
+    const checks = session.failedAssertions;
+    const failedAt = failure
+      ? isFailedCommand(failure)
+        ? (failure.at ?? workloadEnd)
+        : undefined
+      : checks[0]?.at;
+    const ownMachine = failedAt === undefined ? undefined : unreachableOwnMachine(session, failedAt);
     if (
       ownMachine !== undefined &&
-      session.failedAssertions.length === 0 &&
+      checks.every(({ kind }) => kind === 'wait') &&
       options.excuses?.(ownMachine) === true
     ) {
+      markTested(checks);
       [failure, lostOwnMachine] = [undefined, ownMachine];
       session.properties.withdrawUnknown();
     }
