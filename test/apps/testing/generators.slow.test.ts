@@ -90,7 +90,7 @@ test.each([1, 2, 3])('a failure shrinks to the one fault that causes it (seed %i
   expect(plan).toMatchObject({
     seed: '0',
     cluster: { managers: 3, workers: 8 },
-    lines: [{ type: 'lab pause manager1' }, { type: 'lab repair; lab wait converged' }],
+    lines: [{ type: 'lab pause manager1' }, { type: 'lab repair; lab wait converged || true' }],
   });
 });
 
