@@ -100,18 +100,18 @@ test('a replica fits nowhere, even after the repair', async () => {
   expect(await verdictOn(lines, edit('web', edits.replicas(2)))).toBe('remedy');
 });
 
-test.each(["lab wait 'web.running = 2' --timeout 1m", "lab wait 'web.running = 2' --timeout 1m || true"])(
-  'a wait times out, and so gives a slow program its time: %s',
-  async (wait) => {
-    const lines = [
-      'lab cluster --managers 1 --workers 2; lab image web:1 --listens-after 20s',
-      'docker service create -d --name web --replicas 2 -p 80:80 web:1',
-      wait,
-      'lab expect web responds',
-    ];
-    expect(await verdictOn(lines, edit('web', edits.replicas(1)))).toBe('failed command');
-  },
-);
+test.each([
+  ["lab wait 'web.running = 2' --timeout 1m", 'failed'],
+  ["lab wait 'web.running = 2' --timeout 1m || true", 'failed command'],
+])('a wait times out, and so gives a slow program its time: %s', async (wait, verdict) => {
+  const lines = [
+    'lab cluster --managers 1 --workers 2; lab image web:1 --listens-after 20s',
+    'docker service create -d --name web --replicas 2 -p 80:80 web:1',
+    wait,
+    'lab expect web responds',
+  ];
+  expect(await verdictOn(lines, edit('web', edits.replicas(1)))).toBe(verdict);
+});
 
 test('a check holds only while a replica is missing', async () => {
   const lines = (comparison: string) => [
