@@ -34,7 +34,7 @@ export async function benchWaiting(): Promise<BenchRow[]> {
     () =>
       timed(3, (lab, begin) => {
         begin();
-        lab.docker(`${create} nginx`);
+        lab.docker(`${create} nginx`, { timeout: hours });
       }),
     () =>
       timed(3, (lab, begin) => {

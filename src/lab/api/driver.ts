@@ -12,7 +12,7 @@ import { formatTime } from '../base/time.ts';
 import type { Caller } from '../operations/wait.ts';
 import type { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import type { Session } from '../session/session.ts';
-import { waitingTexts } from '../session/waiting.ts';
+import { watchForEndlessWait, withWaits } from '../session/waiting.ts';
 import { EventStream } from './event-stream.ts';
 
 /** Settings and hooks from the creator of a lab object, such as the scenario runner or the server. */
@@ -85,18 +85,26 @@ export class Driver implements Caller {
   drive<R>(fiber: Fiber<R>, wake?: number, timeout = Number.POSITIVE_INFINITY): R {
     const { fibers, swarm } = this.session;
     const limits = { ...this.#limits, time: Math.min(this.#limits.time, swarm.world.now + timeout) };
+    const whyEndless = watchForEndlessWait(this.session, limits.time);
+    let endless: string | undefined;
+    const isEndless = (): boolean => {
+      // A command with a timeout takes all of that time, because its caller may continue.
+      if (timeout === Number.POSITIVE_INFINITY) endless = whyEndless();
+      return endless !== undefined;
+    };
     try {
-      return this.#around(() => fibers.drive(fiber, limits, wake), true);
+      return this.#around(() => fibers.drive(fiber, limits, wake, isEndless), true);
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
       this.checkLimits();
-      throw this.#limitFailure(`the command has not ended within its timeout of ${formatDuration(timeout)}`);
+      throw this.#limitFailure(
+        endless ?? `the command has not ended within its timeout of ${formatDuration(timeout)}`,
+      );
     }
   }
 
   #limitFailure(reason: string, remedy = ''): ScenarioFailure {
-    const waits = waitingTexts(this.session);
-    const text = waits.length > 0 ? [`${reason}.`, ...waits].join(' ') : reason + remedy;
+    const text = this.session.commands.waiting.length > 0 ? withWaits(reason, this.session) : reason + remedy;
     return new LimitFailure(`at ${formatTime(this.session.swarm.world.now)}: ${text}`);
   }
 

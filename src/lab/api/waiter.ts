@@ -23,6 +23,7 @@ import { type NodeView, nodeStates, type TaskView, updateStates } from '../obser
 import { waitForCondition } from '../operations/conditions.ts';
 import { visitSwarmOf } from '../properties/tested-swarm.ts';
 import type { Session } from '../session/session.ts';
+import { watchIsAlone } from '../session/waiting.ts';
 import { conditionName } from './custom-property.ts';
 import { DockerClients } from './docker-clients.ts';
 import type { LabContext } from './driver.ts';
@@ -252,10 +253,13 @@ export class Waiter extends Inspector {
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     if (service !== undefined) text('the name of a service', service);
     const isConverged = () => this.converged(service);
+    const deadline = this.#swarm.world.now + duration('until', limit);
+    const isAlone = watchIsAlone(this.driver.session, 0);
+    const isFinal = () => isAlone() || this.#swarm.world.now >= deadline;
     const leave = visitSwarmOf(this.driver.session, service);
     try {
       this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
-        restart: restartUnder(this.#swarm, service),
+        restart: restartUnder(this.#swarm, service, isFinal),
         never: () => convergenceBlocker(this.#swarm, service),
         lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
       });

@@ -107,12 +107,13 @@ export class Fibers {
   /**
    * Runs the world until a fiber finishes.
    * @param wake virtual time at which the fiber's wait is polled even if no event is due
+   * @param mustStop asked after each step
    * @throws LimitReached if a limit is reached first. Errors of the fiber are rethrown.
    */
-  drive<R>(fiber: Fiber<R>, { time, events }: Limits = noLimits, wake?: number): R {
+  drive<R>(fiber: Fiber<R>, { time, events }: Limits = noLimits, wake?: number, mustStop = () => false): R {
     const alarm = wake === undefined ? undefined : this.start(sleepUntil(wake));
     const task = this.start(fiber);
-    while (task.end === undefined && this.step(time) && this.#swarm.world.handled < events) {}
+    while (task.end === undefined && this.step(time) && this.#swarm.world.handled < events && !mustStop()) {}
     alarm?.cancel();
     if (task.end === undefined) {
       task.cancel();

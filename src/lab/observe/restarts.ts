@@ -10,7 +10,7 @@ import { type NodeState, TaskState } from '../../simulation/model/state.ts';
 import { cachedUntilChange, reachesManager } from './blockers.ts';
 import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './converged.ts';
 import { runsOn } from './running.ts';
-import { pendingElection, strayManager } from './stable-leader.ts';
+import { electionEnd, pendingElection, strayManager } from './stable-leader.ts';
 
 /** Says which restart is still in progress; undefined if none is. Call it after every event of one wait. */
 export type PendingRestart = () => string | undefined;
@@ -30,8 +30,16 @@ export function restartOfNode(swarm: Swarm, machine: string, wanted: NodeState):
       : undefined;
 }
 
-/** For a wait until a service has converged. @param service default: all, which every machine concerns */
-export function restartUnder(swarm: Swarm, service: string | undefined): PendingRestart {
+/**
+ * For a wait until a service has converged.
+ * @param service default: all, which every machine concerns
+ * @param isFinal as for `unrestUnder`
+ */
+export function restartUnder(
+  swarm: Swarm,
+  service: string | undefined,
+  isFinal: () => boolean,
+): PendingRestart {
   const restart = restartWhere(
     swarm,
     (machine) => service === undefined || shouldRunOn(swarm, service, machine),
@@ -42,7 +50,7 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
     const task = converged()?.find((each) => isBeingStopped(swarm, each) || isBeingEvicted(swarm, each));
     return task && `a container of ${task.serviceAnnotations.name} is still stopping`;
   });
-  const [reconnection, unrest] = [reconnectionUnder(swarm, service), unrestUnder(swarm, converged)];
+  const [reconnection, unrest] = [reconnectionUnder(swarm, service), unrestUnder(swarm, converged, isFinal)];
   return () => restart() ?? stop() ?? reconnection() ?? unrest();
 }
 
@@ -52,17 +60,28 @@ const reconnectTime = 2 * minute;
 /**
  * For a wait whose condition is true by the managers' records, which an election or a broken connection can outdate.
  * @param tasksInQuestion undefined while the condition is false, which saves the look at managers and machines
+ * @param isFinal whether no background job or schedule can repair a fault before the wait times out
  */
 export function unrestUnder(
   swarm: Swarm,
   tasksInQuestion: () => readonly Task[] | undefined,
+  isFinal: () => boolean,
 ): PendingRestart {
-  const deadline = swarm.world.now + reconnectTime;
+  const { world } = swarm;
+  const deadline = world.now + reconnectTime;
+  let forecast = { faults: -1, end: 0 };
+  const willElect = (): boolean => {
+    if (!isFinal()) return true;
+    if (forecast.faults !== world.struck || forecast.end < world.now)
+      forecast = { faults: world.struck, end: electionEnd(swarm) };
+    return forecast.end !== Number.POSITIVE_INFINITY;
+  };
   const unrest = (): string | undefined => {
     const tasks = tasksInQuestion();
     if (tasks === undefined) return undefined;
     const election = pendingElection(swarm);
-    if (election !== undefined || swarm.world.now >= deadline) return election;
+    if (election !== undefined) return willElect() ? election : undefined;
+    if (world.now >= deadline) return undefined;
     const machine = strayManager(swarm) ?? machineWithoutSession(swarm, tasks);
     return machine && `${machine} has yet to reconnect`;
   };
@@ -119,7 +138,7 @@ export function reconnectionUnder(swarm: Swarm, service: string | undefined): Pe
 }
 
 /** A machine that has left the swarm, or has lost its disk, is no longer this node. */
-function canReconnect(swarm: Swarm, machine: string, nodeId: string, leader: string): boolean {
+export function canReconnect(swarm: Swarm, machine: string, nodeId: string, leader: string): boolean {
   const { world } = swarm;
   if (swarm.memoryOf(machine)?.identity?.nodeId !== nodeId || world.isPaused(machine)) return false;
   return !world.isCut(leader, machine) && reachesManager(swarm, machine, leader);

@@ -3,8 +3,10 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon, isRestarting } from '../../simulation/faults/actions.ts';
 import { isConnected, isMemberReachable } from '../../simulation/manager/peers.ts';
+import { hour } from '../../simulation/model/duration.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import { countReachedMembers, hasPendingRole, reachedMembers, whyNoQuorum } from './blockers.ts';
+import { isImpaired } from './impairment.ts';
 
 /**
  * The leader, if it has a quorum and knows the state of every node, every manager in its reach follows it, and none
@@ -51,6 +53,28 @@ export function pendingElection(swarm: Swarm): string | undefined {
     .managers()
     .some(([host, { members }]) => countReachedMembers(swarm, host) >= majority(members.size));
   return canElect ? noQuorum : undefined;
+}
+
+/** An election that takes longer than this counts as one that never ends. */
+const longestElection = hour;
+
+/**
+ * The virtual time by which a pending election will have ended, if nothing intervenes; Infinity if never. Packet loss,
+ * latency, a slow disk or a wrong clock can prevent a leader or merely delay it, so a copy of the world has to show which.
+ */
+export function electionEnd(swarm: Swarm): number {
+  const horizon = swarm.world.now + longestElection;
+  if (
+    !isImpaired(
+      swarm.world,
+      swarm.managers().map(([host]) => host),
+    )
+  )
+    return horizon;
+  const copy = swarm.at(swarm.world.fork());
+  while (copy.world.step(horizon))
+    if (copy.leader() !== undefined && pendingElection(copy) === undefined) return copy.world.now;
+  return Number.POSITIVE_INFINITY;
 }
 
 /** A manager in the leader's reach that does not hear it. It raises its term, and then deposes the leader. */

@@ -36,6 +36,7 @@ import type { ProbedCondition } from '../properties/stated-property.ts';
 import { stoppingCaveat } from '../properties/stopping.ts';
 import { visitSwarmOf } from '../properties/tested-swarm.ts';
 import type { Session } from '../session/session.ts';
+import { watchIsAlone } from '../session/waiting.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
 
@@ -150,17 +151,17 @@ export function waitForCondition(session: Session, words: readonly string[], lim
 }
 
 function* awaitCondition(session: Session, words: readonly string[], limit: WaitLimit): Fiber<void> {
-  const { swarm, fibers, properties, inspector } = session;
+  const { swarm, inspector } = session;
   const { timeout, caller } = limit;
   const deadline = deadlineOf(session, limit);
   const probe = commandProbe(words, session);
   const impossible = cachedUntilChange(swarm, () => probe.impossible?.());
   const stuck = cachedUntilChange(swarm, () => probe.stuck?.());
   // A stuck condition is hopeless only if no other terminal or background job could still change the swarm.
-  const isAlone = () => caller.isShared !== true && fibers.size - properties.fiberCount === 1;
+  const isAlone = caller.isShared === true ? () => false : watchIsAlone(session, 1, caller.hasJobs);
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
   const condition = parseCondition(words);
-  const restart = restartBefore(condition, session);
+  const restart = restartBefore(condition, session, () => isAlone() || swarm.world.now >= deadline);
   const isOver = () => restart() === undefined && (isTrue(probe) || isHopeless());
   try {
     yield { until: () => isOver() || caller.interrupted(), deadline };
@@ -193,18 +194,18 @@ function noteUnnoticedFault(condition: Condition, session: Session): void {
   if (kind === 'all converged') noteStaleRead(session, { kind: 'converged', service: undefined });
 }
 
-function restartBefore(condition: Condition, { swarm }: Session): PendingRestart {
+function restartBefore(condition: Condition, { swarm }: Session, isFinal: () => boolean): PendingRestart {
   switch (condition.kind) {
     case 'node':
       return restartOfNode(swarm, condition.node, condition.state);
     case 'tasks':
       return restartOfTasks(swarm, condition.service, condition.node);
     case 'converged':
-      return restartUnder(swarm, condition.service);
+      return restartUnder(swarm, condition.service, isFinal);
     case 'all converged':
-      return restartUnder(swarm, undefined);
+      return restartUnder(swarm, undefined, isFinal);
     case 'all settled':
-      return unrestUnder(swarm, () => []);
+      return unrestUnder(swarm, () => [], isFinal);
     default:
       return noRestart;
   }

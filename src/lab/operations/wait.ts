@@ -12,6 +12,8 @@ export interface Caller {
   readonly interrupted: () => boolean;
   /** Other users may change the world meanwhile. */
   readonly isShared?: true;
+  /** Other processes of the same user run, such as background jobs. */
+  readonly hasJobs?: boolean;
 }
 
 export interface WaitLimit {

@@ -11,17 +11,21 @@ import type { Session } from './session.ts';
 
 interface RunningCommand {
   readonly sender: Sender;
-  awaited?: AwaitedService;
+  /** Undefined if it waits for the exit of a container. */
+  awaited?: AwaitedService | undefined;
   /** The virtual time at which the command was cancelled during a wait, for example by a time limit. */
   stoppedAt?: number;
 }
 
 export class RunningCommands {
   readonly #session: Session;
-  /** The commands that have waited for a service. A cancelled command stays until the next command starts. */
+  /** The commands that have waited for a service or a container. A cancelled command stays until the next command starts. */
   readonly #waiters = new Set<RunningCommand>();
   /** The innermost command whose fiber is running. */
   #current: RunningCommand | undefined;
+
+  /** The command that was last to begin a wait, until it ends. */
+  suspended: Sender | undefined;
 
   /** Called when a command starts. */
   onStart: (sender: Sender) => void = () => {};
@@ -55,10 +59,12 @@ export class RunningCommands {
         const { done, value } = this.#advance(command, steps);
         if (done === true) return value;
         isSuspended = true;
+        this.suspended = command.sender;
         yield value;
         isSuspended = false;
       }
     } finally {
+      if (this.suspended === command.sender) this.suspended = undefined;
       // Keep a cancelled command, because the error about the limit still has to name it.
       if (isSuspended) command.stoppedAt = this.#session.swarm.world.now;
       else this.#waiters.delete(command);
@@ -66,8 +72,8 @@ export class RunningCommands {
     }
   }
 
-  /** Called by the docker client after each poll of a service that has not converged. */
-  readonly onWait = (awaited: AwaitedService): void => {
+  /** Called by the docker client after each poll of a service that has not converged, and when it has started a container. */
+  readonly onWait = (awaited?: AwaitedService): void => {
     if (this.#current === undefined) return;
     this.#current.awaited = awaited;
     this.#waiters.add(this.#current);
@@ -79,12 +85,15 @@ export class RunningCommands {
       sender.remarks = [...(sender.remarks ?? []), { ...remark, at: this.#session.swarm.world.now }];
   };
 
-  /** The commands that wait for a service, including commands that were cancelled in that wait just now. */
-  get waiting(): readonly WaitingCommand[] {
+  /** The commands that wait, including commands that were cancelled in that wait just now. */
+  get waiters(): readonly RunningCommand[] {
     const { now } = this.#session.swarm.world;
-    return [...this.#waiters].flatMap(({ sender, awaited, stoppedAt = now }) =>
-      awaited !== undefined && stoppedAt === now ? { sender, ...awaited } : [],
-    );
+    return [...this.#waiters].filter(({ stoppedAt = now }) => stoppedAt === now);
+  }
+
+  /** Those that wait for a service. */
+  get waiting(): readonly WaitingCommand[] {
+    return this.waiters.flatMap(({ sender, awaited }) => (awaited ? { sender, ...awaited } : []));
   }
 
   #advance<R>(command: RunningCommand, steps: Iterator<Wait, R, void>): IteratorResult<Wait, R> {

@@ -43,6 +43,8 @@ export interface Terminal {
   readonly clearInterrupt?: () => void;
   /** Other users may run commands in the same world concurrently. */
   readonly isShared?: true;
+  /** Other processes of the same user run, such as background jobs. */
+  readonly hasJobs?: boolean;
   /**
    * Set while a condition is evaluated, when commands must be read-only and add nothing to the story. Called
    * with the reason if a command is rejected.

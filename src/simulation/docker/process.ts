@@ -45,8 +45,8 @@ export interface DockerHost {
   readonly err: (text: string) => void;
   /** Receives each requested feature that a command does not simulate, even if stderr is redirected. */
   readonly onOmission?: (omission: Omission) => void;
-  /** Receives the service for whose convergence a command waits. */
-  readonly onWait?: (awaited: AwaitedService) => void;
+  /** Receives the service for whose convergence a command waits, or nothing if it waits for a container to exit. */
+  readonly onWait?: (awaited?: AwaitedService) => void;
   /** Receives the error of a failed command, and warnings about ignored parts of a stack file. */
   readonly onRemark?: (remark: Remark) => void;
   /** Receives the cause of an error that Docker's own message does not name. */
@@ -71,6 +71,9 @@ export interface AwaitedService {
   readonly service: string;
   /** The IDs of the nodes that are down, and whose tasks the client still counts. */
   readonly lostNodes: readonly string[];
+  /** Whether all tasks run. The command ends once they have run for `monitor` microseconds. */
+  readonly isConverged: boolean;
+  readonly monitor: number;
 }
 
 /** Reports something that the client does not simulate. @returns the message for the user */

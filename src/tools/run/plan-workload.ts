@@ -7,6 +7,7 @@ import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
 import { setupOfPlan } from '../../lab/session/races.ts';
 import { openSession } from '../../lab/session/saved-session.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { watchForEndlessWait, withWaits } from '../../lab/session/waiting.ts';
 import { type TerminalOptions, Terminals } from '../../lab/shell/terminals.ts';
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
 import {
@@ -120,7 +121,16 @@ export async function typeLines(
       terminals.close();
       await terminals.advance(session.swarm.world.now, mayContinue);
     }
-  } else if (await terminals.advance(end, () => mayContinue() && terminals.isBusy)) {
+    return;
+  }
+  const whyEndless = watchForEndlessWait(session, end);
+  const isBusy = (): boolean => {
+    if (!mayContinue() || !terminals.isBusy) return false;
+    const endless = whyEndless();
+    if (endless !== undefined) throw new ScenarioFailure(withWaits(endless, session));
+    return true;
+  };
+  if (await terminals.advance(end, isBusy)) {
     throw new ScenarioFailure(
       `stopped: a command is still running after ${formatDuration(maxPlanTime)}; give the plan an "until"`,
     );

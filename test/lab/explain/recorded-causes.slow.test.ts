@@ -232,7 +232,8 @@ test('lab explain says what a command waits for', async () => {
 });
 
 test.each([
-  [{ time: '20m' }, {}, 'virtual time limit'],
+  [{ time: '2m' }, {}, 'virtual time limit'],
+  [{}, {}, 'can never end'],
   [{}, { timeout: '2m' }, 'timeout of 2m'],
 ])('a call that never returns names what it waits for: %o %o', async (limits, options, reason) => {
   const message = await failureOf((lab) => {

@@ -355,6 +355,7 @@ function terminalOf(
     machine: shell.host,
     cwd: shell.cwd,
     interrupted,
+    hasJobs: shell.system.processes.size > 1,
     place: shell.place,
     followStatus: (cause) => shell.proc.causes.add(cause),
     ...(shell.system.rejectWrite && { rejectWrite: shell.system.rejectWrite }),

@@ -70,6 +70,7 @@ export function* startContainer(invocation: Invocation, options: StartOptions): 
 
   try {
     yield* untilInterrupted(start(), host);
+    host.onWait?.();
     const proxyInterrupt = options.proxiesSignals ? sendInterrupt : undefined;
     if (stream !== undefined) yield* copyStreams(stream, { tty, stdin, proxyInterrupt }, host, readStatus());
     return status;

@@ -79,7 +79,12 @@ export function* waitOnService(
     const second = checkTasks(first.state, service, snapshot, host.now());
     if (isFinished(second)) return;
     watch = second.state;
-    host.onWait?.({ service: service.Spec.Name ?? ref, lostNodes: second.lostNodes ?? [] });
+    host.onWait?.({
+      service: service.Spec.Name ?? ref,
+      lostNodes: second.lostNodes ?? [],
+      isConverged: watch.converged,
+      monitor: watch.monitor,
+    });
     // Skip polls only after two identical ones, since the first may print more than later ones. Never skip
     // while converged, because the output counts down.
     const isSame = service === last?.service && snapshot === last.snapshot && !watch.converged;
