@@ -14,6 +14,7 @@ import type { User } from '../../container/state.ts';
 import { mainSession } from '../../container/system.ts';
 import { hasChange } from '../../model/engine-versions.ts';
 import { mistakeIn } from '../../model/health-test.ts';
+import { helpFlag } from '../../model/images/refusals.ts';
 import type { Omission } from '../../model/not-simulated.ts';
 import { argvOf, type Container, isStandalone, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -59,7 +60,12 @@ export function unknownUserError({ user }: Pick<SessionSpec, 'user'>): string {
 export function startMainCommand(context: AgentContext, container: Container): string | undefined {
   const argv = argvOf(container);
   // Flags go to the image's own entry point.
-  if (argv.length === 0 || (argv[0]?.startsWith('-') && hasUnknownEntrypoint(container))) return undefined;
+  if (argv.length === 0 || (argv[0]?.startsWith('-') && hasUnknownEntrypoint(container))) {
+    const flag = container.isOriginal ? argv.find((word) => helpFlag.test(word)) : undefined;
+    if (flag !== undefined && !isOneOff(context, container))
+      noteNotSimulated(context, container, 'command', `the option ${flag}`);
+    return undefined;
+  }
   const { config, behaviour, hostname } = container;
   const spec = { ...specOf(container, argv), tty: config.tty, openStdin: config.openStdin };
   const files = fileSystemOf(context, container, false);

@@ -61,7 +61,8 @@ export function startSettings({ args, env, mounts, configs, secrets }: Container
   return { argv: args, env, mounts: [...mounts, ...configs, ...secrets].map(({ target }) => target) };
 }
 
-const helpFlag = /^(?:-[?V]|--(?:help|version|describe-config|print-defaults))$/;
+/** With one of these, a server prints something and exits. */
+export const helpFlag = /^(?:-[?V]|--(?:help|version|describe-config|print-defaults))$/;
 
 /** An entrypoint checks its settings only before it starts the server. */
 export function startsServer({ cmd }: Build, args: readonly string[]): boolean {
