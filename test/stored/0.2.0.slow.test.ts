@@ -78,9 +78,10 @@ test('the page opens that link, and says that its version produced a different r
   expect(notice).toEqual({ what: 'differs', release: '0.1.0' });
 });
 
-test('the results of a shard are merged, and its failure is reproduced', async () => {
+test('the results of a shard are merged, and its failure is reproduced once its database has a password', async () => {
   const junit = join(folder, 'results.xml');
-  const { code, out, err } = await swarmlab('campaign', 'merge', 'shard-2-of-2.json', '--junit', junit);
+  const shard = withPassword('shard-2-of-2.json');
+  const { code, out, err } = await swarmlab('campaign', 'merge', shard, '--junit', junit);
   expect(out).toContain('12 seeds: 10 passed, 2 failed');
   const failed = readFileSync(junit, 'utf8').matchAll(/<testcase [^>]*"seed (\d+)"[^>]*>\s*<failure/g);
   expect([...failed].map(([, seed]) => seed)).toEqual(['20', '24']);

@@ -34,7 +34,7 @@ export function filesOf(release: string) {
     const text = readFileSync(join(released, file), 'utf8');
     writeFileSync(
       join(folder, `corrected-${file}`),
-      text.replace(' postgres:', ' -e POSTGRES_PASSWORD=x postgres:'),
+      text.replace(/ postgres[:"]/, ' -e POSTGRES_PASSWORD=x$&'),
     );
     return `corrected-${file}`;
   }

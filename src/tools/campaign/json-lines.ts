@@ -117,7 +117,7 @@ export function readOutcomes(text: string, file: string): readonly SeedOutcome[]
 function parseResult(text: string): SeedOutcome | SummaryLine<RunRecord> | undefined {
   try {
     const data = parsedLine(text);
-    if (isOutcome(data)) return withVerdicts(withStandIns(data));
+    if (isOutcome(data)) return withVerdicts(data);
     if (!isRecord(data) || typeof data.seeds !== 'number') return undefined;
     const { seeds, campaign, cases = [] } = data;
     if (!Array.isArray(cases) || !cases.every(isOutcome)) return undefined;
@@ -186,20 +186,4 @@ function withVerdicts(line: SeedLine): SeedOutcome {
     properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),
   };
-}
-
-/**
- * Those releases ran a database without its password, so the user's file no longer repeats their failures. The plan of the
- * run does, with a stand-in for the database, and it has the faults of the schedule.
- */
-function withStandIns(line: SeedLine): SeedLine {
-  const { plan, schedule: _, ...rest } = line;
-  if (line.run !== undefined || plan === undefined) return line;
-  const images = plan.lines.flatMap(({ type }) =>
-    type.includes('PASSWORD')
-      ? []
-      : (/ create .* ((?:postgres|mysql|mariadb)(?::[\w.-]+)?)$/.exec(type)?.[1] ?? []),
-  );
-  const lines = [...new Set(images)].map((image) => ({ at: '0s', type: `lab image ${image}` }));
-  return lines.length === 0 ? line : { ...rest, plan: { ...plan, lines: [...lines, ...plan.lines] } };
 }

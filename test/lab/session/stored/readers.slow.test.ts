@@ -73,10 +73,12 @@ test('a shard', () => {
   const text = readFileSync('test/stored/0.2.0/shard-2-of-2.json', 'utf8');
   const { outcomes } = campaignFormat.read(text.replaceAll('db keeps its data', 'db answers'));
   const failed = outcomes.find(({ passed }) => !passed);
-  expect([
-    failed?.broken?.property,
-    ...(failed?.plan?.lines.slice(0, 2).map(({ type }) => type) ?? []),
-  ]).toEqual(['db responds', 'lab image postgres', "lab property 'db responds'"]);
+  expect(outcomes).toHaveLength(12);
+  expect([failed?.broken?.property, failed?.plan?.lines[0]?.type]).toEqual([
+    'db responds',
+    "lab property 'db responds'",
+  ]);
+  expect(failed?.plan?.lines).toHaveLength(8);
 });
 
 test('a lesson', () => {
