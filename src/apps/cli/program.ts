@@ -465,6 +465,9 @@ addStackOptions(addReplayOptions(play));
 
 arrangeHelp(program);
 
+/** The commands that end with a verdict, and show their progress until then. */
+const testCommands = ['run', 'campaign', 'self-test', 'check', 'tolerance', 'merge'];
+
 /** Runs a command line, and sets the exit code of this process. Call it once. */
 export async function runProgram(given: readonly string[], steps: StepOptions = {}): Promise<void> {
   // Lets Node.js keep the compiled code of the modules that a command loads later. Node.js 20 has no such cache.
@@ -473,7 +476,13 @@ export async function runProgram(given: readonly string[], steps: StepOptions = 
 
   args = given;
   program.hook('preAction', (_program, command) => void Object.assign(command.opts(), steps));
-  await runToEnd(runCommandLine);
+  let endProgress = (): void => {};
+  program.hook('preAction', async (_program, command) => {
+    // With --step, the command waits for the user.
+    if (process.stderr.isTTY && testCommands.includes(command.name()) && !command.opts().step)
+      endProgress = (await import('../../tools/io/run-progress.ts')).startProgress();
+  });
+  await runToEnd(() => runCommandLine().finally(() => endProgress()));
 }
 
 /** @returns the exit code */

@@ -4,7 +4,8 @@
 import process from 'node:process';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { unlessAbandoned } from '../../tools/io/abandon.ts';
-import { Progress, painter, printError } from '../../tools/io/output.ts';
+import { painter, printError } from '../../tools/io/output.ts';
+import { Progress } from '../../tools/io/progress.ts';
 import type { Job, QueueResults } from '../../tools/jobs/job.ts';
 import type { JobProcess } from '../../tools/jobs/job-process.ts';
 import { runLocally } from '../../tools/jobs/local.ts';

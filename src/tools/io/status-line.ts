@@ -38,7 +38,7 @@ export class StatusLine {
 
   /** Erases the line for good. */
   close(): void {
-    this.#erase();
+    this.erase();
     for (const restore of this.#restore) restore();
   }
 
@@ -46,7 +46,7 @@ export class StatusLine {
     const { write } = stream;
     stream.write = (chunk, ...rest) => {
       const wasVisible = this.#isVisible;
-      this.#erase();
+      this.erase();
       const result = write.call(stream, chunk, ...rest);
       const last = typeof chunk === 'string' ? chunk.codePointAt(chunk.length - 1) : chunk.at(-1);
       if (last !== undefined) this.#isAtLineStart = last === newline;
@@ -65,7 +65,7 @@ export class StatusLine {
     this.#isVisible = true;
   }
 
-  #erase(): void {
+  erase(): void {
     if (this.#isVisible) this.#write(eraseLine);
     this.#isVisible = false;
   }

@@ -1,11 +1,12 @@
 // The progress line of a long run, as a terminal shows it.
 
 import { Terminal } from '@xterm/headless';
-import { expect, test } from 'vitest';
-import type { Scenario } from '../../../src/lab/api/scenario.ts';
-import { progressOn } from '../../../src/tools/io/run-progress.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { Progress } from '../../../src/tools/io/progress.ts';
+import { TerminalProgress } from '../../../src/tools/io/run-progress.ts';
 import { type OutputStream, StatusLine } from '../../../src/tools/io/status-line.ts';
-import { runScenario } from '../../../src/tools/run/scenario.ts';
+import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
+import { runTest } from '../../../src/tools/run/test.ts';
 
 /** Two streams that end on the same terminal, and a status line on it. */
 function setUp({ isPiped = false, columns = 80 } = {}) {
@@ -67,32 +68,50 @@ test('the line does not wrap', async () => {
   expect(await screen()).toBe('012345678');
 });
 
-const scenario: Scenario = {
-  title: 'Three tasks',
-  cluster: { managers: 1, workers: 1 },
-  script(lab) {
-    lab.service.create('web', { image: 'nginx', replicas: 3 });
-    lab.wait('5m');
-  },
-};
-
 /** @param step the wall-clock milliseconds that each event takes */
-async function runWithProgress(step: number) {
+async function runWithProgress(step: number, lastLine = 'sleep 5m') {
   const { screen, line } = setUp();
   let now = 0;
-  const progress = progressOn(line, () => {
+  Progress.display = new TerminalProgress(line, () => {
     now += step;
     return now;
   });
-  const { digest } = runScenario(scenario, { seed: '1', onStart: progress.watch });
-  return { digest, shown: await screen() };
+  onTestFinished(() => {
+    Progress.display = undefined;
+  });
+  const text = `docker service create -q --name web --replicas 3 nginx\n${lastLine}`;
+  const workload = scriptWorkload({ file: 'a.sh', text, cluster: { managers: 1, workers: 1 } }, () => {});
+  const { session } = await runTest({ workload, seed: '1' });
+  return { digest: session.swarm.world.digest, shown: await screen() };
 }
 
 test('only a long run shows its progress, which does not change the run', async () => {
-  const { digest } = runScenario(scenario, { seed: '1' });
-  expect(await runWithProgress(0.01)).toEqual({ digest, shown: '' });
+  const { digest, shown } = await runWithProgress(0.01);
+  expect(shown).toBe('');
   expect(await runWithProgress(100)).toEqual({
     digest,
-    shown: expect.stringMatching(/^0\d:\d\d\.\d{3} virtual, \d+ s wall, \d+ events, 3 tasks running$/),
+    shown: expect.stringMatching(/^\d+ s wall, 0\d:\d\d\.\d{3} virtual, in sleep 5m, 3 tasks running$/),
   });
+});
+
+test.each([
+  ['docker service create -q --name db postgres', 'waiting for db to converge'],
+  ['lab wait 5m', 'in lab wait 5m'],
+])('the line says what `%s` waits for', async (command, wait) => {
+  expect((await runWithProgress(100, command)).shown).toContain(`virtual, ${wait}, `);
+});
+
+test('a bar that stands still gives way to the time that has passed', async () => {
+  const { screen, line } = setUp();
+  let now = 0;
+  const display = new TerminalProgress(line, () => now);
+  display.drawBar({ share: 0.5, text: '1 of 2 runs' });
+  now = 1_000;
+  display.onIdle();
+  expect(await screen()).toBe(`${'█'.repeat(10)}${'░'.repeat(10)} 1 of 2 runs`);
+  now = 5_000;
+  display.onIdle();
+  expect(await screen()).toBe('1 of 2 runs: 5 s wall, waiting for other processes');
+  display.drawBar();
+  expect(await screen()).toBe('');
 });

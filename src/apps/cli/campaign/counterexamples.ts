@@ -6,7 +6,7 @@ import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
 import type { RunFailure } from '../../../tools/diagnosis/diagnose.ts';
 import type { UserTest } from '../../../tools/diagnosis/user-test.ts';
-import { Progress } from '../../../tools/io/output.ts';
+import { Progress } from '../../../tools/io/progress.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Run } from '../../../tools/report/rerun.ts';
 import { optionalStep } from '../../../tools/run/optional-step.ts';

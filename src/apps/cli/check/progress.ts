@@ -2,7 +2,8 @@
 
 import process from 'node:process';
 import { count } from '../../../lab/base/wording.ts';
-import { Progress, printError } from '../../../tools/io/output.ts';
+import { printError } from '../../../tools/io/output.ts';
+import { Progress } from '../../../tools/io/progress.ts';
 import type { CheckSettings } from '../../../tools/stack-check/check.ts';
 import type { Estimate } from '../../../tools/stack-check/estimate.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';

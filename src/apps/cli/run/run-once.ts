@@ -24,7 +24,6 @@ import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/r
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import { inert, outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
-import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
@@ -45,7 +44,6 @@ import {
   measuredRun,
   outageNotes,
   type ProgramOutcome,
-  type ProgramRun,
   type RunRequest,
   remarksOn,
   replayOf,
@@ -88,9 +86,10 @@ export async function runOnce(
   const output = outputOf(program, flags, writer);
   let metWaits = 0;
   let recorder: ChapterRecorder | undefined;
-  const { outcome, checked } = await runWithProgress(request, flags, {
+  const { outcome, checked } = await runProgram(request, flags, {
     ...options,
     ...output,
+    onStart: limitHeapGrowth,
     onSession: (session) => {
       output.onSession?.(session);
       session.onWaitMet = (what) => {
@@ -148,17 +147,6 @@ async function pageOf(
       summariesOf([measuredRun(outcome)]).map(measurementHtml),
     ],
   };
-}
-
-function runWithProgress(request: RunRequest, flags: RunFlags, options: CheckOptions): Promise<ProgramRun> {
-  const progress = startProgress();
-  return runProgram(request, flags, {
-    ...options,
-    onStart: (world) => {
-      limitHeapGrowth(world);
-      progress?.watch(world);
-    },
-  }).finally(() => progress?.end());
 }
 
 /** A run that has passed still fails if it has not tested what it should, as when no fault exposed its property. */
