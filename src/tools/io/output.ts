@@ -70,27 +70,6 @@ export class StreamWriter {
   }
 }
 
-/** A progress bar on stderr. It is drawn only on a terminal. */
-export class Progress {
-  readonly #stream = process.stderr;
-
-  /**
-   * @param share the completed fraction, from 0 to 1
-   * @param text shown beside the bar, cut to the width of the terminal
-   */
-  draw(share: number, text: string): void {
-    if (this.#stream.isTTY !== true) return;
-    const width = 20;
-    const full = Math.round(width * Math.min(share, 1));
-    const bar = '\u2588'.repeat(full) + '\u2591'.repeat(width - full);
-    this.#stream.write(`\r${`${bar} ${masked(text)}`.slice(0, this.#stream.columns - 1)}\u001b[K`);
-  }
-
-  end(): void {
-    if (this.#stream.isTTY === true) this.#stream.write('\r\u001b[2K');
-  }
-}
-
 export function print(text: string): void {
   process.stdout.write(`${masked(text)}\n`);
 }

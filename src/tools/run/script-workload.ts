@@ -17,7 +17,7 @@ import { Tools } from '../../lab/bash/tools/tools.ts';
 import { recordedRaces } from '../../lab/session/export/header.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
-import { waitingTexts } from '../../lab/session/waiting.ts';
+import { watchForEndlessWait, withWaits } from '../../lab/session/waiting.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { isLineByLine, runMainScript } from '../../lab/shell/line-by-line.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
@@ -201,7 +201,7 @@ class ScriptExecution implements Execution {
     } catch (error) {
       return {
         exitCode: 1,
-        message: [limitText(error, session), ...waitingTexts(session)].join('. '),
+        message: withWaits(limitText(error, session), session),
         wasStopped: true,
       };
     }
@@ -344,6 +344,7 @@ function drive(
   io: WorkloadIo,
 ): void {
   let lastChange = { version: 0, at: 0, commands: 0 };
+  const whyEndless = watchForEndlessWait(session, timeLimit);
   for (;;) {
     const { now } = session.swarm.world;
     if (system.commands - lastChange.commands > pollingLimit.commands) {
@@ -357,6 +358,8 @@ function drive(
     }
     if (jobs.advance()) continue;
     if (main.status !== undefined || mustStop(session, io)) return;
+    const endless = whyEndless();
+    if (endless !== undefined) throw new LimitReached(endless);
     // A step skips cancelled events. It must not skip past the current microsecond, whose end `lab wait to`
     // may be waiting for.
     if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);

@@ -13,6 +13,7 @@ import { Session, type SessionOptions } from '../../lab/session/session.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { throwIfAbandoned, watchForAbandonment } from '../io/abandon.ts';
 import { hideValuesIn } from '../io/hiding/watch.ts';
+import { Progress } from '../io/progress.ts';
 import { strictProblem } from './not-simulated.ts';
 import { unusedImages } from './unused-images.ts';
 import type { Execution } from './workload.ts';
@@ -126,6 +127,7 @@ function* stepsOf(
   const { setup, replacesWorld = false } = workload;
   const onStart: TestOptions['onStart'] = (world) => {
     watchForAbandonment(world);
+    Progress.display?.watch(world);
     options.onStart?.(world);
   };
   const session = new Session(
@@ -135,6 +137,7 @@ function* stepsOf(
   // A copy of another world does not call `onStart`.
   session.onWorldReplaced(() => watchForAbandonment(session.swarm.world));
   hideValuesIn(session);
+  if (Progress.display) Progress.display.session = session;
   const { keepsGoing = false } = options;
   session.properties.keepsGoing = keepsGoing;
   options.onSession?.(session);

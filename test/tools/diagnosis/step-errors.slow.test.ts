@@ -6,7 +6,7 @@ import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { plans } from '../../../src/testing.ts';
-import { Progress } from '../../../src/tools/io/output.ts';
+import { Progress } from '../../../src/tools/io/progress.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcessWith } from '../../apps/cli/in-process.ts';
 import { libraryWith } from '../../support/brief-library.ts';
