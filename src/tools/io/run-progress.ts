@@ -62,7 +62,7 @@ export class TerminalProgress implements ProgressDisplay {
 
   /** Call it regularly while the event loop is free, as when other processes make the runs. */
   onIdle(): void {
-    if (this.#clock() >= this.#due + interval) this.#update(() => 'waiting for other processes');
+    if (this.#clock() >= this.#due + interval) this.#update(() => 'waiting for the next result');
   }
 
   /** The bar gives way to the state of a run only if it stands still. */

@@ -84,7 +84,8 @@ test('a command waits for the repair of an injected fault, and is stopped if non
 });
 
 test('a wait is not given up while a background job is between two commands', async () => {
-  const { message } = await run(`set -e; lab cluster --managers 3 --workers 0; lab crash manager2 manager3; sleep 1m
+  const { message } =
+    await run(`set -e; lab cluster --managers 3 --workers 0; lab crash manager2 manager3; sleep 1m
     (sleep 1m; lab restart manager2) & lab wait leader`);
   expect(message).toBeUndefined();
 });
@@ -116,7 +117,7 @@ describe('a wait for convergence without a leader', () => {
     'lab link manager1 manager2 --loss 100',
     'lab link manager1 manager2 --latency 30s',
     'lab link manager1 manager2 --latency 2s; lab clock manager1 --percent 900; lab clock manager2 --percent 900',
-'lab partition manager1 manager2; sleep 1m; lab slow-disk manager1 manager2 --latency 1m; lab heal',
+    'lab partition manager1 manager2; sleep 1m; lab slow-disk manager1 manager2 --latency 1m; lab heal',
   ])('ends at once after %s', async (fault) => {
     const { message, time, session } = await withoutLeader(fault);
     expect([message, time, session.swarm.leader()]).toEqual([undefined, 3 * minute, undefined]);

@@ -111,7 +111,7 @@ test('a bar that stands still gives way to the time that has passed', async () =
   expect(await screen()).toBe(`${'█'.repeat(10)}${'░'.repeat(10)} 1 of 2 runs`);
   now = 5_000;
   display.onIdle();
-  expect(await screen()).toBe('1 of 2 runs: 5 s wall, waiting for other processes');
+  expect(await screen()).toBe('1 of 2 runs: 5 s wall, waiting for the next result');
   display.drawBar();
   expect(await screen()).toBe('');
 });

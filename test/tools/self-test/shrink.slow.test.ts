@@ -68,7 +68,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
   const lines = [
     'lab image app --exit 1 --after 3s',
     "lab property 'eventually web.running >= 2 within 5s'",
-    'docker service create --name web app',
+    'timeout 23h docker service create --name web app',
   ].map((type) => ({ at: '0s', type }));
   const found = await runAndCheck({
     swarmlab: 'plan',
