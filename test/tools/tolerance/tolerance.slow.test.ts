@@ -164,7 +164,8 @@ describe('after `lab faults begin`', () => {
       'waits.sh',
       small,
       'lab faults begin',
-      pinned.replace('-d', '-q'),
+      // Without the timeout, the command would be stopped as one that can never end.
+      `timeout 23h ${pinned.replace('-d', '-q')}`,
       "lab expect 'db.running = 1'",
       "lab property 'has quorum'",
     );
