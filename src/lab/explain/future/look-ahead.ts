@@ -8,13 +8,11 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Fibers } from '../../base/fibers.ts';
+import type { DataObserver } from '../../observe/data/observer.ts';
 import { watchCommits } from '../../observe/events/change-feed.ts';
 import { ServiceOutages } from '../../observe/outages/service-outages.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { tasksThatRan } from '../placement/home-nodes.ts';
-import { holdsLocalData } from '../placement/local-data.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
-import { type DataTest, DataWatcher } from './data-use.ts';
 
 /** How far a copy runs ahead, in virtual time. */
 export const horizon = 3 * minute;
@@ -59,7 +57,7 @@ export interface Future {
   readonly length: number;
   /** The copy at that time. */
   readonly world: SwarmWorld;
-  readonly data: DataWatcher;
+  readonly data: DataObserver;
 }
 
 const futures = new WeakMap<RunRecord, Future>();
@@ -71,24 +69,12 @@ export function futureOf(record: RunRecord): Future {
     const world = record.world.fork();
     const watcher = new MilestoneWatcher(record, world);
     world.watch(watcher);
-    const data = watchData(record, world);
+    const data = record.data.fork(world);
     const length = runAhead(world);
     future = { length, milestones: watcher.milestonesUntil(record.world.now + length), world, data };
     futures.set(record, future);
   }
   return future;
-}
-
-/** Watches a copy of the record's world. Every volume and every writable folder of a machine counts as data. */
-export function watchData(record: RunRecord, copy: SwarmWorld): DataWatcher {
-  const earlier = (record.state()?.list('service') ?? [])
-    .flatMap(({ id }) => tasksThatRan(record, id))
-    .map((task) => ({ task, machine: record.nodeName(task.nodeId) }));
-  const holdsData: DataTest = ({ machine }, mount) =>
-    mount.source === ''
-      ? mount.type === 'volume'
-      : holdsLocalData(record.world.hasHost(machine) ? record.swarm.memoryOf(machine) : undefined, mount);
-  return new DataWatcher(copy, holdsData, earlier);
 }
 
 class MilestoneWatcher implements Watcher<SwarmTypes> {

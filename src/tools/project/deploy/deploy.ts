@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
+import { boundDevice, type Storage } from '../../../lab/observe/data/storage.ts';
 import { defineProgram } from '../../../lab/operations/setup.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { type ServiceAmendment, Session } from '../../../lab/session/session.ts';
@@ -23,7 +24,6 @@ import { type OpenProject, openProject, type Project, stackFilesOf } from '../pr
 import { routedServices } from '../routes/routes.ts';
 import { programOf, standIns } from '../services/behaviour.ts';
 import type { StackService } from '../services/services.ts';
-import { boundDevice, type Storage } from '../services/storage.ts';
 import { type Directories, deployLine, directoryLines, ingressLines, pushLine, stackLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 

@@ -1,11 +1,11 @@
 // The one loader: from a stack file, a folder or a `swarmlab.yml` to a project.
 
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import type { Project, StackText } from '../project.ts';
 import { MountedFiles } from '../proxy-files/mounted.ts';
 import { readProxyFiles } from '../proxy-files/read.ts';
-import { isIn } from '../services/storage.ts';
 import { inSwarm } from './existing-swarm.ts';
 import { confined, type FileTree, folderIn, textIfFile } from './file-tree.ts';
 import type { StackOptions } from './files.ts';
