@@ -17,6 +17,7 @@ import type { Watcher } from '../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
+import { DataObserver } from '../observe/data/observer.ts';
 import { type Commit, watchCommits } from '../observe/events/change-feed.ts';
 import { ServiceOutages } from '../observe/outages/service-outages.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
@@ -98,6 +99,7 @@ export class Recording implements Watcher<SwarmTypes> {
   /** The containers that belong to no service. */
   readonly standalone: ContainerHistory;
   readonly outages: ServiceOutages;
+  readonly data: DataObserver;
   /** The machines that each fault has hit, by its sequence number. */
   readonly hits = new Map<number, readonly string[]>();
   /** The sequence numbers of the events in which the registry went down. */
@@ -125,6 +127,7 @@ export class Recording implements Watcher<SwarmTypes> {
     this.world = world;
     this.standalone = new ContainerHistory(world);
     this.outages = ServiceOutages.watching(world);
+    this.data = DataObserver.of(world);
     watchCommits(world, (commit) => this.#commit(commit));
     this.skippedEvents = world.handled;
     this.#hasBegun = swarmsOf(world).some((swarmId) => swarmId === world.focus);

@@ -5,7 +5,7 @@ import { meetsConstraints } from '../../simulation/manager/orchestrator/placemen
 import { compareStrings } from '../base/wording.ts';
 
 /** The machines that meet the constraints of a service, sorted, whether or not they are available. */
-export function allowedMachinesOf(swarm: Swarm, service: string): readonly string[] {
+export function allowedMachinesOf(swarm: Pick<Swarm, 'state'>, service: string): readonly string[] {
   const state = swarm.state();
   const constraints = state?.findByName('service', service)?.spec.task.placement.constraints ?? [];
   return (state?.list('node') ?? [])

@@ -1,5 +1,6 @@
 // Copies a session: its world, and all that the session has observed of the run so far.
 
+import { DataObserver } from '../observe/data/observer.ts';
 import { copyFirstTasks } from '../observe/first-tasks.ts';
 import { copyFailedTasks } from '../observe/forgotten-failures.ts';
 import type { Session } from '../session/session.ts';
@@ -13,6 +14,7 @@ import { addLateImage } from './late-images.ts';
 export function copySession(original: Session, copy: Session): void {
   copy.continueFrom(original);
   copyFirstTasks(original.swarm, copy.swarm);
+  DataObserver.of(copy.swarm.world).continueFrom(DataObserver.of(original.swarm.world).history);
   copyFailedTasks(original.swarm, copy.swarm);
   copyRestarts(original, copy);
   for (const [name, world] of original.forks) copy.forks.set(name, world);

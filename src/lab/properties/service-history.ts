@@ -265,7 +265,7 @@ function isDisturbed(swarm: Swarm): boolean {
 function hasSlotRun(swarm: Swarm, task: Task): boolean {
   const { state, container } = task.status;
   if (state === TaskState.Running || (state > TaskState.Running && container !== undefined)) return true;
-  return firstTaskLike(swarm, task)?.task.serviceId === task.serviceId;
+  return firstTaskLike(swarm, task)?.serviceId === task.serviceId;
 }
 
 function isHealthy(swarm: Swarm, { id, serviceAnnotations }: Task): boolean {

@@ -20,6 +20,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
 import { text } from '../base/validate.ts';
 import { listOf } from '../base/wording.ts';
+import { DataObserver } from '../observe/data/observer.ts';
 import { watchFirstTasks } from '../observe/first-tasks.ts';
 import { watchFailedTasks } from '../observe/forgotten-failures.ts';
 import { Inspector } from '../observe/inspector.ts';
@@ -493,6 +494,7 @@ export class Session implements PropertyHost {
       return this.amendService?.(spec, occasion) ?? spec;
     };
     watchFirstTasks(swarm);
+    DataObserver.of(swarm.world);
     watchFailedTasks(swarm);
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {

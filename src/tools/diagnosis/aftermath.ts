@@ -1,23 +1,20 @@
 // Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
 
-import { type DataTest, DataWatcher, keyOf } from '../../lab/explain/future/data-use.ts';
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { runAhead } from '../../lab/explain/future/look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from '../../lab/explain/future/standing.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
+import { DataObserver, keyOf } from '../../lab/observe/data/observer.ts';
 import { isUpdating, Quiescence } from '../../lab/observe/quiescence.ts';
 import { expectCondition } from '../../lab/operations/conditions.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { profileOf } from '../project/services/images.ts';
-import { storageOf } from '../project/services/storage.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { beforeCheckAt, trialIn, unattended } from './early-check.ts';
 import { repairAll } from './follower.ts';
 
 interface Observation {
-  data: DataWatcher;
   /** The services whose update has found no room for a new task, although no machine was missing. */
   readonly stalled: Set<string>;
   /** Repeats the failed check in a copy of its moment, once that has settled. */
@@ -28,24 +25,12 @@ const updateInterval = 5 * second;
 
 const observations = new WeakMap<Session, Observation>();
 
-/** Files of settings, logs and caches are no data. */
-const holdsData: DataTest = ({ task }, mount) => {
-  const profile = profileOf(task.spec.container.image);
-  return storageOf(mount, { name: mount.source, isExternal: false }, profile, new Map())?.holdsData === true;
-};
-
 /** @param check the place of the check that has failed without a change */
 export function observe(session: Session, check: string | undefined): void {
-  const observation: Observation = {
-    data: new DataWatcher(session.swarm.world, holdsData),
-    stalled: new Set(),
-  };
+  const observation: Observation = { stalled: new Set() };
   observations.set(session, observation);
   watchUpdates(session.swarm, observation.stalled);
-  session.onWorldReplaced(() => {
-    observation.data = new DataWatcher(session.swarm.world, holdsData);
-    watchUpdates(session.swarm, observation.stalled);
-  });
+  session.onWorldReplaced(() => watchUpdates(session.swarm, observation.stalled));
   if (check === undefined) return;
   beforeCheckAt(check, session, 'last', (words, isNegated) => {
     observation.holdsLater = trialIn(session, (copy) => {
@@ -75,7 +60,7 @@ function watchUpdates(swarm: Swarm, stalled: Set<string>): void {
 
 /** The part of the aftermath that costs no further simulation. */
 export function dataOf({ run: { session } }: CheckedRun): Aftermath {
-  return { data: observations.get(session)?.data.uses ?? [] };
+  return { data: DataObserver.of(session.swarm.world).uses.filter(({ isEssential }) => isEssential) };
 }
 
 export function aftermathOf(checked: CheckedRun): Aftermath {
@@ -102,7 +87,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
 
 function settledCopy(session: Session): Pick<Aftermath, 'data'> & { readonly services: readonly Standing[] } {
   const swarm = session.swarm.at(session.swarm.world.fork());
-  const watcher = new DataWatcher(swarm.world, holdsData);
+  const watcher = new DataObserver(swarm.world);
   repairAll(swarm, session.faults.schedule);
   settle(swarm);
   const services = swarm.state()?.list('service') ?? [];

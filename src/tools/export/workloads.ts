@@ -2,12 +2,12 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import { isIn } from '../../lab/observe/data/storage.ts';
 import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
 import { inEnglish } from '../project/catalogue/message.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
 import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../project/project.ts';
-import { isIn } from '../project/services/storage.ts';
 import { auditScript, guardLines, lineText, refusalOf, type Script } from './guards.ts';
 import { declaration } from './words.ts';
 

@@ -1,6 +1,7 @@
 // Lists what is assumed about a project because its files do not say it.
 
 import { quoted } from '../../lab/base/shell-words.ts';
+import { configuredScope } from '../../lab/observe/data/storage.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
@@ -14,7 +15,6 @@ import { ends, jobTime } from './services/behaviour.ts';
 import { rowOf, untagged } from './services/images.ts';
 import { memoryOf } from './services/memory.ts';
 import { definesHealthCheck, localData, type StackService } from './services/services.ts';
-import { configuredScope } from './services/storage.ts';
 
 /** Something that the stack file does not say. */
 export interface Assumption<Text = string> {

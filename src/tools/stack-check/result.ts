@@ -5,7 +5,7 @@
 // A trial is one failure or operation on a copy of the deployed swarm. A finding is a problem that trials
 // show. A caveat is a limit on what the result proves, such as an assumption that the check had to make.
 
-import type { DataUse } from '../../lab/explain/future/data-use.ts';
+import type { DataUse } from '../../lab/observe/data/observer.ts';
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
 import type { Resource } from '../project/cluster/resources.ts';

@@ -1,12 +1,12 @@
 // Gives a service data in the replay of a trial. Trials need none, because they follow where its containers keep it.
 
 import { quoted } from '../../lab/base/shell-words.ts';
+import { isIn } from '../../lab/observe/data/storage.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
-import { isIn } from '../project/services/storage.ts';
 
 export interface DataPlace {
   readonly machine: string;

@@ -8,10 +8,11 @@ import { literalOf } from '../../lab/base/literal.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
+import { describedData } from '../../lab/observe/data/mounts.ts';
+import { isIn, type Storage, storageOf } from '../../lab/observe/data/storage.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
-import { describedData } from '../../lab/properties/conditions/keeps-data.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import type { PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -22,7 +23,6 @@ import { isJob } from '../../simulation/model/job.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { dependencyFinder } from '../project/services/dependencies.ts';
 import { type ImageProfile, profileOf } from '../project/services/images.ts';
-import { isIn, type Storage, storageOf } from '../project/services/storage.ts';
 
 export function ignoredBy(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
   const { swarm, subjects, faults } = session;
@@ -95,7 +95,7 @@ function hostsInConfigs({ task }: ServiceSpec, swarm: Swarm): readonly string[] 
 /** Finds data that `keeps its data` misses: it writes its test markers only to `local` driver volumes. */
 function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyCaveat[] {
   const { name, task } = spec;
-  const described = describedData(servicePrograms(swarm.world).get(name));
+  const described = describedData(swarm.world, name);
   const isCovered = ({ type, target }: Storage): boolean => {
     if (described.length > 0) return described.some((path) => isIn(path, target));
     const driver = task.container.mounts.find((mount) => mount.target === target)?.driver;

@@ -1,9 +1,9 @@
 // Asks the judge (harm.ts) about a copy of the world that has a remedy, and puts its answer into words.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { DataObserver } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { RunRecord } from '../record.ts';
-import type { DataWatcher } from './data-use.ts';
 import { type Aftermath, harmOf } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
 import { standingOf } from './standing.ts';
@@ -13,12 +13,12 @@ import type { Advice } from './trial.ts';
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
-  fixed: { readonly world: SwarmWorld; readonly data: DataWatcher },
+  fixed: { readonly world: SwarmWorld; readonly data: DataObserver },
   steps: readonly Advice[],
 ): readonly Message[] {
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
-  const aftermathOf = (world: SwarmWorld, { uses }: DataWatcher): Aftermath => ({
+  const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
     data: uses.filter(({ source }) => !copied.includes(source)),
     services: () =>
       (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),

@@ -1,7 +1,7 @@
 // The judge of a change. A test that passes does not make a change a fix, so reports, `lab explain` and the stack check
 // all ask here what the change has done to the world, compared with the same run without it.
 
-import { type DataUse, keyOf } from './data-use.ts';
+import { type DataUse, keyOf } from '../../observe/data/observer.ts';
 import type { Standing } from './standing.ts';
 
 /** What a run has left behind. */

@@ -18,7 +18,7 @@ import { duration, list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 import { TrialConsole } from './console.ts';
 import { harmInCopy } from './copy-harm.ts';
-import { futureOf, horizon, runAhead, watchData } from './look-ahead.ts';
+import { futureOf, horizon, runAhead } from './look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from './standing.ts';
 
 /**
@@ -169,7 +169,7 @@ function tryFix(
   harmfulRace?: RaceName,
 ): Result {
   const world = record.world.fork();
-  const data = watchData(record, world);
+  const data = record.data.fork(world);
   const openRaces = raceNames.filter((name) => world.races.modeOf(name) === 'random');
   for (const name of openRaces) world.races.setMode(name, name === harmfulRace ? 'always' : 'never');
   world.races.forgetMeetings();

@@ -5,8 +5,7 @@ import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import type { Outage } from '../../observe/outages/recorder.ts';
 import type { PropertyCaveat } from '../result.ts';
 import type { Operator } from './condition.ts';
-import type { MarkerState } from './keeps-data.ts';
-import type { ProgramDataState } from './program-data.ts';
+import type { DataState } from './keeps-data.ts';
 import type { RespondsState, SuccessState } from './requests.ts';
 import type { StartupState } from './running.ts';
 import type { SettledState } from './settled.ts';
@@ -15,13 +14,7 @@ import type { SettledState } from './settled.ts';
 export type ProbeUse = Operator | 'command';
 
 /** The saved state of a probe, as plain data. It lets a new probe continue in a copy of the world. */
-export type ProbeState =
-  | RespondsState
-  | SuccessState
-  | MarkerState
-  | ProgramDataState
-  | StartupState
-  | SettledState;
+export type ProbeState = RespondsState | SuccessState | DataState | StartupState | SettledState;
 
 export interface Probe {
   /** What the probe remembers of the past. Absent if only the current state of the world matters. */

@@ -6,16 +6,14 @@ import { listOf } from '../../base/wording.ts';
 import { areRolesChanging, leaderBlocker } from '../../observe/blockers.ts';
 import { blockingTaskError, convergenceBlocker } from '../../observe/cause/convergence.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
-import { servicePrograms } from '../../observe/programs.ts';
 import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import { noteStaleRead } from '../../observe/stale-records.ts';
 import { serviceNames } from '../../observe/views.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
-import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
+import { dataHistoryProbe, dataPropertyProbe } from './keeps-data.ts';
 import { inputsOf, type Probe, type ProbeState, type ProbeUse } from './probe.ts';
-import { programDataProbe } from './program-data.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
 import { respondsProbe, successProbe } from './requests.ts';
@@ -69,45 +67,12 @@ export function createProbe(
   }
 }
 
-/**
- * The probe of `SERVICE keeps its data`. For a property, it follows the paths that the service's program
- * describes as its data. Without such paths, it writes markers to the service's volumes and looks for them.
- */
 function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
   if (use === 'command') return dataHistoryProbe(service, swarm);
-  const tracker = ContainerTracker.of(swarm);
-  let programProbe: Probe | undefined;
-  let markerProbe: Probe | undefined;
-  // Choose the probe on each use, because `lab program` may describe the data after the property was stated.
-  const current = (): Probe => {
-    if (programProbe !== undefined) return programProbe;
-    const program = servicePrograms(swarm.world).get(service);
-    if (program !== undefined && describedData(program).length > 0) {
-      programProbe = programDataProbe(
-        service,
-        program,
-        swarm,
-        saved?.kind === 'program data' ? saved : undefined,
-      );
-      return programProbe;
-    }
-    markerProbe ??= dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined);
-    return markerProbe;
-  };
-  const holds = (): boolean => current().holds();
-  holds();
-  // Track the data from the start, because an `eventually` property is itself evaluated only at the end.
-  if (use === 'eventually') swarm.watch({ handled: holds });
-  return {
-    get state() {
-      return current().state;
-    },
-    inputs: inputsOf(tracker),
-    holds,
-    found: () => current().found(),
-    unavailable: () => current().unavailable?.(),
-    unconfirmed: () => current().unconfirmed?.(),
-  };
+  const probe = dataPropertyProbe(service, swarm, saved?.kind === 'data' ? saved : undefined);
+  // The markers are written from the start, although an `eventually` property is evaluated only at the end.
+  if (use === 'eventually') swarm.watch({ handled: probe.holds });
+  return probe;
 }
 
 /** Convergence depends on the managers' store, and on the containers and daemons of the machines. */

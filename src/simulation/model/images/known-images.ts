@@ -109,7 +109,7 @@ export function unmountedData(
   return paths.some(isMounted) ? undefined : paths[0];
 }
 
-function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly string[]): boolean {
+export function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly string[]): boolean {
   return options.some(
     (option) => dataOptions !== '' && dataOptions.split(' ').includes(option.split('=')[0] ?? ''),
   );

@@ -1,6 +1,7 @@
 // Generates the swarm that a stack file needs: machines with its hostnames, labels, plugins and enough
 // resources, and its external objects. The report lists everything created here.
 
+import { isDataTarget, pathScope, volumeScope } from '../../../lab/observe/data/storage.ts';
 import type { ClusterRequest, MachineRequest } from '../../../lab/setup/cluster.ts';
 import type { Config } from '../../../simulation/docker/compose/config.ts';
 import {
@@ -17,7 +18,6 @@ import { list, type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
-import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
 import { isManagerName, machinesFor, type Placement, platformsFor } from './machines.ts';

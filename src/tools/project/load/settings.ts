@@ -13,6 +13,7 @@ import {
   text,
   time,
 } from '../../../lab/base/validate.ts';
+import type { PathScope, StorageSettings } from '../../../lab/observe/data/storage.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { checkEngine } from '../../../lab/setup/cluster.ts';
 import { exitCode } from '../../../lab/setup/program.ts';
@@ -21,7 +22,6 @@ import { sizeLimits } from '../../../simulation/model/limits.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
-import type { PathScope, StorageSettings } from '../services/storage.ts';
 import { caveatAcceptanceOf } from './caveat-acceptance.ts';
 import { currentSettings } from './current-settings.ts';
 import { type FindingName, findingNames, type Severity } from './finding-records.ts';

@@ -1,9 +1,9 @@
 // Finds what a proxy mounts among the files of its project.
 
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import { confined, type FileTree } from '../load/file-tree.ts';
 import { folderOf, type ProjectFolder, withSameEnd } from '../load/folder.ts';
 import { folder as managerFolder } from '../load/stack-file.ts';
-import { isIn } from '../services/storage.ts';
 
 /** A project that is a whole folder. */
 interface Whole {

@@ -2,6 +2,7 @@
 // to the reader for nginx, Caddy or Traefik. The project loader keeps only the result (see types.ts).
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
@@ -11,7 +12,6 @@ import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { wordOf } from '../load/variables.ts';
 import { profileOf } from '../services/images.ts';
-import { isIn } from '../services/storage.ts';
 import { readCaddyfile } from './caddy/read.ts';
 import { copiedFiles } from './copied.ts';
 import { type Format, formatOf, mayHaveRoutes } from './formats.ts';

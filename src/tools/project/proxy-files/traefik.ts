@@ -6,11 +6,11 @@
 
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { parse as parseYaml, YAMLParseError } from 'yaml';
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { flagsIn } from '../../../simulation/model/proxy/options.ts';
 import { mainFileMark, traefikOptions } from '../../../simulation/model/proxy/traefik.ts';
 import type { ProxyInput } from '../../../simulation/model/proxy/types.ts';
-import { isIn } from '../services/storage.ts';
 import { findUnknownKey } from './traefik-keys.ts';
 import { isMisspelling, type MountedTexts, type Reading } from './types.ts';
 

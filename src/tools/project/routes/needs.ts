@@ -4,11 +4,12 @@
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
+import { isStore } from '../../../lab/observe/data/storage.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import { type Dependency, stackOf } from '../services/dependencies.ts';
-import { isStore, profileOf, rowOf, untagged } from '../services/images.ts';
+import { profileOf, rowOf, untagged } from '../services/images.ts';
 import { clusterOf, isLongRunning, isPinned, type StackService } from '../services/services.ts';
 import { serviceInSettings } from './setting-names.ts';
 

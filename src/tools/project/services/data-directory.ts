@@ -1,9 +1,9 @@
 // Where a service keeps its data, as far as its command, environment and mounts show.
 
+import { isDataTarget } from '../../../lab/observe/data/storage.ts';
 import { optionValue } from '../../../simulation/model/images/known-images.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
 import { type ImageProfile, rowOf } from './images.ts';
-import { isDataTarget } from './storage.ts';
 
 /** The command and the environment as one string. Flags come first, because they override variables. */
 export function settingsOf({ command, args, env }: ContainerSpec): string {

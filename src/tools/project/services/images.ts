@@ -1,6 +1,7 @@
 // Behaviour profiles of images: startup and stop times, data directories, and who may write there. A profile
 // combines what is known about the image with the user's settings. An unknown image gets the defaults.
 
+import type { DataProfile } from '../../../lab/observe/data/storage.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
@@ -48,24 +49,18 @@ export interface ImageSettings {
   readonly programs?: readonly string[];
 }
 
-export interface ImageProfile {
+export interface ImageProfile extends DataProfile {
   readonly respondsAfter: string;
   readonly stopsIn: string;
-  /** The data directories. Undefined if unknown: then every writable mount may hold data. */
-  readonly data: readonly string[] | undefined;
   /** `data` is that of the original image, and this is the build of another publisher. */
   readonly isDataGuessed: boolean;
   /** The image has the name of a well-known one, but another publisher. */
   readonly isRebuilt: boolean;
-  readonly writer: Writer;
-  /** The file or directory of its SQLite database, or of a similar one. `/` if it may be in any mount. */
-  readonly embeddedDatabase?: string | undefined;
   readonly isDatabase: boolean;
   /** It has the only copy of its data. */
   readonly needsVolume: boolean;
   /** Several replicas form a cluster that replicates their data. */
   readonly isClustered: boolean;
-  readonly isProxy: boolean;
   /** Whether the image has a `HEALTHCHECK`. Undefined if unknown: then it is simulated without one. */
   readonly hasHealthCheck: boolean | undefined;
   /** The `HEALTHCHECK` that its simulated containers have, from the table. */
@@ -134,11 +129,6 @@ function runsServerOf({ build }: Origin, { programs = [] }: ImageSettings): bool
 
 function half(duration: string): string {
   return formatDuration(Math.floor(parseDuration(duration) / 2));
-}
-
-/** Whether it keeps data for other services, as a database or a queue does. */
-export function isStore({ writer, embeddedDatabase }: ImageProfile): boolean {
-  return writer !== 'any' && embeddedDatabase === undefined;
 }
 
 /** The row of a profile in the table. Empty for an unknown image. */

@@ -1,10 +1,10 @@
 // Whether the data of a server outlives its container.
 
+import { isIn, type Storage } from '../../../lab/observe/data/storage.ts';
 import { knownDatabasePath } from './embedded-database.ts';
 import { type ImageProfile, rowOf } from './images.ts';
 import { certainRefusal } from './refusals.ts';
 import { lacksNodeName, type StackService } from './services.ts';
-import { isIn, type Storage } from './storage.ts';
 
 /** The mount for data that contains a path, or lies below it. Any such mount, if the path is not known. */
 export function mountNear({ storage }: StackService, path: string | undefined): Storage | undefined {

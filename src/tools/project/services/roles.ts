@@ -1,6 +1,7 @@
 // Infers the role of a service from its image, command, environment and mounts. The role decides which
 // findings apply to the service, and which fixes are safe.
 
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { optionValue } from '../../../simulation/model/images/known-images.ts';
 import type { ContainerSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
@@ -9,7 +10,6 @@ import { settingsOf, withDataDirectory } from './data-directory.ts';
 import { withEmbeddedDatabase } from './embedded-database.ts';
 import { columnOf, type ImageProfile, rowOf } from './images.ts';
 import { runsClientTool, runsOnce, startsServer } from './programs.ts';
-import { isIn } from './storage.ts';
 
 export const roles = [
   /** Replicas are interchangeable. */

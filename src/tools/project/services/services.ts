@@ -3,6 +3,7 @@
 
 import { allowedMachinesOf } from '../../../lab/observe/allowed-machines.ts';
 import { desiredTaskCount } from '../../../lab/observe/converged.ts';
+import { type Storage, storageOf } from '../../../lab/observe/data/storage.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -39,7 +40,6 @@ import {
   serviceProfile,
   withoutServer,
 } from './roles.ts';
-import { type Storage, storageOf } from './storage.ts';
 
 export interface StackService extends InferredRole, ServiceNames {
   readonly id: string;

@@ -1,7 +1,7 @@
 // Which services use the same files.
 
+import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { needsExclusiveAccess, type StackService } from './services.ts';
-import type { Storage } from './storage.ts';
 
 /**
  * The other services with which a service means to share a local volume or directory: at least one of the two

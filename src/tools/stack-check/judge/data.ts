@@ -1,5 +1,6 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
+import { isDataTarget, isIn, type Storage } from '../../../lab/observe/data/storage.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { holdsEmbeddedDatabase, knownDatabasePath } from '../../project/services/embedded-database.ts';
@@ -19,7 +20,6 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import { areRivals, volumeSharers } from '../../project/services/sharing.ts';
-import { isDataTarget, isIn, type Storage } from '../../project/services/storage.ts';
 import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';
 import {

@@ -5,6 +5,7 @@
 // user's swarm, whose machines need no guesses.
 
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
+import type { Storage } from '../../../lab/observe/data/storage.ts';
 import type { Content } from '../../../lab/observe/service-settings.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
@@ -22,7 +23,6 @@ import {
   type StackService,
   startsFirst,
 } from '../../project/services/services.ts';
-import type { Storage } from '../../project/services/storage.ts';
 import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Finding, Guess } from '../finding.ts';
 import type { Deployed, ServiceTrial } from './violation.ts';

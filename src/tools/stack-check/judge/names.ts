@@ -1,6 +1,7 @@
 // Violations of the host names that a service connects to: a name does not resolve, or several stacks answer to it.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
+import { isStore } from '../../../lab/observe/data/storage.ts';
 import {
   type Ambiguity,
   type Dependency,
@@ -8,7 +9,6 @@ import {
   referencesOf,
   stackOf,
 } from '../../project/services/dependencies.ts';
-import { isStore } from '../../project/services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';

@@ -1,7 +1,7 @@
 // Violations that a bind mount causes: swarm neither creates nor copies its source.
 
+import { isSettingsFile, type Storage } from '../../../lab/observe/data/storage.ts';
 import { isPinned } from '../../project/services/services.ts';
-import { isSettingsFile, type Storage } from '../../project/services/storage.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
 import type { ServiceTrial, Violation } from './violation.ts';

@@ -1,6 +1,7 @@
 // Violations between a proxy and a service: no manager to ask, labels that it does not read, networks that it is not
 // on, stale addresses.
 
+import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Correction, RouterMistake } from '../../../simulation/model/proxy/types.ts';
 import { keepsTaskAddresses } from '../../project/routes/file-routes.ts';
@@ -9,7 +10,6 @@ import { settingsOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { certainRefusal } from '../../project/services/refusals.ts';
 import type { StackService } from '../../project/services/services.ts';
-import type { Storage } from '../../project/services/storage.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
 import { acceptedGuess, stopsServingGuess, workersGuess } from './guesses.ts';

@@ -1,6 +1,7 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
+import { isSettingsFile } from '../../../lab/observe/data/storage.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { healthTest } from '../../project/services/health-tests.ts';
 import { rowOf } from '../../project/services/images.ts';
@@ -13,7 +14,6 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import { volumeSharers } from '../../project/services/sharing.ts';
-import { isSettingsFile } from '../../project/services/storage.ts';
 import type { Store } from '../catalogue/en/advice.ts';
 import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';

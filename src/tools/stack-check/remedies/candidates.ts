@@ -5,6 +5,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { edits, type SpecEdit } from '../../../lab/fixes/catalogue.ts';
 import { fileChanges } from '../../../lab/fixes/forms.ts';
 import { usualValues } from '../../../lab/fixes/usual-values.ts';
+import { isIn, isSettingsFile } from '../../../lab/observe/data/storage.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
@@ -25,7 +26,6 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import { volumeSharers } from '../../project/services/sharing.ts';
-import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';

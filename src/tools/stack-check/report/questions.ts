@@ -6,11 +6,11 @@
 
 import type { Group } from '../../../lab/base/groups.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
+import { isIn } from '../../../lab/observe/data/storage.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { ownServices } from '../../project/services/services.ts';
-import { isIn } from '../../project/services/storage.ts';
 import { atMost } from '../../report/report.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';

@@ -6,18 +6,16 @@ import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { lostSuccessor } from '../../../lab/observe/cause/cause-of.ts';
 import { findUnreported } from '../../../lab/observe/cause/silence.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
+import type { DataObserver } from '../../../lab/observe/data/observer.ts';
+import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
 import type { MemoryKill } from '../../../lab/observe/memory.ts';
 import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
-import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
+import { startedContainers } from '../../../lab/observe/programs.ts';
 import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import { type DataProbe, dataProbe } from '../../../lab/properties/conditions/keeps-data.ts';
 import type { Probe } from '../../../lab/properties/conditions/probe.ts';
-import {
-  type DataLoss,
-  type DataProbe,
-  programDataProbe,
-} from '../../../lab/properties/conditions/program-data.ts';
 import { runningProbe } from '../../../lab/properties/conditions/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -29,7 +27,6 @@ import { type Trouble, troubleOf } from '../../project/deploy/trouble.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
 import { closedProbePort } from '../../project/services/ports.ts';
 import { exclusiveStorage, type StackService, startsFirst } from '../../project/services/services.ts';
-import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
 import { Clients } from './clients.ts';
 
@@ -90,12 +87,10 @@ export class ServiceObserver {
   readonly #swarm: Swarm;
   readonly #clients: Clients | undefined;
   readonly #began: number;
-  /** The tasks at the start, whose machines have the data. */
-  readonly #initial: readonly RunningContainer[];
   /** While it is false, the service is down. */
   readonly #running: Probe;
   readonly #downtimes = new OutageRecorder();
-  readonly #data: DataProbe | undefined;
+  readonly #data: DataProbe;
   readonly #losses = new Map<string, LostData>();
   /** The mounts that only one container at a time may use. */
   readonly #exclusive: readonly Storage[];
@@ -112,8 +107,7 @@ export class ServiceObserver {
   #awaitsLostTask = false;
 
   /** @param all the observed services of the stack */
-  constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
-    const initial = ContainerTracker.of(swarm).list(service.fullName);
+  constructor(swarm: Swarm, service: StackService, all: readonly StackService[], data: DataObserver) {
     const { probe, spec, fullName, role, replicas } = service;
     // A container on the host network cannot resolve the names of services.
     const isNeighbour = (other: StackService): boolean =>
@@ -126,13 +120,11 @@ export class ServiceObserver {
       probe && !closedProbePort(service) ? new Clients(swarm, service, probe, neighbours) : undefined;
     this.#began = swarm.world.now;
     this.#backAt = swarm.world.now;
-    this.#initial = initial;
     const count = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
     const condition = { kind: 'running', service: fullName, comparison: '>=', count } as const;
     this.#running = runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY);
     this.#downtimes.record(this.#running.holds(), swarm.world.now);
-    const program = servicePrograms(swarm.world).get(fullName);
-    this.#data = program && programDataProbe(fullName, program, swarm);
+    this.#data = dataProbe(fullName, swarm, data);
     this.#exclusive = exclusiveStorage(service);
   }
 
@@ -145,13 +137,12 @@ export class ServiceObserver {
     this.#clients?.send(spared, isStable);
     this.#downtimes.record(this.#running.holds(), this.#swarm.world.now);
     for (const { machine } of running) this.#machines.add(machine);
-    for (const loss of this.#data?.losses() ?? []) this.#addLoss(loss);
+    for (const {
+      home: { path, machine: from },
+      machine: to,
+    } of this.#data.losses())
+      if (!this.#losses.has(path)) this.#losses.set(path, { path, from, to });
     for (const storage of this.#exclusive) this.#checkOverlap(storage, running);
-  }
-
-  #addLoss({ path, running }: DataLoss): void {
-    const from = this.#initial.find(({ task }) => task.slot === running.task.slot)?.machine ?? 'its machine';
-    if (!this.#losses.has(path)) this.#losses.set(path, { path, from, to: running.machine });
   }
 
   get #ready(): readonly RunningContainer[] {

@@ -2,7 +2,8 @@
 // It runs the trial's commands and faults in a copy of the deployed swarm, and observes the services and
 // their addresses (URLs and published ports) under light load.
 
-import { type DataUse, DataWatcher } from '../../../lab/explain/future/data-use.ts';
+import { describedData } from '../../../lab/observe/data/mounts.ts';
+import { DataObserver, type DataUse } from '../../../lab/observe/data/observer.ts';
 import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { Quiescence, quietPeriod } from '../../../lab/observe/quiescence.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
@@ -111,16 +112,11 @@ async function playSteps(
   const names = swarm.machines.map(({ name }) => name);
   // Clients send from machines that the trial spares, if there are any.
   const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
+  const data = new DataObserver(world, { covers: (name) => describedData(world, name).length > 0 });
   // A release judges only addresses, so remove each `probe`, which sends requests to a single service.
   const observers = services.map(
-    (service) => new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services),
-  );
-  const data = new DataWatcher(world, ({ task }, mount) =>
-    services.some(
-      ({ id, storage }) =>
-        id === task.serviceId &&
-        storage.some(({ target, holdsData }) => holdsData && target === mount.target),
-    ),
+    (service) =>
+      new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services, data),
   );
   const byName = new Map(observers.map((each) => [each.service.name, each]));
   const isInAddressTable = isRelease || group === 'deploy' || group === 'machine lost';

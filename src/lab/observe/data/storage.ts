@@ -1,9 +1,24 @@
 // Classifies mounts: whether every machine sees the same files, and whether they hold data.
 
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
+import { knownImages, type Writer } from '../../../simulation/model/images/known-images.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
-import { columnOf, type ImageProfile, isStore } from './images.ts';
+
+/** What is known about the files of a program. */
+export interface DataProfile {
+  /** The data directories. Undefined if unknown: then every writable mount may hold data. */
+  readonly data: readonly string[] | undefined;
+  readonly writer: Writer;
+  /** The file or directory of its SQLite database, or of a similar one. `/` if it may be in any mount. */
+  readonly embeddedDatabase?: string | undefined;
+  readonly isProxy: boolean;
+}
+
+/** Whether it keeps data for other services, as a database or a queue does. */
+export function isStore({ writer, embeddedDatabase }: DataProfile): boolean {
+  return writer !== 'any' && embeddedDatabase === undefined;
+}
 
 /** `shared`: all machines mount the same file system there. `local`: each machine has its own, if any. */
 export type PathScope = 'shared' | 'local';
@@ -31,7 +46,7 @@ export function storageOf(
     isExternal,
     folder,
   }: { readonly folder?: string | undefined; readonly name: string; readonly isExternal: boolean },
-  profile: ImageProfile,
+  profile: DataProfile,
   settings: StorageSettings,
 ): Storage | undefined {
   const { type, source, target, readOnly, driver, options } = mount;
@@ -110,7 +125,7 @@ const disposableTarget = /\/(?:te?mp|\.?cache|logs?|run|node_modules|static|stat
 const settingsFile =
   /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html|txt)$|\/\w+file$/;
 
-const serverSettings = columnOf('settingsDirectory');
+const serverSettings = [...knownImages.values()].flatMap(({ settingsDirectory }) => settingsDirectory ?? []);
 
 /** Directories that the operator fills, if they are mounted from the host. */
 function isSettingsDirectory(target: string): boolean {
@@ -122,7 +137,7 @@ export function isSettingsFile(target: string): boolean {
   return settingsFile.test(target);
 }
 
-export function isDataTarget(target: string, profile: ImageProfile): boolean {
+export function isDataTarget(target: string, profile: DataProfile): boolean {
   const { data, embeddedDatabase, isProxy } = profile;
   if (data !== undefined) return data.some((path) => isIn(path, target) || isIn(target, path));
   if (embeddedDatabase !== undefined && isIn(embeddedDatabase, target)) return true;

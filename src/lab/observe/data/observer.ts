@@ -1,0 +1,386 @@
+// The one observer of the data of services. It notes where each container has its data when it starts, and so knows
+// which machine has the data, whether a task has started without it, whether it has two writers, and whether it is gone.
+// The first task of a slot brings the data of that slot. A service that is created again under its name needs it too.
+
+import { entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
+import type { NodeMemory, SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { isInitialFile } from '../../../simulation/model/images/known-images.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import type { Mount } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
+import { backingOf } from '../../../simulation/model/volume-options.ts';
+import type { SimEvent } from '../../../simulation/sim/event.ts';
+import { groupsOf } from '../../base/groups.ts';
+import { allowedMachinesOf } from '../allowed-machines.ts';
+import { runningContainersOn } from '../running.ts';
+import { type DataMount, dataMountsOf, describedData } from './mounts.ts';
+
+/** The files that one task has had at one path. */
+export interface DataAccess extends DataMount {
+  readonly service: string;
+  /** Such as `db.1`. */
+  readonly slot: string;
+  readonly task: Task;
+  readonly machine: string;
+  /** When its container started, in microseconds of virtual time. */
+  readonly at: number;
+  /** Equal for two tasks that see the same files. A volume that is created anew is another copy. */
+  readonly copy: string;
+  /** The names of the files that it found. */
+  readonly files: readonly string[];
+  /** The replicas that the service wanted. Infinite if it has a task for each machine. */
+  readonly replicas: number;
+}
+
+/** A task has started without the data of its slot. */
+export interface DataLoss {
+  /** The task that first had the data. */
+  readonly home: DataAccess;
+  readonly task: Task;
+  readonly machine: string;
+  readonly at: number;
+  /** `nothing`: no task of the service has had its files. `newer data`: an earlier task began them without the data. */
+  readonly finds: 'nothing' | 'newer data' | 'data of another replica';
+}
+
+/** Containers that have written to one copy at the same time, in the order of their starts. */
+export type Writers = readonly [DataAccess, DataAccess, ...DataAccess[]];
+
+export type DataFate = 'kept' | 'ends with its container' | 'volume removed' | 'disk erased';
+
+/** Plain data, so that an observer can continue in a copy of the world. */
+export interface DataHistory {
+  readonly accesses: DataAccess[];
+  /** For each slot and path, the access that has brought the data. */
+  readonly homes: DataAccess[];
+  readonly losses: DataLoss[];
+  readonly overlaps: Writers[];
+  /** By machine, how often its disk was erased. */
+  readonly wipes: Map<string, number>;
+}
+
+/** What has happened to the data at one path of one service since the observer was made, for the judge of a change. */
+export interface DataUse
+  extends Pick<DataAccess, 'service' | 'path' | 'source' | 'isEssential' | 'replicas'> {
+  /** The machines that have had the data. Empty if all machines share it. */
+  readonly machines: ReadonlySet<string>;
+  /** The tasks that have started without the data of their slot, as the old machine and the new one. */
+  readonly moves: ReadonlyMap<string, string>;
+  /** The most separate copies that were in use at one time. */
+  readonly copies: number;
+  /** The most containers that have used one copy at one time. */
+  readonly writers: number;
+}
+
+export function keyOf({ service, path }: Pick<DataUse, 'service' | 'path'>): string {
+  return `${service} ${path}`;
+}
+
+const observers = new WeakMap<SwarmWorld, DataObserver>();
+
+export class DataObserver {
+  readonly #world: SwarmWorld;
+  readonly #covers: (service: string) => boolean;
+  #history: DataHistory;
+  /** By task ID. */
+  readonly #accesses = new Map<string, DataAccess[]>();
+  /** By service, the paths that its program named when its first task started. */
+  readonly #described = new Map<string, string>();
+  readonly #peaks = new Map<string, Pick<DataUse, 'copies' | 'writers'>>();
+  /** How many accesses are older than the observer. */
+  #inherited = 0;
+
+  /** The observer of the whole run. In a world that has run before, it begins with the task history of the managers. */
+  static of(world: SwarmWorld): DataObserver {
+    const observer = observers.get(world) ?? new DataObserver(world, { hasTaskHistory: true });
+    observers.set(world, observer);
+    return observer;
+  }
+
+  /** Without `history` and `hasTaskHistory`, the containers that run now bring the data. */
+  constructor(
+    world: SwarmWorld,
+    options: {
+      readonly covers?: (service: string) => boolean;
+      readonly history?: DataHistory | undefined;
+      readonly hasTaskHistory?: boolean;
+    } = {},
+  ) {
+    this.#world = world;
+    this.#covers = options.covers ?? (() => true);
+    this.#history = { accesses: [], homes: [], losses: [], overlaps: [], wipes: new Map() };
+    if (options.hasTaskHistory) this.#noteEndedTasks();
+    this.continueFrom(options.history ?? this.#history);
+    world.watch({ isFirst: true, handled: (event) => this.#handled(event) });
+  }
+
+  /** Takes over the history of the world of which this one is a copy. */
+  continueFrom({ accesses, homes, losses, overlaps, wipes }: DataHistory): void {
+    this.#history = {
+      accesses: [...accesses],
+      homes: [...homes],
+      losses: [...losses],
+      overlaps: [...overlaps],
+      wipes: new Map(wipes),
+    };
+    this.#accesses.clear();
+    for (const access of accesses) this.#index(access);
+    this.#noteRunning();
+    this.#inherited = this.#history.accesses.length;
+  }
+
+  /** An observer of a copy of the world, which knows what has happened so far. */
+  fork(copy: SwarmWorld): DataObserver {
+    return new DataObserver(copy, { covers: this.#covers, history: this.#history });
+  }
+
+  get history(): DataHistory {
+    return this.#history;
+  }
+
+  /** Where the slots of a service have their data. */
+  homesOf(service: string): readonly DataAccess[] {
+    return this.#history.homes.filter((home) => home.service === service);
+  }
+
+  accessesOf({ id }: Task): readonly DataAccess[] {
+    return this.#accesses.get(id) ?? [];
+  }
+
+  /** The data that a task has started without. */
+  lossesOf({ id }: Task): readonly DataLoss[] {
+    return this.#history.losses.filter(({ task }) => task.id === id);
+  }
+
+  /** The accesses of the containers that run now. */
+  get current(): readonly DataAccess[] {
+    if (this.#accesses.size === 0) return [];
+    const running = this.#world.hostNames().flatMap((host) => runningContainersOn(this.#world, host));
+    return running.flatMap(({ task }) => this.accessesOf(task)).sort((a, b) => a.at - b.at);
+  }
+
+  /** Whether the files of an access still exist. A machine that is off keeps its volumes. */
+  fateOf({ source, mount, machine, copy, isShared, task }: DataAccess): DataFate {
+    if (source === '' || mount === undefined) return 'ends with its container';
+    if (isShared) return 'kept';
+    if (!copy.startsWith(this.#diskOf(machine))) return 'disk erased';
+    const isUnknown = this.#memoryOf(machine) === undefined;
+    return isUnknown || copy === this.#copyOf({ source, mount, isShared, path: '' }, task, machine)
+      ? 'kept'
+      : 'volume removed';
+  }
+
+  get uses(): readonly DataUse[] {
+    const { accesses } = this.#history;
+    return groupsOf(accesses, keyOf).map((all) => {
+      const [{ service, path, source, isEssential }] = all;
+      const moves = new Map<string, string>();
+      const [copies, machineOfSlot] = [new Set<string>(), new Map<string, string>()];
+      for (const access of all) {
+        const { slot, copy, machine, task } = access;
+        const from = machineOfSlot.get(slot);
+        const isMove = !copies.has(copy) && this.lossesOf(task).length > 0;
+        if (from !== undefined && isMove && accesses.indexOf(access) >= this.#inherited)
+          moves.set(from, machine);
+        copies.add(copy);
+        machineOfSlot.set(slot, machine);
+      }
+      return {
+        service,
+        path,
+        source,
+        isEssential,
+        moves,
+        machines: new Set(all.flatMap(({ isShared, machine }) => (isShared ? [] : machine))),
+        replicas: all.reduce((most, { replicas }) => Math.max(most, replicas), 0),
+        ...(this.#peaks.get(keyOf(all[0])) ?? { copies: 0, writers: 0 }),
+      };
+    });
+  }
+
+  #handled({ to, body }: SimEvent<SwarmTypes>): void {
+    if (body.kind === 'agent.container') {
+      const { daemon, agent } = this.#memoryOf(to) ?? {};
+      const container = daemon?.containers.get(body.taskId);
+      if (container?.phase !== 'running' || container.refusal !== undefined || body.what !== 'started')
+        return;
+      const task = agent?.tasks.get(container.taskId)?.task;
+      if (task !== undefined && this.#noteStart(task, to, container.mounts)) this.#count();
+    } else if (body.kind === 'wipe') {
+      const { wipes } = this.#history;
+      wipes.set(body.host, (wipes.get(body.host) ?? 0) + 1);
+    } else if (body.kind === 'resume') this.#count();
+    else if (body.kind === 'configure') this.#followPrograms();
+  }
+
+  /** `lab program` may describe the data of a service that runs already. Its history then begins again. */
+  #followPrograms(): void {
+    const { accesses, homes, losses } = this.#history;
+    const isCurrent = ({ service }: DataAccess): boolean =>
+      this.#described.get(service) === describedData(this.#world, service).join();
+    if (accesses.every(isCurrent)) this.#noteRunning();
+    else
+      this.continueFrom({
+        ...this.#history,
+        accesses: accesses.filter(isCurrent),
+        homes: homes.filter(isCurrent),
+        losses: losses.filter(({ home }) => isCurrent(home)),
+      });
+  }
+
+  #noteEndedTasks(): void {
+    const state = SwarmView.of(this.#world).state();
+    // A task whose container was gone after a restart of the daemon has only the message of its last step.
+    const ended = (state?.list('task') ?? []).filter(
+      ({ status, spec }) =>
+        status.state > TaskState.Running &&
+        (status.container !== undefined || status.message === 'started') &&
+        !spec.container.mounts.some(({ source }) => source.includes('{{')),
+    );
+    for (const task of ended.sort((a, b) => a.meta.createdAt - b.meta.createdAt)) {
+      const machine = state?.get('node', task.nodeId)?.description?.hostname;
+      if (machine !== undefined && this.#memoryOf(machine) !== undefined)
+        this.#noteStart(task, machine, task.spec.container.mounts);
+    }
+  }
+
+  #noteRunning(): void {
+    for (const host of this.#world.hostNames())
+      for (const { task, container } of runningContainersOn(this.#world, host))
+        this.#noteStart(task, host, container.mounts);
+    this.#count();
+  }
+
+  /** @returns whether the task has data */
+  #noteStart(task: Task, machine: string, mounts: readonly Mount[]): boolean {
+    const world = this.#world;
+    const service = task.serviceAnnotations.name;
+    if (this.#accesses.has(task.id) || !this.#covers(service)) return false;
+    const found = dataMountsOf(world, task, mounts, this.#memoryOf(machine));
+    if ((found.length === 0 && !this.#described.has(service)) || isInOtherSwarm(world, machine)) return false;
+    const mode = SwarmView.of(world).state()?.get('service', task.serviceId)?.spec.mode;
+    const replicas = mode === undefined ? 0 : 'replicas' in mode ? mode.replicas : Number.POSITIVE_INFINITY;
+    const start = { service, slot: taskName(task, machine), task, machine, at: world.now, replicas };
+    const own = found.map((each) => ({
+      ...each,
+      ...start,
+      copy: this.#copyOf(each, task, machine),
+      files: this.#filesOf(machine, each.source) ?? [],
+    }));
+    const { accesses, homes, losses } = this.#history;
+    const inSlot = homes.filter(({ slot }) => slot === start.slot);
+    const isHome = ({ copy }: DataAccess): boolean => homes.some((home) => home.copy === copy);
+    for (const home of inSlot.length > 0 ? inSlot : this.#homesLeft(task, mode?.kind === 'global')) {
+      // An update may have moved the volume to another path.
+      const inPlace = own.filter(({ path }) => path === home.path);
+      const searched = inPlace.length > 0 ? inPlace : own;
+      if (searched.some(({ copy }) => copy === home.copy)) continue;
+      const restored = searched.find((each) => !isHome(each) && this.#hasFilesOf(home, each));
+      if (restored !== undefined) {
+        homes.splice(homes.indexOf(home), 1, restored);
+        continue;
+      }
+      const isIn = (all: readonly DataAccess[]): boolean =>
+        all.some(
+          (each) => each.path === home.path && each.service === service && each.copy === inPlace[0]?.copy,
+        );
+      const finds = isIn(homes) ? 'data of another replica' : isIn(accesses) ? 'newer data' : 'nothing';
+      losses.push({ home, task, machine, at: world.now, finds });
+    }
+    for (const access of own) {
+      const isKnown = ({ slot, path, copy }: DataAccess): boolean =>
+        slot === access.slot && (path === access.path || copy === access.copy);
+      if (!homes.some(isKnown)) homes.push(access);
+      accesses.push(access);
+      this.#index(access);
+    }
+    return own.length > 0;
+  }
+
+  #index(access: DataAccess): void {
+    this.#accesses.set(access.task.id, [...this.accessesOf(access.task), access]);
+    this.#described.set(access.service, describedData(this.#world, access.service).join());
+  }
+
+  /** A global service gets new slots when it moves. It has moved if its constraints exclude all machines that it has had. */
+  #homesLeft({ serviceAnnotations: { name }, meta }: Task, isGlobal: boolean): readonly DataAccess[] {
+    const earlier = isGlobal ? this.homesOf(name).filter(({ at }) => at < meta.createdAt) : [];
+    if (earlier.length === 0) return [];
+    const allowed = allowedMachinesOf(SwarmView.of(this.#world), name);
+    return earlier.some(({ machine }) => allowed.includes(machine)) ? [] : earlier;
+  }
+
+  /** Whether the user has copied the data: the new volume has a file that was written to the old one while it was in use. */
+  #hasFilesOf(home: DataAccess, { files }: DataAccess): boolean {
+    const written = this.fateOf(home) === 'kept' ? this.#filesOf(home.machine, home.source) : undefined;
+    return files.some((file) => !home.files.includes(file) && (written?.includes(file) ?? true));
+  }
+
+  /** Undefined while the machine is down. */
+  #filesOf(machine: string, source: string): readonly string[] | undefined {
+    const memory = this.#memoryOf(machine);
+    if (memory === undefined || source === '') return undefined;
+    return [...entriesAt(this.#world, memory, source)].flatMap((file) =>
+      isInitialFile(...file) ? [] : file[0],
+    );
+  }
+
+  #copyOf(
+    { path, source, mount, isShared }: Omit<DataMount, 'isEssential'>,
+    task: Task,
+    machine: string,
+  ): string {
+    if (source === '' || mount === undefined) return `${task.id} ${path}`;
+    const backing = backingOf(mount);
+    if (backing.kind === 'share') return backing.url;
+    const name = backing.kind === 'bind' ? backing.path : source;
+    const createdAt = this.#memoryOf(machine)?.volumeInfo.get(name)?.createdAt;
+    return isShared ? name : `${this.#diskOf(machine)}${name} ${createdAt}`;
+  }
+
+  #diskOf(machine: string): string {
+    return `${machine} ${this.#history.wipes.get(machine) ?? 0} `;
+  }
+
+  #memoryOf(machine: string): NodeMemory | undefined {
+    const state = this.#world.hasHost(machine) ? this.#world.stateOf(machine) : undefined;
+    return state?.role === 'node' ? state : undefined;
+  }
+
+  /** The copies that several containers write to now. */
+  get writers(): readonly Writers[] {
+    return groupsOf(this.#writing(), ({ copy }) => copy).flatMap((all) => {
+      const [first, second, ...more] = groupsOf(all, ({ task }) => task.id).map(([each]) => each);
+      return first === undefined || second === undefined ? [] : [[first, second, ...more] as const];
+    });
+  }
+
+  #writing(): readonly DataAccess[] {
+    const state = SwarmView.of(this.#world).state();
+    // A machine that returns starts the next task while it stops the old one. Any service that stays with its data has that.
+    const isGivenUp = ({ id }: Task): boolean =>
+      (state?.get('task', id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
+    return this.current.filter(
+      ({ isShared, task, mount }) => !mount?.readOnly && (isShared || !isGivenUp(task)),
+    );
+  }
+
+  #count(): void {
+    if (this.#accesses.size === 0) return;
+    const { writers } = this;
+    const { overlaps } = this.#history;
+    overlaps.push(...writers.filter((all) => !overlaps.some((known) => known.at(-1) === all.at(-1))));
+    for (const all of groupsOf(this.#writing(), keyOf)) {
+      const copies = new Set(all.map(({ copy }) => copy));
+      const peak = this.#peaks.get(keyOf(all[0]));
+      const counts = writers.flatMap((each) => (copies.has(each[0].copy) ? each.length : []));
+      this.#peaks.set(keyOf(all[0]), {
+        copies: Math.max(peak?.copies ?? 0, copies.size),
+        writers: Math.max(peak?.writers ?? 1, ...counts),
+      });
+    }
+  }
+}
