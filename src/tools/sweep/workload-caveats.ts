@@ -14,7 +14,7 @@ import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
-import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
+import { needsIgnoredByRequests } from './ignored.ts';
 import { unusedSettings } from './unused-settings.ts';
 
 export function workloadCaveats({
@@ -24,7 +24,6 @@ export function workloadCaveats({
 }: TestRun): readonly PropertyCaveat[] {
   const caveats = [
     ...needsIgnoredByRequests(session),
-    ...dataIgnoredByAssertions(session),
     ...laterFailures(session),
     ...laterExits(session),
     ...stuckJobs(session),

@@ -21,7 +21,6 @@ import { branchOf } from '../placement/decision.ts';
 import { skippedNodes } from '../placement/global-service.ts';
 import type { RunRecord } from '../record.ts';
 import { stateOf } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 import { lastReaching } from './circumstances.ts';
 
 export interface Surprise {
@@ -49,7 +48,7 @@ export function surpriseOf(record: RunRecord, service: Service): Surprise | unde
 
 /** Detects an old and a new task that ran side by side, where the user would not expect it. */
 export function overlapOf(record: RunRecord, service: Service): Surprise | undefined {
-  return sharedMount(record, service) ?? slowStop(record, service);
+  return slowStop(record, service);
 }
 
 /** Detects a task that was started although the task before it was still stopping. */
@@ -72,33 +71,6 @@ function slowStop(record: RunRecord, { id }: Service): Surprise | undefined {
       rule: sourceRule('R-O82', msg('ruleOldTaskTimeout')),
     }
   );
-}
-
-/** Detects a start-first update that ran the old and the new task on one machine, with a writable volume. */
-function sharedMount(record: RunRecord, { id, spec }: Service): Surprise | undefined {
-  const mount = spec.task.container.mounts.find(
-    ({ type, source, readOnly }) => type === 'volume' && source !== '' && !readOnly,
-  );
-  const { update } = record.updates.findLast((each) => each.update.service.id === id) ?? {};
-  if (mount === undefined || update?.config.order !== 'start-first') return undefined;
-  const tasks = record.state()?.tasksOfService(id) ?? [];
-  const doubled = tasks.filter(
-    (task) =>
-      update.createdTasks.has(task.id) &&
-      tasks.some(
-        (old) => !update.createdTasks.has(old.id) && isSameSlot(old, task) && old.nodeId === task.nodeId,
-      ),
-  );
-  const started = lastReaching(record, doubled, TaskState.Running);
-  const task = doubled.find((each) => each.id === started?.event.id);
-  if (started === undefined || task === undefined) return undefined;
-  const sentence = msg(
-    'startsOnSharedMount',
-    record.nodeName(task.nodeId),
-    record.taskName(task),
-    mount.source,
-  );
-  return { clause: msg('sharedMount', mount.source), links: [linkAt(started, 'agent', sentence)] };
 }
 
 /** Detects a mount whose volume options were ignored, because the engine had already created the volume. */
