@@ -35,6 +35,7 @@ import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
 import { type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
+import { withData } from './services/data.ts';
 import { latestOutage } from './services/outages.ts';
 import { explainResource } from './services/resources.ts';
 import { explainRemoved, explainService } from './services/service.ts';
@@ -86,7 +87,11 @@ export function draftExplanation(run: RunRecord, subject: string, catalogue: Cat
     return withRulePage(
       withUnsimulatedCommands(
         record,
-        withFaultsAndForecast(record, subject.trim(), withOutage(record, withOtherSwarms(record, found))),
+        withData(
+          record,
+          subject.trim(),
+          withFaultsAndForecast(record, subject.trim(), withOutage(record, withOtherSwarms(record, found))),
+        ),
       ),
     );
   const definition = explainTerm(subject.trim());

@@ -26,6 +26,7 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     ...note((rows) => `\n${rows}\n`, explanation.picture),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
     ...(faults === undefined ? [] : faultsText(faults, catalogue)),
+    ...note(catalogue.dataLine, explanation.data),
     ...note(catalogue.ruleLine, rule && `${rule.text} [${rule.tag} ${rule.reference}]`),
     ...note(catalogue.moreLine, rule?.page),
     ...note(catalogue.nextLine, next),

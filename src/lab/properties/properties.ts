@@ -189,6 +189,11 @@ export class Properties {
     this.#defaultResult = this.stated.at(-1)?.monitor.result;
   }
 
+  /** The property of `addDefault` stays from now on, whatever else is stated. */
+  keepDefault(): void {
+    this.#defaultResult = undefined;
+  }
+
   /** Starts to monitor a property. */
   add(property: Property | CustomProperty, isPersistent = false): void {
     if (this.#defaultResult !== undefined) {

@@ -3,8 +3,11 @@
 // makes the same run again without the limit, and with the faults left in force. If one of their repairs would have
 // come during the outage, it also follows the run as it was, because that is the run which a report describes.
 
+import { distinctBy } from '../../lab/base/groups.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeKeyOf, isLasting, longestCause, type Reading } from '../../lab/observe/cause/outage-causes.ts';
+import { type DataIncident, incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { type OutagePhases, type Phase, phasesOf } from '../../lab/observe/outages/phases.ts';
 import { quietPeriod } from '../../lab/observe/quiescence.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
@@ -29,6 +32,8 @@ export interface OutageLength {
   readonly isOver: boolean;
   /** It is over, and has ended while all its faults were in force. */
   readonly needsNoRepair?: true;
+  /** It is over, but a task of the service has started without its data. */
+  readonly endsWithoutData?: true;
   /** It is not over, and the swarm has stopped changing. That is after the repair, if there was a fault to repair. */
   readonly isEndless?: true;
   /** It is not over, and was followed further after a repair of all faults. */
@@ -58,6 +63,8 @@ export interface WholeOutage {
   readonly causeAfterRepair?: Cause | undefined;
   /** The sentences of `lab explain` about its election, if that took a large part of it. */
   readonly election?: string | undefined;
+  /** What happens to data until it ends or is repaired. */
+  readonly data: readonly DataIncident[];
   /** At its end, or before the repair that it waits for. */
   readonly world: SwarmWorld;
 }
@@ -112,11 +119,18 @@ export async function wholeOutage(
     earlier?.to !== undefined &&
     from - earlier.to < quietPeriod &&
     isRepairedBetween(earlier.from, earlier.to);
-  const unrepaired =
+  const found =
     (wasInterrupted ? await follow(earlier.from, earlier.from) : undefined) ??
     (await follow(from, from)) ??
     // A repair can also prolong an outage, as when a manager returns during an election.
     (isRepairedBetween(from, failure.at) ? await follow(from, failure.at) : undefined);
+  // The last fault may have been repaired just before its consequence, which then looks short.
+  const lastStart = Math.max(...reached.map(({ start }) => beganAt + start));
+  const isCutShort =
+    found?.outage.length.isOver &&
+    !found.outage.length.needsNoRepair &&
+    isRepairedBetween(Math.max(lastStart, from - quietPeriod), from);
+  const unrepaired = (isCutShort ? await follow(from, lastStart) : undefined) ?? found;
   if (unrepaired === undefined) return undefined;
   const { outage, lastRepair } = unrepaired;
   const end = outage.length.isOver ? outage.from + outage.length.seconds * second : Number.POSITIVE_INFINITY;
@@ -151,6 +165,11 @@ function withOwnRun(unrepaired: WholeOutage, { outage, readings }: Followed): Wh
     causeWithRepairs: (isAlike && longestCause(alike, readings)) || outage.cause,
     causeAfterRepair: undefined,
     election: outage.election,
+    data: distinctBy([...outage.data, ...unrepaired.data], ({ kind, access }) => [
+      kind,
+      access.slot,
+      access.path,
+    ]),
   };
 }
 
@@ -169,14 +188,29 @@ async function describe(
   const { swarm } = session;
   const world = repair?.worldBefore ?? swarm.world;
   if (to !== undefined && to < deadline) return undefined;
+  const data = incidentsOf(DataObserver.of(swarm.world)).filter(
+    ({ at }) => at <= (repair ? world.now : (to ?? world.now)),
+  );
   if (to !== undefined && repair === undefined) {
     const seconds = (to - from) / second;
     const needsNoRepair = hasFaults(swarm) && !hasRepairBetween(world, from, to);
     const phases = phasesOf(waits, from, to, true);
+    const cause = longestCause(readings);
+    const service = cause && 'service' in cause ? cause.service.spec.name : undefined;
+    const endsWithoutData = data.some(
+      ({ kind, at, access }) => kind === 'loss' && at >= from && access.service === service,
+    );
     return {
       from,
-      length: { seconds, isOver: true, ...(needsNoRepair && { needsNoRepair }), phases },
-      cause: longestCause(readings),
+      length: {
+        seconds,
+        isOver: true,
+        ...(needsNoRepair && { needsNoRepair }),
+        ...(endsWithoutData && { endsWithoutData }),
+        phases,
+      },
+      cause,
+      data,
       waits: phasesOf(waits, from, to, true, /* hasAllSettings */ true),
       election: await electionOf(phases, world, from, to),
       world,
@@ -198,7 +232,7 @@ async function describe(
   const after = to === undefined ? followed.causeAfterRepair : undefined;
   const isOther = after !== undefined && causeKeyOf(after) !== (cause && causeKeyOf(cause));
   const allWaits = phasesOf(waits, from, world.now, false, /* hasAllSettings */ true);
-  return { from, length, cause, waits: allWaits, causeAfterRepair: isOther ? after : undefined, world };
+  return { from, length, cause, data, waits: allWaits, causeAfterRepair: isOther ? after : undefined, world };
 }
 
 async function electionOf(phases: readonly Phase[], world: SwarmWorld, from: number, to: number) {

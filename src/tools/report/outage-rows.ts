@@ -1,9 +1,14 @@
 // The rows of a failure that say how long its outage lasts, and how many seeds fail.
 
-import { groupsOf } from '../../lab/base/groups.ts';
+import { distinctBy, groupsOf } from '../../lab/base/groups.ts';
 import { timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
+import { english } from '../../lab/explain/catalogue/english.ts';
+import { render } from '../../lab/explain/catalogue/message.ts';
+import { incidentSentences } from '../../lab/explain/data-text.ts';
 import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
+import { incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { shortOutage } from '../../lab/observe/outages/phases.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Odds, RunFailure, Situation } from '../diagnosis/diagnose.ts';
@@ -19,8 +24,25 @@ const maxNames = 3;
 const longPhase = 35;
 
 /** The figures of this run come first. */
-export function outageRows({ outage }: RunFailure): readonly Row[] {
-  if (outage === undefined) return [];
+export function outageRows(found: RunFailure): readonly Row[] {
+  return [...(found.outage ? lengthRows(found.outage) : []), ...dataRows(found)];
+}
+
+/** What happens to the data of any service, until the run or its outage ends. */
+function dataRows({ outage, checked }: RunFailure): readonly Row[] {
+  const inRun = checked ? incidentsOf(DataObserver.of(checked.run.session.swarm.world)) : [];
+  const incidents = distinctBy([...(outage?.data ?? []), ...inRun], ({ kind, access }) => [
+    kind,
+    access.slot,
+    access.path,
+  ]);
+  return listRows(
+    'data',
+    incidentSentences(incidents, false).map((each) => render(each, english)),
+  );
+}
+
+function lengthRows(outage: WholeOutage): readonly Row[] {
   const { withRepairs } = outage.length;
   const { seconds, isOver, phases = [] } = withRepairs ?? outage.length;
   const phaseRows = listRows('', phaseLines({ seconds, phases, isEndless: !isOver }));
@@ -58,19 +80,28 @@ export function oddsRows({ odds }: RunFailure): readonly Row[] {
 
 function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: WholeOutage): string {
   if (!own.isOver) return notEndedText(own);
-  const { seconds, isOver, needsNoRepair, repair } = outage.length;
+  const { seconds, isOver, repair, endsWithoutData } = outage.length;
   const length = secondsText(own.seconds);
   if (isOver && Math.abs(seconds - own.seconds) * second < shortOutage)
-    return length + (needsNoRepair ? ', and it needs no repair' : '');
-  if (isOver) return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended`;
-  return repair?.seconds === undefined
-    ? length
-    : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
+    return length + endingText(outage.length);
+  if (isOver)
+    return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended${endsWithoutData ? ', and ended without the data' : ''}`;
+  if (repair?.seconds === undefined) return length;
+  if (repair.machines.length > 0) return `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
+  // A longer outage shows by itself that it ends with the fault.
+  return own.seconds * second < shortOutage
+    ? `${length}, but it lasts as long as the fault if that does not end`
+    : length;
+}
+
+function endingText({ needsNoRepair, endsWithoutData }: OutageLength): string {
+  if (endsWithoutData) return ', and the service returns without its data';
+  return needsNoRepair ? ', and it needs no repair' : '';
 }
 
 function outageText(outage: WholeOutage): string {
-  const { seconds, isOver, needsNoRepair, isEndless, repair } = outage.length;
-  if (isOver) return secondsText(seconds) + (needsNoRepair ? ', and it needs no repair' : '');
+  const { seconds, isOver, isEndless, repair } = outage.length;
+  if (isOver) return secondsText(seconds) + endingText(outage.length);
   if (repair === undefined)
     return isEndless ? 'it does not end by itself' : `${soFarText(seconds)}, and not over by then`;
   if (repair.seconds === undefined) return notEndedText(outage.length);

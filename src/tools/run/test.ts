@@ -13,6 +13,7 @@ import { Session, type SessionOptions } from '../../lab/session/session.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { throwIfAbandoned, watchForAbandonment } from '../io/abandon.ts';
 import { hideValuesIn } from '../io/hiding/watch.ts';
+import { dataProperties } from './data-services.ts';
 import { strictProblem } from './not-simulated.ts';
 import { unusedImages } from './unused-images.ts';
 import type { Execution } from './workload.ts';
@@ -35,7 +36,7 @@ export interface TestOptions
     Pick<SessionOptions, 'invariants' | 'trace' | 'onStart' | 'onLine' | 'hasStory'> {
   /** Every property gets its verdict, even after a violation or a failure of the workload. Default: false. */
   readonly keepsGoing?: boolean;
-  /** If neither the test nor its workload has a property, every service must converge. Default: false. */
+  /** If neither the test nor its workload has a property, every service must converge and keep its data. Default: false. */
   readonly needsProperty?: boolean;
   /** The run does not pass if something in it was not simulated. Default: false. */
   readonly strict?: boolean;
@@ -153,11 +154,12 @@ function* stepsOf(
   let workloadEnd: number | undefined;
   let planEnd: number | undefined;
   let wasCutShort = false;
+  let defaults: readonly string[] | undefined;
   let lostOwnMachine: string | undefined;
   try {
     failure = yield execution.run();
     workloadEnd = now();
-    if (session.properties.hasOnlyDefault) recordProperty(defaultProperty, session);
+    if (session.properties.hasOnlyDefault) defaults = keepDefaults(session);
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
@@ -194,9 +196,11 @@ function* stepsOf(
     failure,
     lostOwnMachine,
     error,
-    addedProperties: session.properties.hasOnlyDefault
-      ? [defaultProperty]
-      : properties.filter((each) => typeof each === 'string'),
+    addedProperties:
+      defaults ??
+      (session.properties.hasOnlyDefault
+        ? [defaultProperty]
+        : properties.filter((each) => typeof each === 'string')),
     strictProblem: options.strict === true ? strictProblem(session.notSimulated.member) : undefined,
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
@@ -225,6 +229,19 @@ export function unreachableOwnMachine({ swarm, faults }: Session, at: number): s
 function addProperty(property: Property | CustomProperty, session: Session): void {
   session.properties.add(property, /* isPersistent */ true);
   if ('condition' in property) recordProperty(property.text, session);
+}
+
+/** Only the end of a workload shows that it states no property, and which of its services have data. */
+function keepDefaults(session: Session): readonly string[] {
+  const { properties, history, swarm } = session;
+  recordProperty(defaultProperty, session);
+  const aboutData = dataProperties(session);
+  if (aboutData.length > 0) properties.keepDefault();
+  for (const text of aboutData) {
+    properties.add(parseProperty(text));
+    history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', propertyLine(text));
+  }
+  return [defaultProperty, ...aboutData];
 }
 
 function recordProperty(property: string, { history, swarm }: Session): void {

@@ -1,4 +1,4 @@
-// Makes caveats for the dependencies and the data that a service's spec reveals, but that a verdict ignores.
+// Makes caveats for the dependencies that a service's spec reveals, and for lost data, if a verdict ignores them.
 // In a project, each service gets a simulated program that models them. A service that a script or scenario
 // deploys has only the dependencies and data that the user has described with `lab program`.
 // `subjects.specs` has all services, even removed ones. `subjects.state.described` names those of a project.
@@ -8,8 +8,8 @@ import { literalOf } from '../../lab/base/literal.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
-import { describedData } from '../../lab/observe/data/mounts.ts';
-import { isIn, type Storage, storageOf } from '../../lab/observe/data/storage.ts';
+import { incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
@@ -22,25 +22,25 @@ import { decodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { dependencyFinder } from '../project/services/dependencies.ts';
-import { type ImageProfile, profileOf } from '../project/services/images.ts';
+import { canLoseData } from '../run/data-services.ts';
 
 export function ignoredBy(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
-  const { swarm, subjects, faults } = session;
+  return [...lostData(session), ...(result.operator === 'sometimes' ? [] : ignoredInSpecs(result, session))];
+}
+
+function ignoredInSpecs(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
+  const { swarm, subjects } = session;
   const { condition } = result;
-  if (result.operator === 'sometimes') return [];
   const names = condition && servicesBehind(condition, swarm);
   const specs = subjects.specs.filter(
     ({ name, mode }) =>
       (names?.includes(name) ?? true) && !isJob(mode) && !subjects.state.described.has(name),
   );
   if (condition?.kind === 'keeps its data')
-    return specs.flatMap((spec) => [...unmarkedData(spec, session), ...dataOfOtherReplicas(spec, session)]);
+    return specs.flatMap((spec) => dataOfOtherReplicas(spec, session));
   // Skip a property that needs no running container, such as `web.running <= 1`.
-  if (boundsOf(result).atLeast === 0) return [];
-  return specs.flatMap((spec) => [
-    ...(condition && isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
-    ...(faults.hasInjected ? unwatchedData(spec, session) : []),
-  ]);
+  if (boundsOf(result).atLeast === 0 || !condition || !isAboutRequests(condition)) return [];
+  return specs.flatMap((spec) => ignoredNeeds(spec, session));
 }
 
 /** Checks the services that have answered a request, which an assertion or a script may have relied on. */
@@ -56,13 +56,6 @@ export function needsIgnoredByRequests(session: Session): readonly PropertyCavea
   return subjects.specs
     .filter(({ name }) => serving.has(name) && !subjects.state.described.has(name))
     .flatMap((spec) => ignoredNeeds(spec, session));
-}
-
-export function dataIgnoredByAssertions(session: Session): readonly PropertyCaveat[] {
-  const { specs, state } = session.subjects;
-  return specs
-    .filter(({ name }) => state.dataChecked.has(name) && !state.described.has(name))
-    .flatMap((spec) => unmarkedData(spec, session));
 }
 
 function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly PropertyCaveat[] {
@@ -83,34 +76,13 @@ function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly
   const ignored = named.filter((service) => !described.includes(service));
   if (ignored.length === 0) return [];
   const text = `${name} responds without ${ignored.join(' and ')} here, although its definition names ${ignored.length === 1 ? 'it' : 'them'}`;
-  return [{ id: 'ignored-need', subject: name, text, remedy: programRemedy(name, 'needs', named) }];
+  return [{ id: 'ignored-need', subject: name, text, remedy: programRemedy(name, named) }];
 }
 
 function hostsInConfigs({ task }: ServiceSpec, swarm: Swarm): readonly string[] {
   return task.container.configs.flatMap(({ id }) =>
     hostsIn(decodeBase64(swarm.state()?.get('config', id)?.spec.data ?? '')),
   );
-}
-
-/** Finds data that `keeps its data` misses: it writes its test markers only to `local` driver volumes. */
-function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyCaveat[] {
-  const { name, task } = spec;
-  const described = describedData(swarm.world, name);
-  const isCovered = ({ type, target }: Storage): boolean => {
-    if (described.length > 0) return described.some((path) => isIn(path, target));
-    const driver = task.container.mounts.find((mount) => mount.target === target)?.driver;
-    return type === 'volume' && (driver === '' || driver === 'local');
-  };
-  const local = dataOf(spec).filter(({ type, scope }) => type === 'bind' || scope === 'local');
-  const ignored = local.filter((each) => !isCovered(each)).map(({ target }) => target);
-  if (ignored.length === 0) return [];
-  const text = `"${name} keeps its data" leaves out what is mounted at ${ignored.join(' and ')}`;
-  const remedy = programRemedy(
-    name,
-    'data',
-    local.map(({ target }) => target),
-  );
-  return [{ id: 'ignored-data', subject: name, text, remedy }];
 }
 
 /**
@@ -130,39 +102,32 @@ function dataOfOtherReplicas(
   return [{ id: 'ignored-data', subject: name, text, remedy: 'allow one replica per node' }];
 }
 
-/** Finds data that a new task could lack unnoticed, because it counts as running even without its data. */
-function unwatchedData(spec: ServiceSpec, { swarm, properties }: Session): readonly PropertyCaveat[] {
-  const { name, mode } = spec;
-  if (
-    properties.results.some(
-      ({ condition, service }) => condition?.kind === 'keeps its data' && service === name,
-    )
-  )
-    return [];
-  const data = dataOf(spec);
-  const canMove = mode.kind === 'replicated' && allowedMachinesOf(swarm, name).length > 1;
-  const isLeftBehind = canMove && data.some(({ scope }) => scope === 'local');
-  const endsWithContainer = data.length === 0 && profileOfSpec(spec).needsVolume;
-  if (!isLeftBehind && !endsWithContainer) return [];
-  const text = `${name} counts as running also if a new task starts without its data`;
-  return [{ id: 'ignored-data', subject: name, text, remedy: `state the property "${name} keeps its data"` }];
+/** The services that have lost data in this run, although no property has failed for it. */
+function lostData(session: Session): readonly PropertyCaveat[] {
+  const { swarm, properties, subjects } = session;
+  const failed = properties.results.filter(({ text }) =>
+    properties.failures.some(({ property }) => property === text),
+  );
+  return incidentsOf(DataObserver.of(swarm.world)).flatMap(
+    ({ kind, access: { service: name, isEssential } }) => {
+      const spec = subjects.specs.find((each) => each.name === name);
+      if ((kind !== 'loss' && kind !== 'gone') || !isEssential || !spec || !canLoseData(spec, session))
+        return [];
+      if (failed.some((each) => each.condition?.kind === 'keeps its data' && each.service === name))
+        return [];
+      const text = `${name} has lost its data in this test: ${kind === 'loss' ? 'a task started without it' : 'its volume is gone'}`;
+      return {
+        id: 'ignored-data',
+        subject: name,
+        text,
+        remedy: `state the property "${name} keeps its data"`,
+      };
+    },
+  );
 }
 
-function profileOfSpec({ task }: ServiceSpec): ImageProfile {
-  return profileOf(task.container.image.replace(/@.*$/, ''));
-}
-
-function dataOf(spec: ServiceSpec): readonly Storage[] {
-  return spec.task.container.mounts
-    .flatMap(
-      (mount) =>
-        storageOf(mount, { name: mount.source, isExternal: false }, profileOfSpec(spec), new Map()) ?? [],
-    )
-    .filter(({ holdsData }) => holdsData);
-}
-
-function programRemedy(service: string, option: 'needs' | 'data', values: readonly string[]): string {
-  const flags = values.map((value) => `--${option} ${quoted(value)}`).join(' ');
-  const call = `lab.program(${literalOf(service)}, ${literalOf({ [option]: values })})`;
+function programRemedy(service: string, needs: readonly string[]): string {
+  const flags = needs.map((value) => `--needs ${quoted(value)}`).join(' ');
+  const call = `lab.program(${literalOf(service)}, ${literalOf({ needs })})`;
   return `before it is deployed, add \`lab program ${service} ${flags}\`, or \`${call}\``;
 }

@@ -8,6 +8,7 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { quorumProperty, rejoinProperty, runningProperty } from '../project/properties.ts';
 import { isLongRunning, type StackService } from '../project/services/services.ts';
 import type { Deployments } from '../project/workload.ts';
+import { dataProperties } from '../run/data-services.ts';
 import type { ToleranceFault } from './result.ts';
 
 /** Empty if `swarmlab.yml` has properties. */
@@ -25,6 +26,7 @@ export function defaultsOfWorkload(session: Session, fault: ToleranceFault): rea
   return [
     quorumProperty(session.swarm.machines),
     ...services.map(({ name }) => runningProperty(name, 1, session.swarm.machines)),
+    ...dataProperties(session),
     ...requestProperties(services, fault),
   ];
 }

@@ -6,6 +6,7 @@ import { allocator } from './zh/allocator.ts';
 import { causes } from './zh/causes.ts';
 import { common } from './zh/common.ts';
 import { containers } from './zh/containers.ts';
+import { data } from './zh/data.ts';
 import { filters } from './zh/filters.ts';
 import { future } from './zh/future.ts';
 import { messages } from './zh/messages.ts';
@@ -27,6 +28,7 @@ export const chinese: Catalogue = {
   ...causes,
   ...common,
   ...containers,
+  ...data,
   ...filters,
   ...future,
   ...messages,

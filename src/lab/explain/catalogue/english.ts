@@ -6,6 +6,7 @@ import { allocator } from './en/allocator.ts';
 import { causes } from './en/causes.ts';
 import { common } from './en/common.ts';
 import { containers } from './en/containers.ts';
+import { data } from './en/data.ts';
 import { filters } from './en/filters.ts';
 import { future } from './en/future.ts';
 import { messages } from './en/messages.ts';
@@ -26,6 +27,7 @@ export const english = {
   ...causes,
   ...common,
   ...containers,
+  ...data,
   ...filters,
   ...future,
   ...messages,

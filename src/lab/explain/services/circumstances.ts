@@ -1,7 +1,6 @@
 // Adds background to the explanation of a converged service: how its tasks are spread, which paused nodes
-// were skipped, whether it was down on the way, and whether its newest task started without the old data.
+// were skipped, and whether it was down on the way.
 
-import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
@@ -13,8 +12,7 @@ import { changeThatMade } from '../origins/spec-origins.ts';
 import { list } from '../phrases.ts';
 import { branchOf, valueText } from '../placement/decision.ts';
 import { explainPlaced } from '../placement/placement.ts';
-import { type Change, containerOf, type RunRecord } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
+import type { Change, RunRecord } from '../record.ts';
 
 /** @param running the running tasks of one service */
 export function circumstancesOf(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
@@ -26,7 +24,6 @@ export function circumstancesOf(record: RunRecord, running: readonly Task[]): re
     ...pausedLinks(record, placed),
     ...spreadLinks(record, running, newest, placed),
     ...outageLinks(record, newest),
-    ...volumeLinks(record, running),
   ];
 }
 
@@ -112,54 +109,4 @@ function outageLinks(record: RunRecord, task: Task): readonly ChainLink[] {
     }
   }
   return [];
-}
-
-/** Reports if the newest task lacks its predecessor's data: the volume is on another node, or anonymous. */
-export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
-  const started = lastReaching(record, running, TaskState.Running);
-  const task = running.find(({ id }) => id === started?.event.id);
-  if (started === undefined || task === undefined) return [];
-  const host = record.nodeName(task.nodeId);
-  const memory = record.world.hostNames().includes(host) ? record.world.stateOf(host) : undefined;
-  const predecessor = record.lastChange(
-    started,
-    ({ event }) =>
-      event.kind === 'task' &&
-      event.action === 'update' &&
-      event.id !== task.id &&
-      isSameSlot(event.after, task) &&
-      event.after.status.state === TaskState.Running,
-  )?.event;
-  if (memory?.role !== 'node' || predecessor?.kind !== 'task' || predecessor.action !== 'update') return [];
-  const previousHost = record.nodeName(predecessor.after.nodeId);
-  // A named volume that both tasks mount, on the machine's own disk. An empty driver means `local`.
-  const volume = task.spec.container.mounts.find(
-    ({ type, source, driver }) =>
-      type === 'volume' &&
-      ['', 'local'].includes(driver) &&
-      predecessor.after.spec.container.mounts.some((mount) => source !== '' && mount.source === source) &&
-      backingAt(memory, source).kind === 'disk',
-  );
-  const name = record.taskName(task);
-  // The container has the name with its template filled in.
-  const mounted = containerOf(record.world, host, task.id)?.mounts.find(
-    ({ target }) => target === volume?.target,
-  );
-  if (volume !== undefined && previousHost !== host)
-    return [
-      linkAt(
-        started,
-        'agent',
-        msg('otherLocalVolume', host, name, mounted?.source ?? volume.source, previousHost),
-      ),
-    ];
-  // Read the container's mounts, because the image may declare an anonymous volume that the spec lacks.
-  const anonymous = containerOf(record.world, host, task.id)?.mounts.find(
-    ({ type, target }) =>
-      type === 'volume' &&
-      !task.spec.container.mounts.some((own) => own.target === target && own.source !== ''),
-  );
-  return anonymous === undefined
-    ? []
-    : [linkAt(started, 'agent', msg('newAnonymousVolume', host, name, anonymous.target))];
 }

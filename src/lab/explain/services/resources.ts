@@ -5,10 +5,14 @@ import { swarmNetworksOnNode } from '../../../simulation/agent/network/network.t
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { backingOf } from '../../../simulation/model/volume-options.ts';
+import { diskContent } from '../../../simulation/sim/disk.ts';
 import { formatTime } from '../../base/time.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
-import { runningContainersOn } from '../../observe/running.ts';
+import { isGone } from '../../observe/data/observer.ts';
+import { type RunningContainer, runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
+import { fateClause } from '../data-text.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -53,12 +57,34 @@ function explainRemovedFile(record: RunRecord, name: string): Draft | undefined 
   };
 }
 
+interface Copy {
+  readonly host: string;
+  readonly users: readonly RunningContainer[];
+  /** Undefined while its machine is down. */
+  readonly files: number | undefined;
+  readonly isShared: boolean;
+}
+
 /** Explains on which machines a volume exists, and which of these copies have data or are in use. */
 function explainVolume(record: RunRecord, name: string): Draft | undefined {
   const { world, swarm } = record;
-  const copies = world.hostNames().flatMap((host) => {
+  const storedOn = (host: string) =>
+    diskContent(world.hostOf(host).disk)
+      .flatMap(([, records]) => records)
+      .find((each) => each.kind === 'volume' && each.name === name);
+  const copies = world.hostNames().flatMap((host): Copy | [] => {
     const memory = swarm.memoryOf(host);
-    if (memory === undefined || !memory.volumes.has(name)) return [];
+    if (memory === undefined) {
+      const stored = storedOn(host);
+      if (stored?.kind !== 'volume') return [];
+      return {
+        host,
+        users: [],
+        files: undefined,
+        isShared: stored.info !== undefined && backingOf(stored.info).kind === 'share',
+      };
+    }
+    if (!memory.volumes.has(name)) return [];
     const users = runningContainersOn(world, host).filter(({ container }) =>
       container.mounts.some(({ source }) => source === name),
     );
@@ -69,7 +95,12 @@ function explainVolume(record: RunRecord, name: string): Draft | undefined {
       isShared: backingAt(memory, name).kind === 'share',
     };
   });
-  if (copies.length === 0) return undefined;
+  if (copies.length === 0) {
+    const home = record.data.history.homes.findLast(({ source }) => source === name);
+    const fate = home && record.data.fateOf(home);
+    if (home === undefined || fate === undefined || !isGone(fate)) return undefined;
+    return { subject: name, line: msg('volumeIsGone', name, fateClause(home, fate)), chain: [] };
+  }
   const tasks = copies.flatMap(({ users }) => users.map(({ task }) => task));
   const started = lastReaching(record, tasks, TaskState.Running);
   const old = oldVolume(record, tasks);
@@ -98,13 +129,15 @@ function explainVolume(record: RunRecord, name: string): Draft | undefined {
           linkAt(
             record.last,
             host,
-            msg(
-              'volumeCopy',
-              host,
-              name,
-              files,
-              users.length > 0 ? list(users.map(({ task }) => record.taskName(task))) : '',
-            ),
+            files === undefined
+              ? msg('volumeOnStoppedMachine', host, name)
+              : msg(
+                  'volumeCopy',
+                  host,
+                  name,
+                  files,
+                  users.length > 0 ? list(users.map(({ task }) => record.taskName(task))) : '',
+                ),
           ),
         ),
     ]),

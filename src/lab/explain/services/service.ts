@@ -40,7 +40,8 @@ import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
 import { explainTask, findTask } from '../tasks/task.ts';
-import { circumstancesOf, volumeLinks } from './circumstances.ts';
+import { circumstancesOf } from './circumstances.ts';
+import { dataSurprise, volumeLinks } from './data.ts';
 import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
@@ -56,7 +57,10 @@ export function explainService(record: RunRecord, service: Service): Draft {
 function explainWithSurprise(record: RunRecord, service: Service): Draft {
   const draft = explainTasks(record, service);
   const { isWell, isNoteworthy } = draft;
-  const surprise = isWell ? surpriseOf(record, service) : overlapOf(record, service);
+  const ofData = dataSurprise(record, service);
+  const other = () => (isWell ? surpriseOf(record, service) : overlapOf(record, service));
+  const isOfData = ofData !== undefined && (ofData.links.length > 0 || (isWell && !isNoteworthy));
+  const surprise = isOfData ? ofData : other();
   const links = [...draft.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
@@ -335,7 +339,11 @@ function explainConverged(
   return {
     subject: service.spec.name,
     line: msg('converged', summary),
-    chain: chainOf([...causesOf(record, change), ...circumstancesOf(record, running)]),
+    chain: chainOf([
+      ...causesOf(record, change),
+      ...circumstancesOf(record, running),
+      ...volumeLinks(record, running),
+    ]),
     isWell: true,
   };
 }

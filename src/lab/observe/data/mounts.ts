@@ -5,8 +5,10 @@ import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
 import {
+  buildOf,
   dataDirectories,
   movesData,
+  peerOptions,
   rowOfImage,
   sideVolumes,
   unmountedData,
@@ -28,6 +30,8 @@ export interface DataMount {
   readonly isShared: boolean;
   /** False for a volume of logs, a cache, read-only files or the like, which a service can usually do without. */
   readonly isEssential: boolean;
+  /** The program copies its data among the members of a cluster. */
+  readonly hasPeers: boolean;
 }
 
 /** The paths that the program of a service names as its data. */
@@ -39,7 +43,7 @@ export function describedData(world: SwarmWorld, service: string): readonly stri
 /** @param actual the mounts of the container, which has the volumes of its image too, and whose templates are expanded */
 export function dataMountsOf(
   world: SwarmWorld,
-  { spec, serviceId, serviceAnnotations: { name } }: Task,
+  { spec, serviceId, serviceAnnotations: { name } }: Pick<Task, 'spec' | 'serviceId' | 'serviceAnnotations'>,
   actual: readonly Mount[],
   memory: NodeMemory | undefined,
 ): readonly DataMount[] {
@@ -58,6 +62,8 @@ export function dataMountsOf(
     if (source === '' || source.includes('.Task.ID')) return false;
     return backingOf(mount).kind !== 'tmpfs' || isMountedByOther(world, serviceId, source);
   };
+  const { sharedData = [], peers = [] } = servicePrograms(world).get(name) ?? {};
+  const hasPeers = peers.length > 0 || (described.length === 0 && profile.hasPeers);
   const storageAt = (mount: Mount) =>
     storageOf(mount, { name: mount.source, isExternal: false }, profile, new Map());
   const at = (path: string, isEssential: boolean, isShared: boolean): DataMount => {
@@ -66,9 +72,15 @@ export function dataMountsOf(
       .sort((a, b) => b.target.length - a.target.length);
     const source = mount !== undefined && outlivesContainer(mount) ? mount.source : '';
     const isOnServer = mount !== undefined && backingOf(mount).kind === 'share';
-    return { path, source, mount, isEssential, isShared: source !== '' && (isShared || isOnServer) };
+    return {
+      path,
+      source,
+      mount,
+      isEssential,
+      hasPeers,
+      isShared: source !== '' && (isShared || isOnServer),
+    };
   };
-  const { sharedData = [] } = servicePrograms(world).get(name) ?? {};
   if (described.length > 0) return described.map((path) => at(path, true, sharedData.includes(path)));
 
   const side = sideVolumes(image, options).filter((path) => !declared.some(({ target }) => target === path));
@@ -84,12 +96,13 @@ export function dataMountsOf(
     .filter((each) => outlivesContainer(each) && !anonymous.some(({ target }) => isIn(target, each.target)))
     .map(({ target }) => target);
   const unkept = unmountedData(image, options, lasting);
+  const needsUnkept = unkept !== undefined && runsServer(spec.container) && !profile.isFollower;
   const found = mounts.flatMap((mount) => {
     const { type, target, readOnly } = mount;
     const { holdsData = false, scope } = storageAt(mount) ?? {};
     if (type === 'volume' ? profile.isKnown && side.includes(target) : !holdsData) return [];
     // The volume that the image of a cache declares is no sign that the user wants to keep its files.
-    const isWanted = unkept !== undefined || declared.some((each) => each.target === target);
+    const isWanted = needsUnkept || declared.some((each) => each.target === target);
     return at(target, holdsData && isWanted && !readOnly, scope === 'shared');
   });
   // A config or a bind mount may have settings that move the data directory.
@@ -101,27 +114,48 @@ export function dataMountsOf(
   )
     return found;
   // A tmpfs mount says that the data is disposable.
-  return [...found, at(unkept, !mounts.some(({ target }) => isIn(unkept, target)), false)];
+  return [...found, at(unkept, needsUnkept && !mounts.some(({ target }) => isIn(unkept, target)), false)];
 }
 
 /** Whether the program corrupts its files if a second process writes to them. */
-export function needsOwnFiles({ image }: ContainerSpec): boolean {
-  return (rowOfImage(image).writer ?? 'any') !== 'any';
+export function needsOwnFiles({ spec: { container } }: Pick<Task, 'spec'>): boolean {
+  return (rowOfImage(container.image).writer ?? 'any') !== 'any' && runsServer(container);
 }
 
-function profileOf(image: string, options: readonly string[]): DataProfile & { readonly isKnown: boolean } {
+/** The image of a database can run a client instead. Its server gets only flags, or starts as in the image. */
+function runsServer({ image, command, args }: ContainerSpec): boolean {
+  const [program = '-'] = [...command, ...args];
+  const { entrypoint = [], cmd = [] } = buildOf(image) ?? {};
+  return (
+    program.startsWith('-') ||
+    entrypoint.length + cmd.length === 0 ||
+    [...entrypoint, ...cmd].includes(program)
+  );
+}
+
+function profileOf(
+  image: string,
+  options: readonly string[],
+): DataProfile & Readonly<Record<'isKnown' | 'hasPeers' | 'isFollower', boolean>> {
   const { path, tag = 'latest' } = parseImage(image);
   const row = rowOfImage(image);
-  const { writer = 'any', isProxy = false, embeddedDatabase, dataWith } = row;
-  const isMoved = movesData(row, options) || dataWith?.[0].test(options.join(' '));
-  const data = isMoved ? undefined : dataDirectories(row, path, tag);
-  return { data, writer, isProxy, embeddedDatabase, isKnown: row.names !== undefined };
+  const { writer = 'any', isProxy = false, embeddedDatabase } = row;
+  const has = (option: RegExp | undefined): boolean => option?.test(options.join(' ')) === true;
+  return {
+    data: movesData(row, options) || has(row.dataWith?.[0]) ? undefined : dataDirectories(row, path, tag),
+    writer,
+    isProxy,
+    embeddedDatabase,
+    isKnown: row.names !== undefined,
+    hasPeers: has(row.clusteredWith) || (row.isClustered === true && has(peerOptions) && !has(row.aloneWith)),
+    isFollower: has(row.followerWith),
+  };
 }
 
 /** By image. The table is searched with many patterns, and most containers have no data. */
 const imagesWithData = new Map<string, boolean>();
 
-function needsVolume(image: string): boolean {
+export function needsVolume(image: string): boolean {
   let needs = imagesWithData.get(image);
   if (needs === undefined) {
     const { isDatabase, needsVolume } = rowOfImage(image);

@@ -16,7 +16,7 @@ import type { SimEvent } from '../../../simulation/sim/event.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { allowedMachinesOf } from '../allowed-machines.ts';
 import { runningContainersOn } from '../running.ts';
-import { type DataMount, dataMountsOf, describedData } from './mounts.ts';
+import { type DataMount, dataMountsOf, describedData, needsOwnFiles } from './mounts.ts';
 
 /** The files that one task has had at one path. */
 export interface DataAccess extends DataMount {
@@ -42,6 +42,8 @@ export interface DataLoss {
   readonly task: Task;
   readonly machine: string;
   readonly at: number;
+  /** The volume had been removed, or its disk erased. */
+  readonly wasGone: boolean;
   /** `nothing`: no task of the service has had its files. `newer data`: an earlier task began them without the data. */
   readonly finds: 'nothing' | 'newer data' | 'data of another replica';
 }
@@ -50,6 +52,10 @@ export interface DataLoss {
 export type Writers = readonly [DataAccess, DataAccess, ...DataAccess[]];
 
 export type DataFate = 'kept' | 'ends with its container' | 'volume removed' | 'disk erased';
+
+export function isGone(fate: DataFate): boolean {
+  return fate === 'disk erased' || fate === 'volume removed';
+}
 
 /** Plain data, so that an observer can continue in a copy of the world. */
 export interface DataHistory {
@@ -173,6 +179,15 @@ export class DataObserver {
       : 'volume removed';
   }
 
+  /** Whether the slot of an access still needs its data. A service that is scaled to 0 does. */
+  isNeeded({ service, task }: DataAccess): boolean {
+    const state = SwarmView.of(this.#world).state();
+    const mode = state?.findByName('service', service)?.spec.mode;
+    if (mode === undefined) return state === undefined;
+    // A global service has its own volume on each machine, and needs none for a machine that it has lost.
+    return mode.kind === 'replicated' ? task.slot <= (mode.replicas || task.slot) : needsOwnFiles(task);
+  }
+
   get uses(): readonly DataUse[] {
     const { accesses } = this.#history;
     return groupsOf(accesses, keyOf).map((all) => {
@@ -182,7 +197,8 @@ export class DataObserver {
       for (const access of all) {
         const { slot, copy, machine, task } = access;
         const from = machineOfSlot.get(slot);
-        const isMove = !copies.has(copy) && this.lossesOf(task).length > 0;
+        // Data that is gone cannot be left behind.
+        const isMove = !copies.has(copy) && this.lossesOf(task).some(({ wasGone }) => !wasGone);
         if (from !== undefined && isMove && accesses.indexOf(access) >= this.#inherited)
           moves.set(from, machine);
         copies.add(copy);
@@ -194,7 +210,9 @@ export class DataObserver {
         source,
         isEssential,
         moves,
-        machines: new Set(all.flatMap(({ isShared, machine }) => (isShared ? [] : machine))),
+        machines: new Set(
+          all.flatMap((each) => (each.isShared || isGone(this.fateOf(each)) ? [] : each.machine)),
+        ),
         replicas: all.reduce((most, { replicas }) => Math.max(most, replicas), 0),
         ...(this.#peaks.get(keyOf(all[0])) ?? { copies: 0, writers: 0 }),
       };
@@ -288,7 +306,7 @@ export class DataObserver {
           (each) => each.path === home.path && each.service === service && each.copy === inPlace[0]?.copy,
         );
       const finds = isIn(homes) ? 'data of another replica' : isIn(accesses) ? 'newer data' : 'nothing';
-      losses.push({ home, task, machine, at: world.now, finds });
+      losses.push({ home, task, machine, at: world.now, wasGone: isGone(this.fateOf(home)), finds });
     }
     for (const access of own) {
       const isKnown = ({ slot, path, copy }: DataAccess): boolean =>
@@ -329,7 +347,7 @@ export class DataObserver {
   }
 
   #copyOf(
-    { path, source, mount, isShared }: Omit<DataMount, 'isEssential'>,
+    { path, source, mount, isShared }: Pick<DataMount, 'path' | 'source' | 'mount' | 'isShared'>,
     task: Task,
     machine: string,
   ): string {

@@ -160,8 +160,8 @@ export function dataProbe(
       for (const home of isDescribed() ? [] : unread()) {
         const { slot, machine, source } = home;
         if (source === '') return `the data of ${slot} on ${machine} is lost with its container`;
-        // A service that waits for its machine is down, and its data is still there.
-        if (!awaitedMachines(swarm, service).includes(machine))
+        // A service that waits for its machine or for a leader is down, and its data is still there.
+        if (swarm.leader() !== undefined && !awaitedMachines(swarm, service).includes(machine))
           return `${slot} does not run again, so the data that it had on ${machine} cannot be read`;
       }
       // A service without tasks still needs its volumes.

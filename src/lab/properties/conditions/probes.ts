@@ -40,7 +40,6 @@ export function createProbe(
     case 'success':
       return successProbe(condition, swarm, use, saved?.kind === 'success' ? saved : undefined);
     case 'keeps its data':
-      if (use === 'command') host.subjects.state.dataChecked.add(condition.service);
       return dataProbe(condition.service, swarm, use, saved);
     case 'has quorum':
       return quorumProbe(swarm);

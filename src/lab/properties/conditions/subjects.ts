@@ -24,8 +24,6 @@ export interface SubjectsState {
   readonly described: Set<string>;
   /** The services to which an assertion or a wait has sent requests. */
   readonly requested: Set<string>;
-  /** The services whose data an assertion or a wait has checked. */
-  readonly dataChecked: Set<string>;
   /** The `depends_on` of the services of stacks, which their specs lack. */
   readonly dependsOn: Map<string, readonly string[]>;
 }
@@ -39,7 +37,6 @@ export class Subjects {
     removed: new Map(),
     described: new Set(),
     requested: new Set(),
-    dataChecked: new Set(),
     dependsOn: new Map(),
   };
 

@@ -82,7 +82,7 @@ export function ExplanationView({
   readonly isHeaded?: boolean;
 }): JSX.Element {
   const t = texts.value;
-  const { line, chain, faults, rule, next, ifOnly, suggestions, nodes } = explained[language.value];
+  const { line, chain, data, faults, rule, next, ifOnly, suggestions, nodes } = explained[language.value];
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
@@ -95,6 +95,12 @@ export function ExplanationView({
       )}
       {suggestions !== undefined && <Advice suggestions={suggestions} />}
       <dl class="facts">
+        {data !== undefined && (
+          <>
+            <dt>{t.dataFact}</dt>
+            <dd>{data}</dd>
+          </>
+        )}
         {next !== undefined && (
           <>
             <dt>{t.nextFact}</dt>

@@ -1,0 +1,32 @@
+// Chinese messages about the data of services.
+
+import type { data as english } from '../en/data.ts';
+import { zh } from './spacing.ts';
+
+export const data: typeof english = {
+  dataLine: (sentences) => zh`数据：${sentences}`,
+  startsWithoutData: (task, node, isPast) =>
+    zh`${task} ${isPast ? '曾' : '将'}在 ${node} 上启动，却没有它原来的数据`,
+  dataFate: (fate, place, node) =>
+    ({
+      kept: zh`${place} 中的数据留在 ${node} 上`,
+      'ends with its container': zh`${place} 中的数据已随 ${node} 上的容器一起消失`,
+      'volume removed': zh`${node} 上的卷 ${place} 已被删除`,
+      'disk erased': zh`${node} 的磁盘已被清空，${place} 也随之消失`,
+    })[fate],
+  dataIsGone: (task) => zh`${task} 的数据已不存在`,
+  twoWriters: (tasks, source, nodes, isPast) =>
+    zh`${tasks} ${isPast ? '曾' : ''}在 ${nodes} 上同时写入 ${source}`,
+  containersOf: (n, task) => zh`${task} 的 ${n} 个容器`,
+  separateCopies: (service, source, nodes, beganEmpty) =>
+    zh`${service} 的副本不共享数据：${nodes} 各有一个独立的 ${source}${beganEmpty ? '，起初是空的' : ''}。`,
+  hasLostData: () => '它曾在没有原来数据的情况下运行',
+  hasTwoWriters: (source) => zh`${source} 曾同时有两个写入者`,
+  hasSeparateCopies: (source) => zh`每台机器各有一个独立的 ${source}`,
+  hasGoneData: () => '它的部分数据已不存在',
+  moreIncidents: (n) => zh`还有 ${n} 个类似的情况。`,
+  startsTaskWithoutData: (node, task, fate) =>
+    zh`${node} 的 agent 启动了 ${task}，但没有它原来的数据：${fate}。`,
+  volumeIsGone: (name, fate) => zh`没有机器上还有 ${name}：${fate}。`,
+  volumeOnStoppedMachine: (machine, name) => zh`${machine} 已停止运行，它的磁盘上有 ${name}。`,
+};

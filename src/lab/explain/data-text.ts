@@ -1,0 +1,53 @@
+// Puts the incidents of data (observe/data/incidents.ts) into words, for explanations and reports.
+
+import { taskName } from '../../simulation/model/task-name.ts';
+import { groupsOf } from '../base/groups.ts';
+import { compareNames } from '../base/name-order.ts';
+import type { DataIncident } from '../observe/data/incidents.ts';
+import type { DataAccess, DataFate } from '../observe/data/observer.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import { list } from './phrases.ts';
+
+/** For each service. */
+const maxIncidents = 4;
+
+export function incidentSentences(incidents: readonly DataIncident[], isPast: boolean): readonly Message[] {
+  return groupsOf(incidents, ({ access }) => access.service).flatMap((all) => [
+    ...all.slice(0, maxIncidents).map((each) => sentenceOf(each, isPast)),
+    ...(all.length > maxIncidents ? [msg('moreIncidents', all.length - maxIncidents)] : []),
+  ]);
+}
+
+export function fateClause({ source, path, machine }: DataAccess, fate: DataFate): Message {
+  return msg('dataFate', fate, source || path, machine);
+}
+
+function sentenceOf(incident: DataIncident, isPast: boolean): Message {
+  const { access } = incident;
+  switch (incident.kind) {
+    case 'loss': {
+      const { task, machine } = incident.loss;
+      const start = msg('startsWithoutData', taskName(task, machine), machine, isPast);
+      return msg('because', start, fateClause(access, incident.fate));
+    }
+    case 'gone':
+      return msg('because', msg('dataIsGone', access.slot), fateClause(access, incident.fate));
+    case 'writers': {
+      const { writers, isOver } = incident;
+      const tasks = groupsOf(
+        writers.toSorted((a, b) => compareNames(a.slot, b.slot)),
+        ({ slot }) => slot,
+      ).map(([{ slot }, ...more]) => (more.length === 0 ? slot : msg('containersOf', more.length + 1, slot)));
+      const machines = list([...new Set(writers.map(({ machine }) => machine))]);
+      return msg('sentence', msg('twoWriters', list(tasks), access.source, machines, isPast && isOver));
+    }
+    case 'separate copies':
+      return msg(
+        'separateCopies',
+        access.service,
+        access.source,
+        list(incident.machines),
+        incident.beganEmpty,
+      );
+  }
+}

@@ -1,0 +1,97 @@
+// What an explanation says about data: as a link of its chain, in its summary line, under `Data:` and in its forecast.
+
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type DataIncident, incidentsOf } from '../../observe/data/incidents.ts';
+import { needsOwnFiles } from '../../observe/data/mounts.ts';
+import { type DataLoss, isGone } from '../../observe/data/observer.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { fateClause, incidentSentences } from '../data-text.ts';
+import type { ChainLink, Draft } from '../draft.ts';
+import { futureOf } from '../future/look-ahead.ts';
+import { stackOf } from '../network/service-names.ts';
+import { linkAt } from '../origins/links.ts';
+import type { RunRecord } from '../record.ts';
+import { lastReaching } from './circumstances.ts';
+import type { Surprise } from './surprises.ts';
+
+/** @param asked the subject as the user gave it. Empty for the whole swarm. */
+export function withData(record: RunRecord, asked: string, draft: Draft): Draft {
+  const names = [asked, draft.subject];
+  const isAbout = (incident: DataIncident): boolean => {
+    const { service, slot, source, machine } = incident.access;
+    const current = record.state()?.findByName('service', service);
+    if (current === undefined && record.state() !== undefined) return names.includes(source);
+    const own = [service, slot, source, machine, current && stackOf(current)];
+    if (incident.kind === 'loss') own.push(incident.loss.machine);
+    if (incident.kind === 'writers')
+      own.push(...incident.writers.flatMap((each) => [each.service, each.slot]));
+    return asked === '' || names.some((name) => name !== '' && own.includes(name));
+  };
+  const isInChain = (incident: DataIncident): boolean => {
+    const sentence = incident.kind === 'loss' && lossSentence(record, incident.loss);
+    return draft.chain.some((link) => equalData(link.sentence, sentence));
+  };
+  const past = incidentsOf(record.data).filter((each) => isAbout(each) && !isInChain(each));
+  // Only a subject with a forecast has a copy of the world already.
+  const coming = (
+    draft.next === undefined || record.data.history.homes.length === 0
+      ? []
+      : incidentsOf(futureOf(record).data)
+  ).filter((each) => each.at > record.world.now && isAbout(each));
+  return {
+    ...draft,
+    ...(past.length > 0 && { data: msg('sentences', incidentSentences(past, true)) }),
+    ...(draft.next &&
+      coming.length > 0 && { next: msg('sentences', [draft.next, ...incidentSentences(coming, false)]) }),
+  };
+}
+
+/** Reports if the newest task has started without the data of its slot. */
+export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
+  const started = lastReaching(record, running, TaskState.Running);
+  const task = running.find(({ id }) => id === started?.event.id);
+  const losses = task === undefined ? [] : record.data.lossesOf(task);
+  const loss = losses.find(({ finds, home }) => finds !== 'newer data' && !home.mount?.readOnly);
+  return started && loss ? [linkAt(started, 'agent', lossSentence(record, loss))] : [];
+}
+
+function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Message {
+  const [name, fate] = [record.taskName(task), record.data.fateOf(home)];
+  const own = record.data.accessesOf(task).find(({ path }) => path === home.path);
+  if (own?.source === '' && own.mount?.type === 'volume' && home.source === '')
+    return msg('newAnonymousVolume', machine, name, home.path);
+  if (own?.source === home.source && own.mount?.type === 'volume' && !isGone(fate))
+    return msg('otherLocalVolume', machine, name, own.source, home.machine);
+  return msg('startsTaskWithoutData', machine, name, fateClause(home, fate));
+}
+
+/** The incident that keeps a service with all its tasks from being simply converged. */
+export function dataSurprise(record: RunRecord, { id, spec }: Service): Surprise | undefined {
+  for (const incident of incidentsOf(record.data)) {
+    const { task, source, slot, machine, service } = incident.access;
+    if (service !== spec.name) continue;
+    if (incident.kind === 'loss') return { clause: msg('hasLostData'), links: [] };
+    if (incident.kind === 'gone') return { clause: msg('hasGoneData'), links: [] };
+    const { update } = record.updates.findLast((each) => each.update.service.id === id) ?? {};
+    const started = lastReaching(record, [task], TaskState.Running);
+    const isReplacement =
+      incident.kind === 'writers' && incident.writers.filter((each) => each.slot === slot).length > 1;
+    if (
+      isReplacement &&
+      started &&
+      update?.config.order === 'start-first' &&
+      update.createdTasks.has(task.id)
+    ) {
+      const link = linkAt(started, 'agent', msg('startsOnSharedMount', machine, slot, source));
+      return { clause: msg('sharedMount', source), links: [link] };
+    }
+    if (needsOwnFiles(task))
+      return {
+        clause: msg(incident.kind === 'writers' ? 'hasTwoWriters' : 'hasSeparateCopies', source),
+        links: [],
+      };
+  }
+  return undefined;
+}

@@ -1,0 +1,91 @@
+// What users must be told about the data of their services, according to its observer.
+
+import { distinctBy, groupsOf } from '../../base/groups.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { needsOwnFiles } from './mounts.ts';
+import {
+  type DataAccess,
+  type DataFate,
+  type DataLoss,
+  type DataObserver,
+  isGone,
+  type Writers,
+} from './observer.ts';
+
+/** `access` is one of those that it concerns. `at` is when it began, or for `gone` when the data was first used. */
+export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
+  | { readonly kind: 'loss'; readonly loss: DataLoss; readonly fate: DataFate }
+  /** No task has missed it yet. */
+  | { readonly kind: 'gone'; readonly fate: DataFate }
+  | { readonly kind: 'writers'; readonly writers: Writers; readonly isOver: boolean }
+  /** The replicas of a service have volumes of one name on several machines. */
+  | { readonly kind: 'separate copies'; readonly machines: readonly string[]; readonly beganEmpty: boolean }
+);
+
+/** The most serious first. Of incidents that repeat, as in a crash loop, only the last is listed. */
+export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
+  const { homes, losses, overlaps } = observer.history;
+  const lost = losses
+    .filter(({ finds }) => finds !== 'newer data')
+    .map((loss): DataIncident => {
+      const { home, at } = loss;
+      return { kind: 'loss', access: home, at, loss, fate: observer.fateOf(home) };
+    });
+  const gone = homes.flatMap((home): DataIncident | [] => {
+    const fate = observer.fateOf(home);
+    const isMissed = losses.some((each) => each.home === home);
+    return isGone(fate) && observer.isNeeded(home) && !isMissed
+      ? { kind: 'gone', access: home, at: home.at, fate }
+      : [];
+  });
+  const current = observer.writers;
+  const shared = [...overlaps, ...current].filter(areRivals).map((writers): DataIncident => {
+    const access = writers.at(-1) ?? writers[1];
+    return { kind: 'writers', access, at: access.at, writers, isOver: !current.includes(writers) };
+  });
+  const ofReplicas = homes.filter(
+    (home) =>
+      Number.isFinite(home.replicas) &&
+      !home.isShared &&
+      home.source !== '' &&
+      !home.hasPeers &&
+      observer.isNeeded(home),
+  );
+  const separate = groupsOf(ofReplicas, ({ service, source }) => [service, source]).flatMap(
+    (all): DataIncident | [] => {
+      const firsts = distinctBy(all, ({ machine }) => machine);
+      const access = firsts.at(-1) ?? all[0];
+      const machines = firsts.map(({ machine }) => machine).sort(compareStrings);
+      const beganEmpty = firsts.filter(({ files }) => files.length === 0).length >= firsts.length - 1;
+      return machines.length > 1
+        ? { kind: 'separate copies', access, at: access.at, machines, beganEmpty }
+        : [];
+    },
+  );
+  const all = [lost, gone, shared, separate].flatMap((some) => some.toReversed());
+  return distinctBy(
+    all.filter(({ access }) => isWorthKeeping(access)),
+    (each) => [
+      each.kind,
+      each.access.service,
+      each.access.path,
+      each.kind === 'writers' ? each.access.copy : each.access.slot,
+      each.kind === 'loss' && each.loss.machine,
+    ],
+  );
+}
+
+/** A user who names a writable volume wants its files kept, whatever they are. */
+function isWorthKeeping({ isEssential, source, mount }: DataAccess): boolean {
+  return isEssential || (source !== '' && mount?.readOnly === false);
+}
+
+/** Different programs share files by design, and so do replicas on a file server, unless they are a database. */
+function areRivals(writers: Writers): boolean {
+  return writers.some((one, i) =>
+    writers.slice(0, i).some((other) => {
+      if (needsOwnFiles(one.task) && needsOwnFiles(other.task)) return true;
+      return one.isShared ? one.slot === other.slot : one.service === other.service;
+    }),
+  );
+}
