@@ -83,8 +83,15 @@ test.each<[string, number, string, string]>([
     'names the data that it leaves behind',
     1,
     `${create} web --constraint node.role==worker --mount src=files,dst=/files app; sleep 9
-    lab crash worker1; lab wipe worker1; lab restart worker1; sleep 30`,
+    lab crash worker1; sleep 30; docker node rm worker1; sleep 9`,
     'Each remedy found does harm: web moves to manager1, but its data in files stays on worker1.',
+  ],
+  [
+    'does not protect data that was erased',
+    1,
+    `${create} web --constraint node.role==worker --mount src=files,dst=/files app; sleep 9
+    lab crash worker1; lab wipe worker1; lab restart worker1; sleep 30`,
+    'Remove the constraint. docker service update --constraint-rm node.role==worker web',
   ],
   [
     'names the anonymous volume that a restart loses',

@@ -141,7 +141,7 @@ describe('`keeps its data`', () => {
     expect(await run([small, create(`${onWorker1} ${named}`), keeps, fault])).toEqual([]);
   });
 
-  test('names a bind mount that it leaves out, and follows it after `lab program`', async () => {
+  test('follows a bind mount, with or without `lab program`', async () => {
     const share =
       '--mount source=rows,target=/data,volume-opt=type=nfs,volume-opt=o=addr=192.0.2.1,volume-opt=device=:/rows';
     const lines = [
@@ -149,7 +149,7 @@ describe('`keeps its data`', () => {
       create(`${share} --mount type=bind,source=/srv/files,target=/files`),
       'lab crash $(docker service ps web --format {{.Node}})',
     ];
-    expect(await run([small, keeps, ...lines])).toEqual(['ignored-data']);
+    expect(await run([small, keeps, ...lines])).toBe('failed');
     expect(await run([small, keeps, 'lab program web --data /files', ...lines])).toBe('failed');
   });
 
@@ -348,13 +348,13 @@ test.each([
   expect(await placed('')).toEqual([]);
 });
 
-test('an assertion about data says that it leaves out a bind mount, unless that is described', async () => {
+test('an assertion about data covers a bind mount, whether or not that is described', async () => {
   const lines = [
     'lab volume worker1 /srv/rows key value',
     create(`${onWorker1} --mount src=data,dst=/data --mount type=bind,src=/srv/rows,dst=/rows`),
     'lab expect web keeps its data',
   ];
-  expect(await run([small, ...lines])).toEqual(['ignored-data']);
+  expect(await run([small, ...lines])).toEqual([]);
   expect(await run([small, 'lab program web --data /data --data /rows', ...lines])).toEqual([]);
 });
 
