@@ -450,7 +450,9 @@ describe('a job', () => {
 
 describe('a suggestion of another node', () => {
   const create = (lab: Lab, mount: string) => {
-    lab.docker(`service create -d --name db --mount src=pgdata,dst=/data${mount} postgres`);
+    lab.docker(
+      `service create -d --name db --mount src=pgdata,dst=/data${mount} -e POSTGRES_PASSWORD=x postgres`,
+    );
     lab.untilConverged();
   };
   const cluster = { managers: 1, workers: 1 };

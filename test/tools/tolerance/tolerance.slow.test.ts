@@ -108,10 +108,11 @@ test('zones fail as a whole', async () => {
 });
 
 test.each([
-  ['isolate', [[['manager1'], ['manager2']], []]],
-  ['drain', [[], [['worker2']]]],
+  ['isolate', [[['manager1'], ['manager2']], [], []]],
+  ['drain', [[], [['worker2']], [['worker2']]]],
 ] as const)('%s', async (fault, expected) => {
   // A container goes on running on an isolated machine, and a drained manager goes on voting.
+  // The database has no volume, so its data ends with its container.
   const { properties, complete } = await tolerance(
     write('a.sh', 'lab cluster --managers 2 --workers 2', pinned),
     { ...once, fault },

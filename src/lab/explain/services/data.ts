@@ -3,9 +3,9 @@
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { type DataIncident, incidentsOf } from '../../observe/data/incidents.ts';
+import { type DataIncident, incidentsOf, isWorthKeeping } from '../../observe/data/incidents.ts';
 import { needsOwnFiles } from '../../observe/data/mounts.ts';
-import { type DataLoss, isGone } from '../../observe/data/observer.ts';
+import { type DataAccess, type DataLoss, isGone } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { fateClause, incidentSentences } from '../data-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
@@ -53,16 +53,23 @@ export function volumeLinks(record: RunRecord, running: readonly Task[]): readon
   const started = lastReaching(record, running, TaskState.Running);
   const task = running.find(({ id }) => id === started?.event.id);
   const losses = task === undefined ? [] : record.data.lossesOf(task);
-  const loss = losses.find(({ finds, home }) => finds !== 'newer data' && !home.mount?.readOnly);
+  const loss = losses.find(
+    ({ finds, home }) => finds !== 'newer data' && (isWorthKeeping(home) || isAnonymous(home)),
+  );
   return started && loss ? [linkAt(started, 'agent', lossSentence(record, loss))] : [];
+}
+
+function isAnonymous({ mount, task }: DataAccess): boolean {
+  const declared = task.spec.container.mounts.find(({ target }) => target === mount?.target);
+  return mount?.type === 'volume' && !declared?.source;
 }
 
 function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Message {
   const [name, fate] = [record.taskName(task), record.data.fateOf(home)];
   const own = record.data.accessesOf(task).find(({ path }) => path === home.path);
-  if (own?.source === '' && own.mount?.type === 'volume' && home.source === '')
+  if (own !== undefined && isAnonymous(own) && isAnonymous(home))
     return msg('newAnonymousVolume', machine, name, home.path);
-  if (own?.source === home.source && own.mount?.type === 'volume' && !isGone(fate))
+  if (home.source !== '' && own?.source === home.source && own.mount?.type === 'volume' && !isGone(fate))
     return msg('otherLocalVolume', machine, name, own.source, home.machine);
   return msg('startsTaskWithoutData', machine, name, fateClause(home, fate));
 }

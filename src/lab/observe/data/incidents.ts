@@ -76,7 +76,7 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
 }
 
 /** A user who names a writable volume wants its files kept, whatever they are. */
-function isWorthKeeping({ isEssential, source, mount }: DataAccess): boolean {
+export function isWorthKeeping({ isEssential, source, mount }: DataAccess): boolean {
   return isEssential || (source !== '' && mount?.readOnly === false);
 }
 
