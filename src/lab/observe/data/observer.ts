@@ -13,9 +13,9 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
-import { groupsOf } from '../../base/groups.ts';
+import { distinctBy, groupsOf } from '../../base/groups.ts';
 import { allowedMachinesOf } from '../allowed-machines.ts';
-import { runningContainersOn } from '../running.ts';
+import { runningContainersOn, runsOn } from '../running.ts';
 import { type DataMount, dataMountsOf, describedData, needsOwnFiles } from './mounts.ts';
 
 /** The files that one task has had at one path. */
@@ -96,6 +96,8 @@ export class DataObserver {
   /** By service, the paths that its program named when its first task started. */
   readonly #described = new Map<string, string>();
   readonly #peaks = new Map<string, Pick<DataUse, 'copies' | 'writers'>>();
+  /** By copy, the accesses whose containers may still run, in the order of their starts. */
+  readonly #open = new Map<string, DataAccess[]>();
   /** How many accesses are older than the observer. */
   #inherited = 0;
 
@@ -133,6 +135,7 @@ export class DataObserver {
       wipes: new Map(wipes),
     };
     this.#accesses.clear();
+    this.#open.clear();
     for (const access of accesses) this.#index(access);
     this.#noteRunning();
     this.#inherited = this.#history.accesses.length;
@@ -161,13 +164,6 @@ export class DataObserver {
     return this.#history.losses.filter(({ task }) => task.id === id);
   }
 
-  /** The accesses of the containers that run now. */
-  get current(): readonly DataAccess[] {
-    if (this.#accesses.size === 0) return [];
-    const running = this.#world.hostNames().flatMap((host) => runningContainersOn(this.#world, host));
-    return running.flatMap(({ task }) => this.accessesOf(task)).sort((a, b) => a.at - b.at);
-  }
-
   /** Whether the files of an access still exist. A machine that is off keeps its volumes. */
   fateOf({ source, mount, machine, copy, isShared, task }: DataAccess): DataFate {
     if (source === '' || mount === undefined) return 'ends with its container';
@@ -182,10 +178,17 @@ export class DataObserver {
   /** Whether the slot of an access still needs its data. A service that is scaled to 0 does. */
   isNeeded({ service, task }: DataAccess): boolean {
     const state = SwarmView.of(this.#world).state();
-    const mode = state?.findByName('service', service)?.spec.mode;
-    if (mode === undefined) return state === undefined;
+    const found = state?.findByName('service', service);
+    if (state === undefined || found === undefined) return state === undefined;
+    const { mode } = found.spec;
     // A global service has its own volume on each machine, and needs none for a machine that it has lost.
-    return mode.kind === 'replicated' ? task.slot <= (mode.replicas || task.slot) : needsOwnFiles(task);
+    if (mode.kind !== 'replicated') return needsOwnFiles(task);
+    return (
+      mode.replicas === 0 ||
+      state
+        .tasksOfService(found.id)
+        .some((each) => each.slot === task.slot && each.desiredState < TaskState.Remove)
+    );
   }
 
   get uses(): readonly DataUse[] {
@@ -226,12 +229,13 @@ export class DataObserver {
       if (container?.phase !== 'running' || container.refusal !== undefined || body.what !== 'started')
         return;
       const task = agent?.tasks.get(container.taskId)?.task;
-      if (task !== undefined && this.#noteStart(task, to, container.mounts)) this.#count();
+      if (task !== undefined && this.#noteStart(task, to, container.mounts))
+        this.#count(this.accessesOf(task));
     } else if (body.kind === 'wipe') {
       const { wipes } = this.#history;
       wipes.set(body.host, (wipes.get(body.host) ?? 0) + 1);
-    } else if (body.kind === 'resume') this.#count();
-    else if (body.kind === 'configure') this.#followPrograms();
+    } else if (body.kind === 'resume') this.#count(this.#stillOpen());
+    else if (body.kind === 'configure' && body.config.role === 'registry') this.#followPrograms();
   }
 
   /** `lab program` may describe the data of a service that runs already. Its history then begins again. */
@@ -269,7 +273,7 @@ export class DataObserver {
     for (const host of this.#world.hostNames())
       for (const { task, container } of runningContainersOn(this.#world, host))
         this.#noteStart(task, host, container.mounts);
-    this.#count();
+    this.#count(this.#stillOpen());
   }
 
   /** @returns whether the task has data */
@@ -296,12 +300,15 @@ export class DataObserver {
       const inPlace = own.filter(({ path }) => path === home.path);
       const searched = inPlace.length > 0 ? inPlace : own;
       if (searched.some(({ copy }) => copy === home.copy)) continue;
-      const restored = searched.find((each) => !isHome(each) && this.#hasFilesOf(home, each));
+      const restored = searched.find(
+        (each) => each.files.length > 0 && this.#hasFilesOf(home, each) && !isHome(each),
+      );
       if (restored !== undefined) {
         homes.splice(homes.indexOf(home), 1, restored);
         continue;
       }
       const isIn = (all: readonly DataAccess[]): boolean =>
+        inPlace[0]?.source !== '' &&
         all.some(
           (each) => each.path === home.path && each.service === service && each.copy === inPlace[0]?.copy,
         );
@@ -309,9 +316,8 @@ export class DataObserver {
       losses.push({ home, task, machine, at: world.now, wasGone: isGone(this.fateOf(home)), finds });
     }
     for (const access of own) {
-      const isKnown = ({ slot, path, copy }: DataAccess): boolean =>
-        slot === access.slot && (path === access.path || copy === access.copy);
-      if (!homes.some(isKnown)) homes.push(access);
+      const isKnown = inSlot.some(({ path, copy }) => path === access.path || copy === access.copy);
+      if (!isKnown) homes.push(access);
       accesses.push(access);
       this.#index(access);
     }
@@ -320,6 +326,9 @@ export class DataObserver {
 
   #index(access: DataAccess): void {
     this.#accesses.set(access.task.id, [...this.accessesOf(access.task), access]);
+    // The anonymous volume of a cache has one writer, and nobody counts its copies.
+    if (access.isEssential || access.source !== '')
+      this.#open.set(access.copy, [...(this.#open.get(access.copy) ?? []), access]);
     this.#described.set(access.service, describedData(this.#world, access.service).join());
   }
 
@@ -370,35 +379,61 @@ export class DataObserver {
 
   /** The copies that several containers write to now. */
   get writers(): readonly Writers[] {
-    return groupsOf(this.#writing(), ({ copy }) => copy).flatMap((all) => {
-      const [first, second, ...more] = groupsOf(all, ({ task }) => task.id).map(([each]) => each);
-      return first === undefined || second === undefined ? [] : [[first, second, ...more] as const];
+    return groupsOf(this.#writing(this.#stillOpen()), ({ copy }) => copy).flatMap((all) => {
+      const writers = asWriters(all);
+      return writers === undefined ? [] : [writers];
     });
   }
 
-  #writing(): readonly DataAccess[] {
+  /** Those of the accesses whose containers run and may write. */
+  #writing(accesses: readonly DataAccess[]): readonly DataAccess[] {
     const state = SwarmView.of(this.#world).state();
     // A machine that returns starts the next task while it stops the old one. Any service that stays with its data has that.
     const isGivenUp = ({ id }: Task): boolean =>
       (state?.get('task', id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
-    return this.current.filter(
-      ({ isShared, task, mount }) => !mount?.readOnly && (isShared || !isGivenUp(task)),
+    return accesses.filter(
+      ({ isShared, task, machine, mount }) =>
+        !mount?.readOnly && runsOn(this.#world, machine, task.id) && (isShared || !isGivenUp(task)),
     );
   }
 
-  #count(): void {
-    if (this.#accesses.size === 0) return;
-    const { writers } = this;
+  /** Updates the overlaps and peaks that these accesses can have changed. A service may have thousands of tasks. */
+  #count(changed: readonly DataAccess[]): void {
     const { overlaps } = this.#history;
-    overlaps.push(...writers.filter((all) => !overlaps.some((known) => known.at(-1) === all.at(-1))));
-    for (const all of groupsOf(this.#writing(), keyOf)) {
-      const copies = new Set(all.map(({ copy }) => copy));
-      const peak = this.#peaks.get(keyOf(all[0]));
-      const counts = writers.flatMap((each) => (copies.has(each[0].copy) ? each.length : []));
-      this.#peaks.set(keyOf(all[0]), {
-        copies: Math.max(peak?.copies ?? 0, copies.size),
-        writers: Math.max(peak?.writers ?? 1, ...counts),
+    for (const access of distinctBy(changed, (each) => [keyOf(each), each.copy])) {
+      const { service, path, copy } = access;
+      const peak = this.#peaks.get(keyOf(access)) ?? { copies: 0, writers: 0 };
+      const onCopy = this.#writing(this.#open.get(copy) ?? []);
+      const writers = asWriters(onCopy);
+      if (writers !== undefined && !overlaps.some((known) => known.at(-1) === writers.at(-1)))
+        overlaps.push(writers);
+      const isNewCopy = changed.length > 1 || onCopy.length === 1;
+      const own = isNewCopy
+        ? this.#stillOpen().filter((each) => each.service === service && each.path === path)
+        : [];
+      this.#peaks.set(keyOf(access), {
+        copies: Math.max(peak.copies, new Set(this.#writing(own).map((each) => each.copy)).size),
+        writers: Math.max(peak.writers, writers?.length ?? Math.min(onCopy.length, 1)),
       });
     }
   }
+
+  /** Forgets the containers that have ended. Those of a machine whose engine is down or frozen may run again. */
+  #stillOpen(): readonly DataAccess[] {
+    const world = this.#world;
+    for (const [copy, all] of this.#open) {
+      const open = all.filter(
+        ({ machine, task }) =>
+          runsOn(world, machine, task.id) || !world.isUp(machine) || world.isPaused(machine),
+      );
+      if (open.length === 0) this.#open.delete(copy);
+      else this.#open.set(copy, open);
+    }
+    return [...this.#open.values()].flat();
+  }
+}
+
+function asWriters(accesses: readonly DataAccess[]): Writers | undefined {
+  const [first, second, ...more] = distinctBy(accesses, ({ task }) => task.id);
+  return first === undefined || second === undefined ? undefined : [first, second, ...more];
 }

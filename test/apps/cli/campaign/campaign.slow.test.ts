@@ -98,7 +98,7 @@ test('the explanation is about the fault, not about a repair that came too late'
 test('an assertion counts with every seed', async () => {
   const script = file(
     'assertion.sh',
-    'lab cluster --managers 1 --workers 2\ndocker service create -q --name db -e POSTGRES_PASSWORD=example postgres:17\nlab expect tasks db 1 worker2',
+    'lab cluster --managers 1 --workers 2\ndocker service create -q --name db app:1\nlab expect tasks db 1 worker2',
   );
   const failedOf = async (command: string) =>
     JSON.parse(
