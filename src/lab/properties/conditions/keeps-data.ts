@@ -29,7 +29,7 @@ export interface DataState {
 }
 
 /** A container that runs without the data of `home`, or has ended with it. */
-export type Lack = Pick<DataLoss, 'home' | 'task' | 'machine'>;
+type Lack = Pick<DataLoss, 'home' | 'task' | 'machine'>;
 
 export interface DataProbe extends Probe {
   readonly losses: () => readonly Lack[];
@@ -179,7 +179,7 @@ export function dataProbe(
   }
 }
 
-export function lossText({ home, task, machine }: Lack): string {
+function lossText({ home, task, machine }: Lack): string {
   const slot = taskName(task, machine);
   if (slot !== home.slot)
     return `${home.service} has moved, and does not have the data that it had on ${home.machine}`;
