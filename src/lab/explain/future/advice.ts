@@ -1,5 +1,6 @@
 // The steps that fixes are made of, each a command line or a sentence. trial.ts tests them.
 
+import type { Container } from '../../../simulation/agent/container.ts';
 import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
 import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -147,6 +148,11 @@ export function stackFileOf(record: RunRecord, service: Service): string {
 /** Replaces all tasks of a service without changing anything else. */
 export function forceUpdateAdvice(record: RunRecord, service: Service, text = msg('forceUpdate')): Advice {
   return changeService(record, text, service, edits.force());
+}
+
+export function unpause(host: string, containers: readonly Container[]): Advice {
+  const names = containers.map(({ config }) => config.name);
+  return { text: msg('unpause', names.length), command: `docker unpause ${names.join(' ')}`, host };
 }
 
 /** Undefined without a leader, so that the other steps of a fix are tried alone. */

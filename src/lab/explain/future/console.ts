@@ -1,6 +1,7 @@
 // Runs printed command lines in a copy of the world, with the docker client and the engines of a session.
 // It is not bash, which needs a session: it knows only the syntax and the programs that advice uses.
 
+import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
 import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
 import { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -57,6 +58,7 @@ export class TrialConsole {
     if (program === 'ssh') return yield* this.run(rest.join(' '), first);
     if (host === undefined || !swarm.world.isUp(host)) return false;
     if (program === 'docker') return (yield* this.#docker(args, host)) === 0;
+    if (program === 'lab') return yield* this.#addWorker(args.at(-1) ?? '', host);
     if (program === 'sleep') yield* sleepUntil(swarm.world.now + Number(first) * second);
     else if (program === 'mkdir' && first === '-p')
       for (const name of rest)
@@ -66,6 +68,17 @@ export class TrialConsole {
       startDaemon(swarm, host, 'restart');
       yield* waitForUnit(swarm, host);
     }
+    return true;
+  }
+
+  /** `lab node add NAME`, which ends when the managers know the new node by its name. */
+  *#addWorker(name: string, manager: string): Fiber<boolean> {
+    const { swarm } = this;
+    swarm.addMachine({ name, role: 'worker', engineVersion: engineVersionOf(swarm, manager) });
+    const token = swarm.state()?.list('cluster')[0]?.joinTokens.worker ?? '';
+    const address = `${manager}:${listenPort(swarm.memoryOf(manager)?.identity)}`;
+    if ((yield* this.#docker(['swarm', 'join', '--token', token, address], name)) !== 0) return false;
+    yield* sleepUntil(swarm.world.now + shortestSleep);
     return true;
   }
 

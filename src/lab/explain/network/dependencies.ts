@@ -1,53 +1,95 @@
 // Explains names that a container cannot reach: a program that waits for a dependency, or a request to a
 // service on another network.
 
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
+import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
+import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { type Candidate, verifiedAdvice } from '../future/trial.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 
-/** A client task and a service that have no network in common. */
-export interface NetworkGap {
-  readonly link: ChainLink;
-  readonly youCan: readonly Fix[] | undefined;
+/** Why a slot has no serving task. */
+export interface Gap {
+  readonly loss?: Loss;
+  readonly obstacle?: Obstacle;
 }
 
-/** Returns undefined if the task shares a network with the service. */
-export function networkGap(record: RunRecord, client: Task, target: Service): NetworkGap | undefined {
-  const own = client.spec.networks.map((network) => network.target);
-  const theirs = target.spec.task.networks.map((network) => network.target);
-  if (own.some((id) => theirs.includes(id))) return undefined;
-  const names = (ids: readonly string[]) =>
-    ids.length === 0 ? msg('noOverlayNetwork') : list(ids.map((id) => record.nameOf('network', id)));
+/** The service that a program waits for, or without which it has failed. */
+export function dependencyOf(record: RunRecord, { loss, obstacle }: Gap): Service | undefined {
+  const lacked = loss?.kind === 'dependency' ? loss.address : loss?.kind === 'unhealthy' ? loss.lacks : undefined;
+  const address = obstacle?.kind === 'dependency' ? obstacle.address : lacked;
+  return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
+}
+
+function networksOf({ networks }: TaskSpec): readonly string[] {
+  return networks.map(({ target }) => target);
+}
+
+function sharesNetwork(client: TaskSpec, target: Service): boolean {
+  return networksOf(client).some((id) => networksOf(target.spec.task).includes(id));
+}
+
+/** Undefined if the two services have a network in common. If neither has any, the advice creates one. */
+export function attachAdvice(record: RunRecord, client: Service, target: Service): Candidate {
+  if (sharesNetwork(client.spec.task, target)) return undefined;
+  const attach = (service: Service, network: string) =>
+    changeService(record, msg('attachNetwork', service.spec.name, network), service, edits.network(network));
+  const [own, theirs] = [client, target].map(({ spec }) => networksOf(spec.task)[0]);
+  if (theirs !== undefined) return attach(client, record.nameOf('network', theirs));
+  if (own !== undefined) return attach(target, record.nameOf('network', own));
+  const network = `${target.spec.name}-net`;
+  const first = attach(target, network);
+  const command = `docker network create --driver overlay ${network} && ${first.command}`;
+  return [{ ...first, command }, ...(client.id === target.id ? [] : [attach(client, network)])];
+}
+
+/** Says that a task and a service have no network in common. Undefined if they have one. */
+function gapLink(record: RunRecord, client: Task, target: Service): ChainLink | undefined {
+  if (sharesNetwork(client.spec, target)) return undefined;
+  const names = (spec: TaskSpec) =>
+    spec.networks.length === 0
+      ? msg('noOverlayNetwork')
+      : list(networksOf(spec).map((id) => record.nameOf('network', id)));
   const task = record.taskName(client);
-  const [missing] = theirs;
+  const sentence = msg('noSharedNetwork', task, names(client.spec), target.spec.name, names(target.spec.task));
+  return linkAt(record.present, task, sentence);
+}
+
+/** For a request to a service with which its client shares no network; undefined if it shares one. */
+export function networkGap(
+  record: RunRecord,
+  client: Task,
+  target: Service,
+): { readonly link: ChainLink; readonly youCan: readonly Fix[] | undefined } | undefined {
+  const link = gapLink(record, client, target);
+  if (link === undefined) return undefined;
   const service = record.state()?.get('service', client.serviceId);
-  const edit = missing === undefined ? undefined : edits.network(record.nameOf('network', missing));
-  const attach = service && edit && changeService(record, msg('attachNetwork'), service, edit);
-  return {
-    link: linkAt(
-      record.present,
-      task,
-      msg('noSharedNetwork', task, names(own), target.spec.name, names(theirs)),
-    ),
-    youCan: verifiedAdvice(record, [attach], {
-      serviceId: client.serviceId,
-      isMet: (world) =>
-        (stateOf(world)?.tasksOfService(client.serviceId) ?? []).some(
-          ({ networks, status }) =>
-            status.state === TaskState.Running && networks.some(({ networkId }) => networkId === missing),
-        ),
-    }),
+  const isAttached = (world: SwarmWorld): boolean => {
+    const state = stateOf(world);
+    const changed = state?.get('service', target.id) ?? target;
+    return (state?.tasksOfService(client.serviceId) ?? []).some(
+      ({ spec, status }) => status.state === TaskState.Running && sharesNetwork(spec, changed),
+    );
   };
+  const goal = { serviceId: client.serviceId, isMet: isAttached };
+  return { link, youCan: verifiedAdvice(record, [service && attachAdvice(record, service, target)], goal) };
+}
+
+/** Adds the missing network to the explanation of a task that has failed without its dependency. */
+export function withNetworkGap(record: RunRecord, draft: Draft, gap: Gap): Draft {
+  const target = dependencyOf(record, gap);
+  const link = target && gap.loss && gap.obstacle?.kind !== 'dependency' && gapLink(record, gap.loss.task, target);
+  return link ? { ...draft, chain: chainOf([...draft.chain, link]), rule: nameRule } : draft;
 }
 
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
@@ -56,11 +98,11 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
   const address = container?.phase === 'running' ? container.lacks : undefined;
   if (address === undefined || container?.behaviour.needs?.without !== 'waits') return undefined;
   const name = record.taskName(task);
-  const [dnsName = address] = address.split(':');
-  const target = serviceAnswering(record.state(), dnsName);
-  const gap = target && networkGap(record, task, target);
+  const target = dependencyOf(record, { obstacle: { kind: 'dependency', address } });
   const link = (sentence: Message): ChainLink => linkAt(record.present, name, sentence, { address });
-  const reason = gap?.link ?? (target?.id === task.serviceId ? link(msg('waitsForPeers', name)) : undefined);
+  const reason =
+    (target && gapLink(record, task, target)) ??
+    (target?.id === task.serviceId ? link(msg('waitsForPeers', name)) : undefined);
   return {
     subject: name,
     line: msg('waitsForDependency', name, address),
@@ -70,7 +112,6 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
       ...(reason ? [reason] : []),
     ]),
     rule: nameRule,
-    ...(gap?.youCan !== undefined && { youCan: gap.youCan }),
   };
 }
 

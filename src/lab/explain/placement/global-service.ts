@@ -12,6 +12,7 @@ import { msg, type Text } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
 import { type Candidate, type Goal, verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
@@ -49,9 +50,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Draft
   );
   const [created] = record.historyOf('service', service.id);
   const typo = missedConstraint(record, service);
-  const youCan =
-    skippedNodes(record, service)?.youCan ??
-    verifiedAdvice(record, [typo?.correction], moreTasks(record, service, 1));
+  const youCan = skippedNodes(record, service)?.youCan ?? serviceAdvice(record, service.id);
   return {
     subject: name,
     line:

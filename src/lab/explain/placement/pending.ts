@@ -3,7 +3,7 @@
 import { demandOf, type FilterName } from '../../../simulation/manager/scheduler/filter.ts';
 import type { NodeInfo } from '../../../simulation/manager/scheduler/nodes.ts';
 import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
-import type { Service, Task } from '../../../simulation/model/objects.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { groupsOf } from '../../base/groups.ts';
@@ -13,10 +13,8 @@ import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
 import { futureOf, type Milestone } from '../future/look-ahead.ts';
-import { rollBack } from '../future/release-advice.ts';
-import { type Candidate, verifiedAdvice } from '../future/trial.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
 import { causesOf } from '../origins/causes.ts';
 import { withOrigins } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
@@ -28,7 +26,6 @@ import { withDataWarning } from './local-data.ts';
 import { lostNodeOf } from './lost-node.ts';
 import { conflictOf, missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { bringBack, dropConstraints, nodeRepairs, remediesFor, withNodeRepairs } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
@@ -56,12 +53,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
   const lost = conflict ? undefined : lostNodeOf(record, task);
   const typo = conflict ?? (service && lost === undefined ? missedConstraint(record, service) : undefined);
   const blockers = findBlockers(record, view, task, verdicts);
-  const undo = lost ? bringBack(record, [lost.node], service) : typo?.correction;
-  const advice =
-    service &&
-    verifiedAdvice(record, [undo, ...otherRemedies(record, view, service, task, blockers, verdicts)], {
-      serviceId: service.id,
-    });
+  const advice = serviceAdvice(record, task.serviceId);
   const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
   const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? record.present;
@@ -95,10 +87,11 @@ function explainUnqueued(record: RunRecord, task: Task): Omit<Draft, 'subject' |
       rule: sourceRule('R-S3', msg('ruleNotLoaded')),
     };
   }
+  const youCan = serviceAdvice(record, task.serviceId);
   return {
     line: msg('pendingOutdated', name),
     rule: sourceRule('R-S38', msg('ruleOutdated')),
-    ...forceAdvice(record, task.serviceId),
+    ...(youCan && { youCan }),
   };
 }
 
@@ -120,41 +113,6 @@ function smallestChange(record: RunRecord, task: Task, rows: readonly NodeFindin
   if (best === undefined || futureOf(record).milestones.some(runsInSlot)) return undefined;
   const suggestion = msg('ifOnlyTakes', remedyText(best.ifOnly), best.node, record.taskName(task));
   return withDataWarning(record, suggestion, task, best.node);
-}
-
-/** The repairs come first, so that the user's rules are loosened only if the cause cannot be undone. */
-function otherRemedies(
-  record: RunRecord,
-  view: SchedulerView,
-  service: Service,
-  task: Task,
-  blockers: readonly Blocker[],
-  verdicts: readonly NodeVerdict[],
-): readonly Candidate[] {
-  const nodes = view.store.list('node');
-  const isUpdateOpen = ['updating', 'paused'].includes(service.updateStatus?.state ?? '');
-  const nodesFirst = blockers.toSorted((a, b) => Number(b.filter === 'ready') - Number(a.filter === 'ready'));
-  return [
-    ...nodeRepairs(record, service),
-    ...nodesFirst.flatMap(({ filter }) => {
-      // Fixing one filter helps only on nodes that no other filter rejects. Labelling also activates a node.
-      const alone = verdicts.filter(({ failing }) =>
-        failing.every((each) => each === filter || (filter === 'constraints' && each === 'ready')),
-      );
-      return remediesFor(record, view, task, filter, alone);
-    }),
-    ...withNodeRepairs(record, service, isUpdateOpen ? [rollBack(record, service)] : []),
-    dropConstraints(record, service, nodes),
-  ];
-}
-
-/** Suggests a forced update, if that gets a new task running. */
-function forceAdvice(record: RunRecord, serviceId: string): Pick<Draft, 'youCan'> {
-  const service = record.state()?.get('service', serviceId);
-  if (service === undefined) return {};
-  const force = forceUpdateAdvice(record, service);
-  const youCan = verifiedAdvice(record, withNodeRepairs(record, service, [force]), { serviceId });
-  return youCan === undefined ? {} : { youCan };
 }
 
 interface Blocker {

@@ -1,58 +1,85 @@
-// Candidate fixes for a pending task, as commands, for each scheduler filter. The caller verifies them.
+// Candidate fixes for a service that lacks nodes. The caller verifies them.
 
+import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts';
-import type { NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
+import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { lookupLabel, removeLabel, setLabel } from '../../../simulation/model/labels.ts';
-import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import type { Node, Service } from '../../../simulation/model/objects.ts';
 import type { NodeSpec, Resources } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { byDescending } from '../../base/order.ts';
+import { quoted } from '../../base/shell-words.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { edits } from '../../fixes/catalogue.ts';
+import { isYetToComplete } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { changeNode, changeService, isReady, rejoin, restoreHosts } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import type { Advice, Candidate } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
+import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { homeNodes, tasksThatRan } from './home-nodes.ts';
+import { lostNodeOf } from './lost-node.ts';
 import { missedConstraint } from './near-misses.ts';
-import type { SchedulerView } from './scheduler-view.ts';
+import { type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
-/** @param rejecting the nodes that only this filter rejects */
-export function remediesFor(
+/**
+ * The remedies for a task that fits on no node, or for a global service that no node qualifies for. The `others` are for
+ * when not even an earlier spec helps. A label that may be untrue and a lower reservation are last resorts, because they only
+ * hide from the scheduler what the task needs.
+ */
+export function placementRemedies(
   record: RunRecord,
-  view: SchedulerView,
-  task: Task,
-  filter: FilterName,
-  rejecting: readonly NodeVerdict[],
-): readonly Candidate[] {
-  const service = view.store.get('service', task.serviceId);
-  const nodes = rejecting.flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
-  if (service === undefined) return [];
-  switch (filter) {
-    case 'ready':
-      return [bringBack(record, nodes.slice(0, 1)), ...nodeRepairs(record, service, nodes)];
-    case 'constraints':
-      return labelCandidates(record, service, nodes);
-    case 'resources':
-      return [lowerReservation(record, view, service, nodes)];
-    case 'host ports':
-      return [publishFreePort(record, view, service)];
-    case 'max replicas':
-      return [raiseMaxReplicas(record, service, nodes)];
-    default:
-      return [];
-  }
+  service: Service,
+): { readonly preferred: readonly Candidate[]; readonly others: readonly Candidate[] } {
+  const view = schedulerViewOf(record.world);
+  const tasks = view?.store.tasksOfService(service.id).filter(isYetToComplete) ?? [];
+  const pending = tasks.filter(({ status }) => status.state === TaskState.Pending);
+  const task = pending.find(({ spec }) => equalData(spec, service.spec.task)) ?? pending[0];
+  const isNowhere = service.spec.mode.kind.startsWith('global') && tasks.length === 0;
+  if (view === undefined || (task === undefined && !isNowhere)) return { preferred: [], others: [] };
+  const nodes = view.store.list('node');
+  const verdicts = task ? evaluateNodes(view.scheduler, task, view.store, view.now) : [];
+  // Fixing a filter helps only on nodes that no other filter rejects. A task of a global service has its node already.
+  const rejectedBy = (filter: FilterName, also = filter): readonly Node[] =>
+    verdicts
+      .filter(({ nodeId }) => !task?.nodeId || nodeId === task.nodeId)
+      .filter(({ failing }) => failing.includes(filter) && failing.every((each) => each === filter || each === also))
+      .flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
+  const lost = task && lostNodeOf(record, task);
+  const [unready, full, taken] = [rejectedBy('ready'), rejectedBy('resources'), rejectedBy('max replicas')];
+  // Labelling also activates a node.
+  const labels = labelCandidates(record, service, task ? rejectedBy('constraints', 'ready') : nodes);
+  const machines = task?.nodeId ? undefined : addMachines(record, service, Math.max(1, pending.length));
+  return {
+    preferred: [
+      lost && bringBack(record, [lost.node], service),
+      bringBack(record, unready.slice(0, 1)),
+      ...nodeRepairs(record, service, unready),
+      ...labels.former,
+      rejectedBy('host ports').length > 0 ? publishFreePort(record, view, service) : undefined,
+      taken.length > 0 ? raiseMaxReplicas(record, service, taken) : undefined,
+      ...(full.length > 0 ? [...labels.forgotten, machines] : []),
+    ],
+    others: [
+      ...labels.forgotten,
+      labels.doubtful.length > 0 ? machines : undefined,
+      dropConstraints(record, service, nodes),
+      lowerReservation(record, view, service, full),
+      ...labels.doubtful,
+    ],
+  };
 }
 
 /**
  * The steps that let nodes take tasks again.
  * @param service also gives the nodes the labels that this service requires
  */
-export function bringBack(
+function bringBack(
   record: RunRecord,
   nodes: readonly Node[],
   service?: Service,
@@ -150,25 +177,71 @@ export function labelNode(record: RunRecord, service: Service, node: Node): Advi
 /** Each node to label costs a trial. */
 const maxNodesToLabel = 3;
 
-/** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
-function labelCandidates(record: RunRecord, service: Service, nodes: readonly Node[]): readonly Candidate[] {
-  // A label that matches a typo would only hide the typo.
-  if (missedConstraint(record, service)?.correction !== undefined) return [];
+/**
+ * The labels that a machine has had (`former`), those that the user has probably `forgotten`, because the machine is new or
+ * no node has such a label, and the `doubtful` rest. The node on which the service ran last comes first, because it has the data.
+ * Then come usable nodes that lose no label.
+ */
+function labelCandidates(record: RunRecord, service: Service, nodes: readonly Node[]) {
   const home = tasksThatRan(record, service.id).at(-1)?.nodeId;
   const keepsLabels = (node: Node): boolean =>
     node.spec.labels.every(([key, value]) => lookupLabel(labelsFor(service, node) ?? [], key) === value);
-  return nodes
-    .toSorted(
+  const past = record.changesOf('node').flatMap(({ event }) => (event.action === 'remove' ? [] : event.after));
+  const kindOf = (node: Node) => {
+    const isSameMachine = ({ id }: Node) => record.nodeName(id) === record.nodeName(node.id);
+    if (past.some((old) => isSameMachine(old) && unmetConstraints(service, old).length === 0)) return 'former';
+    const isUsed = usableConstraints(unmetConstraints(service, node)).some(({ label }) =>
+      past.some(({ spec }) => lookupLabel(spec.labels, label) !== undefined),
+    );
+    return keepsLabels(node) && (!isUsed || node.meta.createdAt > service.meta.createdAt) ? 'forgotten' : 'doubtful';
+  };
+  // A label that matches a typo would only hide the typo.
+  const sorted = (missedConstraint(record, service)?.correction === undefined ? nodes : [])
+    .filter((node) => labelsFor(service, node) !== undefined)
+    .sort(
       byDescending(
         ({ id }) => id === home,
         (node) => !isUnusable(node),
         keepsLabels,
         (node) => -unmetConstraints(service, node).length,
       ),
-    )
-    .filter((node) => labelsFor(service, node) !== undefined)
-    .slice(0, maxNodesToLabel)
-    .map((node) => bringBack(record, [node], service));
+    );
+  const candidates = (kind: ReturnType<typeof kindOf>): readonly Candidate[] =>
+    sorted
+      .filter((node) => kindOf(node) === kind)
+      .slice(0, maxNodesToLabel)
+      .map((node) => {
+        const [label, ...rest] = bringBack(record, [node], service);
+        const note = msg('labelMustBeTrue', record.nodeName(node.id));
+        const doubt = { note, ...(kind === 'doubtful' && { isLastResort: true as const }) };
+        return [label && kind !== 'former' ? { ...label, ...doubt } : label, ...rest];
+      });
+  return { former: candidates('former'), forgotten: candidates('forgotten'), doubtful: candidates('doubtful') };
+}
+
+/** For a larger shortage, the reservation is the likelier mistake. */
+const maxNewMachines = 3;
+
+/** Adds the workers that a number of tasks need, with the labels that their constraints require. */
+function addMachines(record: RunRecord, { spec: { task } }: Service, tasks: number): Candidate {
+  const { resources } = describeMachine({ name: '', role: 'worker' });
+  const room = Math.min(
+    Math.floor(resources.memoryBytes / task.reservations.memoryBytes),
+    Math.floor(resources.nanoCpus / task.reservations.nanoCpus),
+    task.placement.maxReplicas || tasks,
+  );
+  if (tasks > room * maxNewMachines) return undefined;
+  const names: string[] = [];
+  for (let number = 1; names.length < tasks / room; number += 1)
+    if (!record.world.hasHost(`worker${number}`)) names.push(`worker${number}`);
+  const labels = usableConstraints(task.placement.constraints).flatMap(({ field, operator, label, value }) =>
+    field === 'node label' && operator === '==' ? `${label}=${value}` : [],
+  );
+  const flags = labels.map((label) => `--label-add ${quoted(label)}`).join(' ');
+  return names.map((name) => ({
+    text: labels.length > 0 ? msg('addMachineWith', list(labels)) : msg('addMachine'),
+    command: `lab node add ${name}${flags && ` && docker node update ${flags} ${name}`}`,
+  }));
 }
 
 /** Removes the constraints that the closest usable node fails. */
@@ -213,7 +286,8 @@ function lowerReservation(
     .sort((a, b) => b.nanoCpus - a.nanoCpus || b.memoryBytes - a.memoryBytes);
   const [best] = fitting;
   if (best === undefined || equalData(best, reservations)) return undefined;
-  return changeService(record, msg('lowerReservation'), service, edits.reservations(best));
+  const lower = changeService(record, msg('lowerReservation'), service, edits.reservations(best));
+  return { ...lower, isLastResort: true };
 }
 
 /** Publishes the next host port that is free on every node. */

@@ -13,6 +13,7 @@ import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
+import { explainGlobalService } from '../placement/global-service.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 
@@ -28,6 +29,7 @@ export function explainJob(record: RunRecord, service: Service): Draft {
   );
   const inProgress = tasks.filter(isYetToComplete);
   const { complete, total, isDone: finished } = jobProgress(service, tasks);
+  if (total === 0 && mode.kind === 'global-job') return explainGlobalService(record, service);
   const done = msg('jobProgress', complete, total);
   const maxConcurrent = mode.kind === 'replicated-job' ? mode.maxConcurrent : 0;
   const line =

@@ -7,7 +7,7 @@ import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreAdvice, restoreHosts } from '../future/advice.ts';
+import { restoreAdvice, restoreHosts, unpause } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
@@ -66,6 +66,12 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
       container.config.image,
       closed,
     );
+  if (container.paused !== undefined) {
+    const youCan = verifiedAdvice(record, [unpause(host, [container])], {
+      isMet: (world) => containerOf(world, host, container.key)?.paused === undefined,
+    });
+    return { ...base, line: msg('containerPaused', name, host), ...(youCan && { youCan }) };
+  }
   const isStopped = ['created', 'exited'].includes(container.phase) && !isRestarting(container);
   if (!isStopped) return { ...base, line: activeLine(container, host) };
   const youCan = verifiedAdvice(record, [startAdvice(record, found)], {
@@ -79,11 +85,10 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
 }
 
 function activeLine(container: Container, host: string): Message {
-  const { config, phase, paused, health, restartCount, exitCode } = container;
+  const { config, phase, health, restartCount, exitCode } = container;
   const { name } = config;
   if (phase === 'exited') return msg('containerRestarting', name, exitCode, config.restart.name);
   if (phase === 'starting') return msg('containerStarting', name, host);
-  if (paused !== undefined) return msg('containerPaused', name, host);
   const runs = msg('containerRuns', name, host);
   if (health.status === 'unhealthy') return msg('but', runs, msg('containerUnhealthy'));
   if (restartCount > 0) return msg('but', runs, msg('containerWasRestarted', repeats(restartCount)));

@@ -1,13 +1,14 @@
 // Advice for a task whose machine lacks the source of a bind mount. An empty directory would let it start, but must
 // never take the place of data or of a file.
 
+import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { holdersOfPath } from '../../observe/cause/lacks.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
-import { refillAdvice } from '../future/release-advice.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
@@ -27,9 +28,12 @@ export function missingSourceAdvice(
   const holders = holdersOfPath(record.swarm, path).filter((name) => name !== host);
   const holder = holders.find((name) => name === (earlier && record.nodeName(earlier.nodeId))) ?? holders[0];
   const provide = providePath(path, host, holder, mount, earlier);
-  if (isFinal) return refillAdvice(record, task, provide);
   const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
   const service = record.state()?.get('service', task.serviceId);
+  if (isFinal) {
+    const force = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
+    return force && verifiedAdvice(record, [force, [provide, force]], { serviceId: task.serviceId });
+  }
   const repairs = home && service ? nodeRepairs(record, service, [home]) : [];
   return verifiedAdvice(record, [...repairs, provide], { serviceId: task.serviceId });
 }

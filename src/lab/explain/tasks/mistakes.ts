@@ -5,17 +5,19 @@ import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/
 import type { Service } from '../../../simulation/model/objects.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { edits } from '../../fixes/catalogue.ts';
-import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
+import { hasSteps, verifiedAdvice } from '../future/trial.ts';
+import { type Gap, withNetworkGap } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
 
 /**
- * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one.
+ * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one. A draft that
+ * has no remedy of its own gets that of the service.
  * @param who what the line starts with
  */
 export function withMistake(
@@ -23,7 +25,19 @@ export function withMistake(
   draft: Draft,
   service: Service,
   who: string | Message,
-  { loss, obstacle }: { readonly loss?: Loss; readonly obstacle?: Obstacle },
+  gap: Gap,
+): Draft {
+  const found = namedMistake(record, withNetworkGap(record, draft, gap), service, who, gap);
+  const youCan = found.isWell || hasSteps(found.youCan) ? undefined : serviceAdvice(record, service.id);
+  return { ...found, ...(youCan && { youCan }) };
+}
+
+function namedMistake(
+  record: RunRecord,
+  draft: Draft,
+  service: Service,
+  who: string | Message,
+  { loss, obstacle }: Gap,
 ): Draft {
   if (loss?.kind === 'lack') return withLack(record, draft, service, who, loss);
   if (loss?.kind === 'refusal') return withRefusal(draft, who, loss.task.spec.container.image, loss.refusal);

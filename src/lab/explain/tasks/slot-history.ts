@@ -8,7 +8,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
-import { failedUpdateAdvice } from '../future/release-advice.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
 import { currentOutage, isContainerRunning, runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -61,7 +61,7 @@ export function explainCrashLoop(record: RunRecord, task: Task): Draft | undefin
   )
     return undefined;
   const name = record.taskName(task);
-  const advice = failedUpdateAdvice(record, task);
+  const advice = serviceAdvice(record, task.serviceId);
   const uptime = duration(record.world.now - since);
   return {
     subject: name,

@@ -19,8 +19,8 @@ import { hasStarted } from '../../observe/programs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, docsRule, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
 import { explainUnreportedTask } from '../nodes/silent-manager.ts';
 import { currentOutage, runningContainers } from '../origins/availability.ts';
@@ -175,6 +175,7 @@ function explainByState(
     const explanation =
       explainOnUnavailableNode(record, task) ??
       explainUnreported(record, task) ??
+      explainPaused(record, task, last) ??
       explainCrashLoop(record, task) ??
       explainStartingProgram(record, task, last) ??
       placement;
@@ -211,6 +212,12 @@ function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): D
         ? sourceRule('R-N27', msg('ruleSyncCollision'))
         : sourceRule('R-N26', msg('ruleUnheardName')),
   };
+}
+
+function explainPaused(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
+  const [name, host] = [record.taskName(task), record.nodeName(task.nodeId)];
+  if (containerOf(record.world, host, task.id)?.paused === undefined) return undefined;
+  return { subject: name, line: msg('containerPaused', name, host), chain: chainOf(causesOf(record, last)) };
 }
 
 /** Explains a running task whose program does not listen yet. */
@@ -284,8 +291,9 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
 /** @param isFinal whether the restart policy allows no further task */
 function adviceAfterEnd(record: RunRecord, task: Task, isFinal: boolean): readonly Fix[] | undefined {
   const path = missingSourceOf(task);
-  if (path !== undefined) return missingSourceAdvice(record, task, path, isFinal);
-  return failedUpdateAdvice(record, task) ?? (isFinal ? refillAdvice(record, task) : undefined);
+  return path === undefined
+    ? serviceAdvice(record, task.serviceId)
+    : missingSourceAdvice(record, task, path, isFinal);
 }
 
 /** How a container that Swarm has stopped has used its grace period. */
@@ -309,7 +317,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const ends = previousExits(record, task);
   const lastEnd = ends.at(-1);
   const advice =
-    (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? failedUpdateAdvice(record, task);
+    (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? serviceAdvice(record, task.serviceId);
   const reason = delay ? msg('restartDelay', duration(delay.setting)) : msg('startsAfterOldTask');
   const delayLine = ({ timer, setting }: TimedWait): Message => {
     if (ends.length === 0) return msg('waitsForRestartDelay', name, duration(setting));

@@ -1,0 +1,161 @@
+// The advice for a service that does not converge. An incident often has two causes, such as a bad release and a lost
+// node, so each change of the service is tried alone, and then after each repair of what the service runs on.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { minute } from '../../../simulation/model/duration.ts';
+import { isJob } from '../../../simulation/model/job.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { statedBytes } from '../../../simulation/agent/memory.ts';
+import { groupsOf } from '../../base/groups.ts';
+import { allEdits, edits, type SpecEdit } from '../../fixes/catalogue.ts';
+import { usualValues } from '../../fixes/usual-values.ts';
+import type { ServiceCause } from '../../observe/cause/cause.ts';
+import { serviceCause } from '../../observe/cause/cause-of.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Fix } from '../draft.ts';
+import { attachAdvice, dependencyOf } from '../network/dependencies.ts';
+import { runningContainers } from '../origins/availability.ts';
+import { missedConstraint } from '../placement/near-misses.ts';
+import { nodeRepairs, placementRemedies } from '../placement/remedies.ts';
+import { containerOf, type RunRecord, stateOf } from '../record.ts';
+import { releaseExitsCleanly } from '../tasks/own-exit.ts';
+import { changeService, forceUpdateAdvice, removeNode, unpause, withChangedSpec } from './advice.ts';
+import { earlierSettings, rollBack } from './release-advice.ts';
+import { registryRepair } from './repairs.ts';
+import { runningTasks, standingOf } from './standing.ts';
+import { type Advice, type Candidate, type Goal, hasSteps, verifiedAdvice } from './trial.ts';
+
+/** By record and service ID, because the explanations of a service and of its tasks ask for the same advice. */
+const known = new WeakMap<RunRecord, Map<string, readonly Fix[] | undefined>>();
+
+/** Undefined if the service converges by itself, or if nothing helps. */
+export function serviceAdvice(record: RunRecord, serviceId: string): readonly Fix[] | undefined {
+  const advice = known.get(record) ?? new Map<string, readonly Fix[] | undefined>();
+  known.set(record, advice);
+  if (!advice.has(serviceId)) {
+    const cause = causeIn(record, record.state()?.get('service', serviceId));
+    advice.set(serviceId, cause && adviceFor(record, cause));
+  }
+  return advice.get(serviceId);
+}
+
+function causeIn(record: RunRecord, service: Service | undefined): ServiceCause | undefined {
+  const state = record.state();
+  return state && service && serviceCause({ swarm: record.swarm, state, service });
+}
+
+function adviceFor(record: RunRecord, cause: ServiceCause): readonly Fix[] | undefined {
+  const { service } = cause;
+  if (cause.kind === 'update stopped' && service.updateStatus?.state === 'rollback_completed')
+    return verifiedAdvice(record, allowances(record, cause), withChangedSpec(service));
+  const advice = verifiedAdvice(record, remediesOf(record, cause), goalOf(record, service));
+  return hasSteps(advice) ? [...advice, ...removalWarning(record, cause)] : advice;
+}
+
+function goalOf(record: RunRecord, service: Service): Goal {
+  // A migration must not run again in its old version. Unlike a server, that version would exit too.
+  const keepsRunning = (world: SwarmWorld): boolean => {
+    const standing = standingOf(record, world, service.id);
+    return standing?.outlook === 'converged' && runningTasks(standing).length >= standing.wanted;
+  };
+  return {
+    serviceId: service.id,
+    ...(service.spec.mode.kind === 'global' && { tasks: 1 }),
+    ...(releaseExitsCleanly(record, service) && { isMet: keepsRunning }),
+  };
+}
+
+/**
+ * Repairs come before changes, and changes that keep what the user wanted come before those that undo it.
+ * @param clients the IDs of the services that are being helped by helping this one
+ */
+function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): Candidate[] {
+  const { service, lost } = cause;
+  const obstacle = cause.kind === 'shortfall' ? cause.obstacle.kind : undefined;
+  const dependency = dependencyOf(record, cause.kind === 'shortfall' || 'loss' in cause ? cause : {});
+  const needed = [...clients, service.id].includes(dependency?.id ?? '') ? undefined : causeIn(record, dependency);
+  const isNeededDown = needed?.kind === 'shortfall' || needed?.kind === 'too few wanted';
+  const otherRepairs = [
+    registryRepair(record),
+    unpauseAll(record, service),
+    ...(isNeededDown ? remediesOf(record, needed, [...clients, service.id]) : []),
+  ];
+  // The repair comes first, because the command waits until the service has converged.
+  const afterRepairs = (change: Candidate, changed = service): readonly Candidate[] =>
+    change === undefined
+      ? []
+      : [[], ...otherRepairs, ...nodeRepairs(record, changed)].map((repair) => [repair, change].flat());
+  const force = isJob(service.spec.mode)
+    ? undefined
+    : forceUpdateAdvice(record, service, lost && msg('forceStuckUpdate'));
+  const placement = placementRemedies(record, service);
+  return [
+    lost && force,
+    ...otherRepairs,
+    ...nodeRepairs(record, service),
+    ...[
+      missedConstraint(record, service)?.correction,
+      dependency && attachAdvice(record, service, dependency),
+      ...allowances(record, cause),
+      lost || obstacle === 'not restarted' || obstacle === 'not retried' ? force : undefined,
+    ].flatMap((change) => afterRepairs(change)),
+    ...placement.preferred,
+    ...afterRepairs(rollBack(record, service), { ...service, spec: service.previousSpec ?? service.spec }),
+    ...earlierSettings(record, service).flatMap(({ advice, spec }) =>
+      afterRepairs(advice, { ...service, spec }),
+    ),
+    ...placement.others,
+  ];
+}
+
+function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {
+  const paused = runningContainers(record.world).filter(
+    ({ task, container }) => task.serviceId === id && container.paused !== undefined,
+  );
+  return groupsOf(paused, ({ machine }) => machine).map((group) =>
+    unpause(
+      group[0].machine,
+      group.map(({ container }) => container),
+    ),
+  );
+}
+
+/** Gives the program the time or the memory for lack of which it is killed. After a rollback, also its image. */
+function allowances(record: RunRecord, cause: ServiceCause): readonly Advice[] {
+  const { service } = cause;
+  const failed = 'loss' in cause ? cause.loss?.task : undefined;
+  const task = failed ?? (cause.kind === 'shortfall' ? cause.tasks[0] : undefined);
+  const isRolledBack = service.updateStatus?.state === 'rollback_completed' && cause.kind === 'update stopped';
+  const image = isRolledBack && task ? [edits.image(task.spec.container.image)] : [];
+  const [text, edit] = (task && allowanceFor(record, task)) ?? [];
+  return text && edit ? [changeService(record, text, service, allEdits(...image, edit))] : [];
+}
+
+function allowanceFor(record: RunRecord, { id, nodeId, spec }: Task): readonly [Message, SpecEdit] | undefined {
+  const container = containerOf(record.world, record.nodeName(nodeId), id);
+  if (container === undefined) return undefined;
+  if (container.outOfMemory && spec.limits.memoryBytes > 0) {
+    let limit = 2 * spec.limits.memoryBytes;
+    while (limit <= statedBytes(container)) limit *= 2;
+    return [msg('raiseMemoryLimit'), edits.memoryLimit(limit)];
+  }
+  const { health, serves } = container.behaviour;
+  const readyAfter = health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
+  if (!readyAfter || container.healthCheck === undefined || container.lacks !== undefined) return undefined;
+  if (container.health.failures === 0 && container.health.status !== 'starting') return undefined;
+  const startPeriod = Math.max(usualValues.startPeriod, Math.ceil((2 * readyAfter) / minute) * minute);
+  return [msg('raiseStartPeriod'), edits.healthCheck({ startPeriod })];
+}
+
+/** Removing the lost node also ends the updater's wait, but as a failure of the task. */
+function removalWarning(record: RunRecord, { service, lost }: ServiceCause): readonly Fix[] {
+  const host = lost?.outages[0]?.machines[0] ?? '';
+  const node = record.state()?.get('node', record.nodeId(host) ?? '');
+  if (node === undefined || service.spec.update?.failureAction !== 'rollback') return [];
+  const isRolledBack = (world: SwarmWorld): boolean =>
+    stateOf(world)?.get('service', service.id)?.updateStatus?.state === 'rollback_completed';
+  const removal = removeNode(record, node).filter((step) => step.host === undefined);
+  const rollsBack =
+    service.updateStatus?.state === 'updating' && verifiedAdvice(record, [removal], { isMet: isRolledBack });
+  return rollsBack ? [{ text: msg('removalRollsBack', host) }] : [];
+}
