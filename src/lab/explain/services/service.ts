@@ -18,7 +18,6 @@ import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
-import { releaseAdvice } from '../future/release-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
@@ -35,7 +34,6 @@ import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { withMistake, withRefusal } from '../tasks/mistakes.ts';
-import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
@@ -136,17 +134,12 @@ function explainTasks(record: RunRecord, service: Service): Draft {
 function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Draft): Draft {
   const { service, noRollback } = cause;
   const failure = releaseFailure(scope, slotsOf(scope));
-  const isBadRelease = failure !== undefined || releaseExitsCleanly(record, service);
-  const youCan =
-    found.youCan ??
-    (isBadRelease && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
   const crowding = cause.kind === 'shortfall' ? cause.crowding : undefined;
   const draft = {
     ...found,
     ...(crowding && {
       chain: chainOf([...found.chain, linkAt(record.last, 'scheduler', crowdingText(crowding))]),
     }),
-    ...(youCan && { youCan }),
   };
   // A task in a crash loop runs for a moment, and the cause is then no shortfall.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;

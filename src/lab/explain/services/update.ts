@@ -15,7 +15,6 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { limitText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { releaseAdvice } from '../future/release-advice.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
@@ -241,7 +240,6 @@ function explainCompleted(
   const isUnwatched = cause && 'service' in cause && cause.noRollback?.kind === 'unwatched';
   const counterfactual =
     uncountedCrashes > 0 && !isUnwatched ? withLongerMonitor(record, service, progress) : undefined;
-  const youCan = counterfactual && releaseAdvice(record, service);
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
       ? msg('failuresIgnored')
@@ -267,7 +265,6 @@ function explainCompleted(
       : sourceRule('R-O85', msg('ruleMonitor')),
     ...(crashes.length === 0 && { isWell: true }),
     ...(counterfactual && { ifOnly: counterfactual }),
-    ...(youCan && { youCan }),
   };
 }
 
@@ -371,9 +368,6 @@ function explainStopped(
   const deciding = crashes.filter(({ event }) => update.failedTasks.has(event.id)).at(-1);
   const moment = lastCountedFailure(record, progress);
   const { name } = service.spec;
-  const paused =
-    service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
-  const advice = paused ? releaseAdvice(record, service) : undefined;
   const headStart = headStartLinks(record, progress);
   return {
     subject: name,
@@ -392,7 +386,6 @@ function explainStopped(
       ...(written === undefined || headStart.length > 0 ? [] : causesOf(record, written).slice(-1)),
     ]),
     rule: sourceRule('R-O88', msg('ruleFailureAction', update.rollingBack)),
-    ...(advice !== undefined && { youCan: advice }),
   };
 }
 
