@@ -75,6 +75,7 @@ function paste(lab: Lab, { text, command, host }: Suggestion): boolean {
       const line = part.replace(/^docker /, '').replace(/^service \w+/, '$& -d');
       const stdin = line === 'swarm unlock' ? lab.atLeader().docker('swarm unlock-key -q') : undefined;
       if (part.startsWith('sleep ')) lab.wait('30s');
+      else if (part.startsWith('lab node add ')) lab.addMachine(part.split(' ')[3] ?? '', { role: 'worker' });
       else lab.rejection(() => lab.at(host ?? lab.untilLeader()).docker(line, stdin ? { stdin } : {}));
     }
     return true;

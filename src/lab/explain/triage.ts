@@ -47,11 +47,15 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
   const forgotten = recordedServices(record)
     .filter(({ id }) => state?.get('service', id) === undefined && servingCount(record, id) > 0)
     .map(({ spec }) => spec.name);
+  const paused = record.standalone.all.flatMap(({ container, transitions }) =>
+    container.paused !== undefined && transitions.at(-1)?.phase === 'running' ? container.config.name : [],
+  );
   const subjects = [
     ...servicesWith('lacks tasks'),
     ...servicesWith('unwell'),
     ...record.world.hostNames().filter((host) => silenceOf(record.swarm, host) !== undefined),
     ...unavailable.sort(compareStrings),
+    ...paused,
     ...awaitedByRotation,
     ...forgotten,
     ...servicesWith('not deployed'),

@@ -1,4 +1,4 @@
-// Asks `lab explain` about a failure that has no fix. It reads the history of the run, so it also knows mistakes in the
+// Asks `lab explain` for the remedy of a failure. It reads the history of the run, so it also knows mistakes in the
 // user's own commands, such as a firewall rule or a deploy that has changed nothing.
 
 import { english } from '../../lab/explain/catalogue/english.ts';
@@ -9,13 +9,15 @@ import { hasSteps } from '../../lab/explain/future/trial.ts';
 import { requestsOf } from '../../lab/explain/network/recorded-requests.ts';
 import { RunRecord, tooLongText } from '../../lab/explain/record.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
-import type { Advice, CheckedFailure } from './diagnose.ts';
+import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
 
 /**
- * Undefined if the subject is well, or if an injected fault is to blame, because its repair is no fix.
+ * Undefined if the subject is well or an injected fault is to blame, because the repair of a fault is no fix, unless the
+ * incident lasts until the operator acts.
  * @param service absent to ask about the last failed request
  */
-export function explained({ checked, failure }: CheckedFailure, service?: string): Advice | undefined {
+export function explained(found: CheckedFailure, service?: string): Advice | undefined {
+  const { checked, failure } = found;
   const { world } = checked.run.session.swarm;
   const subject = service ?? 'request';
   const note = tooLongText(world, subject);
@@ -26,10 +28,36 @@ export function explained({ checked, failure }: CheckedFailure, service?: string
   if (!isKnown) return undefined;
   const draft = draftExplanation(record, subject);
   const links = [...draft.chain, ...(draft.faults ?? [])];
-  if (draft.isWell || links.some(({ root }) => root === 'fault')) return undefined;
+  const isOwnMistake = !draft.isWell && links.every(({ root }) => root !== 'fault');
+  const hasCommand = draft.youCan?.some(({ command }) => command !== undefined);
+  if (!isOwnMistake && !hasCommand && !awaitsOperator(found)) return undefined;
   const { line, suggestions } = localize(draft, english);
   const sentences = suggestions?.map(sentenceOf).join(' ');
   return { explanation: line, [hasSteps(draft.youCan) ? 'advice' : 'noFix']: sentences };
+}
+
+/** The remedy of `lab explain` for an incident that a fix only prevents the next time. */
+export function remedyBesideFix(found: CheckedFailure): string | undefined {
+  const cause = causeOfFailure(found);
+  return cause && 'service' in cause && awaitsOperator(found)
+    ? explained(found, cause.service.spec.name)?.advice
+    : undefined;
+}
+
+/** Whether the cause is a paused container, an update that waits for a lost machine, a node that stays empty, or a dependency. */
+function awaitsOperator(found: CheckedFailure): boolean {
+  const cause = causeOfFailure(found);
+  if (cause === undefined || !('service' in cause)) return false;
+  if (cause.kind === 'replaced' && cause.loss.kind === 'given up')
+    return found.outage?.length.isOver === false;
+  const kinds = cause.kind === 'shortfall' ? [cause.obstacle.kind, cause.loss?.kind] : [];
+  const { faults, properties } = found.checked.run.session;
+  const { name } = cause.service.spec;
+  const { service = name } = properties.results.find(({ text }) => text === found.failure.property) ?? {};
+  // A search repairs its own faults.
+  const lacksDependency =
+    faults.schedule.faults.length === 0 && (kinds.includes('dependency') || service !== name);
+  return cause.lost !== undefined || kinds.includes('paused') || lacksDependency;
 }
 
 function sentenceOf(suggestion: Suggestion): string {

@@ -1,19 +1,19 @@
 // The advice for a service that does not converge. An incident often has two causes, such as a bad release and a lost
 // node, so each change of the service is tried alone, and then after each repair of what the service runs on.
 
+import { statedBytes } from '../../../simulation/agent/memory.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
-import { statedBytes } from '../../../simulation/agent/memory.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { allEdits, edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { usualValues } from '../../fixes/usual-values.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
-import { serviceCause } from '../../observe/cause/cause-of.ts';
+import { lostSuccessor, serviceCause } from '../../observe/cause/cause-of.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
-import { attachAdvice, dependencyOf } from '../network/dependencies.ts';
+import { absenceOf, attachAdvice, dependencyOf } from '../network/dependencies.ts';
 import { runningContainers } from '../origins/availability.ts';
 import { missedConstraint } from '../placement/near-misses.ts';
 import { nodeRepairs, placementRemedies } from '../placement/remedies.ts';
@@ -33,15 +33,13 @@ export function serviceAdvice(record: RunRecord, serviceId: string): readonly Fi
   const advice = known.get(record) ?? new Map<string, readonly Fix[] | undefined>();
   known.set(record, advice);
   if (!advice.has(serviceId)) {
-    const cause = causeIn(record, record.state()?.get('service', serviceId));
-    advice.set(serviceId, cause && adviceFor(record, cause));
+    const state = record.state();
+    const service = state?.get('service', serviceId);
+    const scope = state && service && { swarm: record.swarm, state, service };
+    // An update can wait for a lost task while another cause is more serious.
+    advice.set(serviceId, scope && adviceFor(record, { ...serviceCause(scope), ...lostSuccessor(scope) }));
   }
   return advice.get(serviceId);
-}
-
-function causeIn(record: RunRecord, service: Service | undefined): ServiceCause | undefined {
-  const state = record.state();
-  return state && service && serviceCause({ swarm: record.swarm, state, service });
 }
 
 function adviceFor(record: RunRecord, cause: ServiceCause): readonly Fix[] | undefined {
@@ -72,13 +70,13 @@ function goalOf(record: RunRecord, service: Service): Goal {
 function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): Candidate[] {
   const { service, lost } = cause;
   const obstacle = cause.kind === 'shortfall' ? cause.obstacle.kind : undefined;
-  const dependency = dependencyOf(record, cause.kind === 'shortfall' || 'loss' in cause ? cause : {});
-  const needed = [...clients, service.id].includes(dependency?.id ?? '') ? undefined : causeIn(record, dependency);
-  const isNeededDown = needed?.kind === 'shortfall' || needed?.kind === 'too few wanted';
+  const dependency = 'loss' in cause || 'obstacle' in cause ? dependencyOf(record, cause) : undefined;
+  const helped = [...clients, service.id];
+  const absence = dependency && !helped.includes(dependency.id) ? absenceOf(record, dependency) : undefined;
   const otherRepairs = [
     registryRepair(record),
     unpauseAll(record, service),
-    ...(isNeededDown ? remediesOf(record, needed, [...clients, service.id]) : []),
+    ...(absence ? remediesOf(record, absence, helped) : []),
   ];
   // The repair comes first, because the command waits until the service has converged.
   const afterRepairs = (change: Candidate, changed = service): readonly Candidate[] =>
@@ -125,13 +123,17 @@ function allowances(record: RunRecord, cause: ServiceCause): readonly Advice[] {
   const { service } = cause;
   const failed = 'loss' in cause ? cause.loss?.task : undefined;
   const task = failed ?? (cause.kind === 'shortfall' ? cause.tasks[0] : undefined);
-  const isRolledBack = service.updateStatus?.state === 'rollback_completed' && cause.kind === 'update stopped';
+  const isRolledBack =
+    service.updateStatus?.state === 'rollback_completed' && cause.kind === 'update stopped';
   const image = isRolledBack && task ? [edits.image(task.spec.container.image)] : [];
   const [text, edit] = (task && allowanceFor(record, task)) ?? [];
   return text && edit ? [changeService(record, text, service, allEdits(...image, edit))] : [];
 }
 
-function allowanceFor(record: RunRecord, { id, nodeId, spec }: Task): readonly [Message, SpecEdit] | undefined {
+function allowanceFor(
+  record: RunRecord,
+  { id, nodeId, spec }: Task,
+): readonly [Message, SpecEdit] | undefined {
   const container = containerOf(record.world, record.nodeName(nodeId), id);
   if (container === undefined) return undefined;
   if (container.outOfMemory && spec.limits.memoryBytes > 0) {
@@ -140,7 +142,8 @@ function allowanceFor(record: RunRecord, { id, nodeId, spec }: Task): readonly [
     return [msg('raiseMemoryLimit'), edits.memoryLimit(limit)];
   }
   const { health, serves } = container.behaviour;
-  const readyAfter = health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
+  const readyAfter =
+    health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
   if (!readyAfter || container.healthCheck === undefined || container.lacks !== undefined) return undefined;
   if (container.health.failures === 0 && container.health.status !== 'starting') return undefined;
   const startPeriod = Math.max(usualValues.startPeriod, Math.ceil((2 * readyAfter) / minute) * minute);

@@ -6,9 +6,11 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
-import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
+import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts';
+import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { causeText } from '../cause-text.ts';
 import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
@@ -26,7 +28,8 @@ export interface Gap {
 
 /** The service that a program waits for, or without which it has failed. */
 export function dependencyOf(record: RunRecord, { loss, obstacle }: Gap): Service | undefined {
-  const lacked = loss?.kind === 'dependency' ? loss.address : loss?.kind === 'unhealthy' ? loss.lacks : undefined;
+  const lacked =
+    loss?.kind === 'dependency' ? loss.address : loss?.kind === 'unhealthy' ? loss.lacks : undefined;
   const address = obstacle?.kind === 'dependency' ? obstacle.address : lacked;
   return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
 }
@@ -61,7 +64,13 @@ function gapLink(record: RunRecord, client: Task, target: Service): ChainLink | 
       ? msg('noOverlayNetwork')
       : list(networksOf(spec).map((id) => record.nameOf('network', id)));
   const task = record.taskName(client);
-  const sentence = msg('noSharedNetwork', task, names(client.spec), target.spec.name, names(target.spec.task));
+  const sentence = msg(
+    'noSharedNetwork',
+    task,
+    names(client.spec),
+    target.spec.name,
+    names(target.spec.task),
+  );
   return linkAt(record.present, task, sentence);
 }
 
@@ -85,11 +94,28 @@ export function networkGap(
   return { link, youCan: verifiedAdvice(record, [service && attachAdvice(record, service, target)], goal) };
 }
 
-/** Adds the missing network to the explanation of a task that has failed without its dependency. */
-export function withNetworkGap(record: RunRecord, draft: Draft, gap: Gap): Draft {
-  const target = dependencyOf(record, gap);
-  const link = target && gap.loss && gap.obstacle?.kind !== 'dependency' && gapLink(record, gap.loss.task, target);
-  return link ? { ...draft, chain: chainOf([...draft.chain, link]), rule: nameRule } : draft;
+/** The cause of a service that runs no task. */
+export function absenceOf(record: RunRecord, service: Service): ServiceCause | undefined {
+  const state = record.state();
+  const cause = state && serviceCause({ swarm: record.swarm, state, service });
+  return cause?.running === 0 && ['shortfall', 'too few wanted'].includes(cause.kind) ? cause : undefined;
+}
+
+/** Why a task cannot reach another service: they share no network, or that service runs no task. */
+export function unreachableLinks(record: RunRecord, client: Task, target: Service): readonly ChainLink[] {
+  if (target.id === client.serviceId) return [];
+  const absence = absenceOf(record, target);
+  return [
+    gapLink(record, client, target) ?? [],
+    absence ? linkAt(record.present, record.taskName(client), causeText(absence).line) : [],
+  ].flat();
+}
+
+/** Adds why a task could not reach the dependency without which it has failed. */
+export function withDependency(record: RunRecord, draft: Draft, gap: Gap): Draft {
+  const target = gap.obstacle?.kind === 'dependency' ? undefined : dependencyOf(record, gap);
+  const links = target && gap.loss ? unreachableLinks(record, gap.loss.task, target) : [];
+  return links.length > 0 ? { ...draft, chain: chainOf([...draft.chain, ...links]) } : draft;
 }
 
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
@@ -100,16 +126,16 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
   const name = record.taskName(task);
   const target = dependencyOf(record, { obstacle: { kind: 'dependency', address } });
   const link = (sentence: Message): ChainLink => linkAt(record.present, name, sentence, { address });
-  const reason =
-    (target && gapLink(record, task, target)) ??
-    (target?.id === task.serviceId ? link(msg('waitsForPeers', name)) : undefined);
+  const peers =
+    target?.id === task.serviceId ? [gapLink(record, task, target) ?? link(msg('waitsForPeers', name))] : [];
   return {
     subject: name,
     line: msg('waitsForDependency', name, address),
     chain: chainOf([
       ...specLinks(record, task),
       { ...link(msg('imageNeeds', name, address)), root: 'image' },
-      ...(reason ? [reason] : []),
+      ...(target ? unreachableLinks(record, task, target) : []),
+      ...peers,
     ]),
     rule: nameRule,
   };

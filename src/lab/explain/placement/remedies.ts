@@ -48,13 +48,18 @@ export function placementRemedies(
   const rejectedBy = (filter: FilterName, also = filter): readonly Node[] =>
     verdicts
       .filter(({ nodeId }) => !task?.nodeId || nodeId === task.nodeId)
-      .filter(({ failing }) => failing.includes(filter) && failing.every((each) => each === filter || each === also))
+      .filter(
+        ({ failing }) =>
+          failing.includes(filter) && failing.every((each) => each === filter || each === also),
+      )
       .flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
   const lost = task && lostNodeOf(record, task);
   const [unready, full, taken] = [rejectedBy('ready'), rejectedBy('resources'), rejectedBy('max replicas')];
   // Labelling also activates a node.
   const labels = labelCandidates(record, service, task ? rejectedBy('constraints', 'ready') : nodes);
-  const machines = task?.nodeId ? undefined : addMachines(record, service, Math.max(1, pending.length));
+  // The tasks of a job can take turns.
+  const missing = service.spec.mode.kind === 'replicated' ? pending.length : 1;
+  const machines = task?.nodeId ? undefined : addMachines(record, service, missing);
   return {
     preferred: [
       lost && bringBack(record, [lost.node], service),
@@ -68,7 +73,7 @@ export function placementRemedies(
     others: [
       ...labels.forgotten,
       labels.doubtful.length > 0 ? machines : undefined,
-      dropConstraints(record, service, nodes),
+      dropConstraints(record, service, task ? rejectedBy('constraints') : nodes),
       lowerReservation(record, view, service, full),
       ...labels.doubtful,
     ],
@@ -186,14 +191,19 @@ function labelCandidates(record: RunRecord, service: Service, nodes: readonly No
   const home = tasksThatRan(record, service.id).at(-1)?.nodeId;
   const keepsLabels = (node: Node): boolean =>
     node.spec.labels.every(([key, value]) => lookupLabel(labelsFor(service, node) ?? [], key) === value);
-  const past = record.changesOf('node').flatMap(({ event }) => (event.action === 'remove' ? [] : event.after));
+  const past = record
+    .changesOf('node')
+    .flatMap(({ event }) => (event.action === 'remove' ? [] : event.after));
   const kindOf = (node: Node) => {
     const isSameMachine = ({ id }: Node) => record.nodeName(id) === record.nodeName(node.id);
-    if (past.some((old) => isSameMachine(old) && unmetConstraints(service, old).length === 0)) return 'former';
+    if (past.some((old) => isSameMachine(old) && unmetConstraints(service, old).length === 0))
+      return 'former';
     const isUsed = usableConstraints(unmetConstraints(service, node)).some(({ label }) =>
       past.some(({ spec }) => lookupLabel(spec.labels, label) !== undefined),
     );
-    return keepsLabels(node) && (!isUsed || node.meta.createdAt > service.meta.createdAt) ? 'forgotten' : 'doubtful';
+    return keepsLabels(node) && (!isUsed || node.meta.createdAt > service.meta.createdAt)
+      ? 'forgotten'
+      : 'doubtful';
   };
   // A label that matches a typo would only hide the typo.
   const sorted = (missedConstraint(record, service)?.correction === undefined ? nodes : [])
@@ -216,7 +226,11 @@ function labelCandidates(record: RunRecord, service: Service, nodes: readonly No
         const doubt = { note, ...(kind === 'doubtful' && { isLastResort: true as const }) };
         return [label && kind !== 'former' ? { ...label, ...doubt } : label, ...rest];
       });
-  return { former: candidates('former'), forgotten: candidates('forgotten'), doubtful: candidates('doubtful') };
+  return {
+    former: candidates('former'),
+    forgotten: candidates('forgotten'),
+    doubtful: candidates('doubtful'),
+  };
 }
 
 /** For a larger shortage, the reservation is the likelier mistake. */

@@ -10,14 +10,14 @@ import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
 import { serviceAdvice } from '../future/service-advice.ts';
 import { hasSteps, verifiedAdvice } from '../future/trial.ts';
-import { type Gap, withNetworkGap } from '../network/dependencies.ts';
+import { type Gap, withDependency } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
 
 /**
  * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one. A draft that
- * has no remedy of its own gets that of the service.
+ * has no full repair of its own gets that of the service.
  * @param who what the line starts with
  */
 export function withMistake(
@@ -27,9 +27,15 @@ export function withMistake(
   who: string | Message,
   gap: Gap,
 ): Draft {
-  const found = namedMistake(record, withNetworkGap(record, draft, gap), service, who, gap);
-  const youCan = found.isWell || hasSteps(found.youCan) ? undefined : serviceAdvice(record, service.id);
+  const found = namedMistake(record, withDependency(record, draft, gap), service, who, gap);
+  if (found.isWell || isFullRepair(found.youCan)) return found;
+  const general = serviceAdvice(record, service.id);
+  const youCan = hasSteps(found.youCan) && !isFullRepair(general) ? undefined : general;
   return { ...found, ...(youCan && { youCan }) };
+}
+
+function isFullRepair(advice: readonly Fix[] | undefined): boolean {
+  return hasSteps(advice) && advice.every(({ text }) => text.id !== 'evenThen');
 }
 
 function namedMistake(

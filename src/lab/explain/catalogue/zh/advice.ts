@@ -25,6 +25,8 @@ export const advice: typeof english = {
   restoreSettings: () => '恢复更早的设置',
   forceStuckUpdate: () => '强制更新，这会结束等待并重启所有任务',
   removalRollsBack: (host) => zh`如果改为把 ${host} 移出集群，这次更新会被回滚。`,
+  returnToData: (service, home, host) =>
+    zh`把 ${service} 固定到存有原数据的 ${home} 上。此后写入的数据会留在 ${host} 上`,
   raiseStartPeriod: () => '给程序更多时间来通过健康检查',
   raiseMemoryLimit: () => '提高内存上限',
   unpause: () => '取消暂停容器',
@@ -32,6 +34,7 @@ export const advice: typeof english = {
   addMachineWith: (labels) => zh`添加一个符合 ${labels} 的工作节点`,
   labelMustBeTrue: (host) => zh`如果 ${host} 并不符合这个标签，请给另一台机器设置标签，或添加一台机器。`,
   attachNetwork: (service, network) => zh`把 ${service} 连接到网络 ${network}`,
+  needsService: (service) => zh`它依赖 ${service}，但无法访问该服务`,
   workAroundBug: () => '绕过这个缺陷',
   rebalance: () => '通过滚动重启重新均衡任务',
   activateNode: () => '激活节点',
