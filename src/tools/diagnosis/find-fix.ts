@@ -18,7 +18,7 @@ import type { Candidate, Suggestion } from './candidate.ts';
 import { changesAgainst, changesFor, changesForVacancies } from './candidates.ts';
 import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
 import { checkOf, waitBefore } from './early-check.ts';
-import { explained } from './explained.ts';
+import { explained, remedyBesideFix } from './explained.ts';
 import { fixText } from './fix-text.ts';
 import { MachineCandidates } from './machine-candidates.ts';
 import { enoughFor, savingsIn } from './phase-candidates.ts';
@@ -87,7 +87,7 @@ export async function findFix(
       const { changes, remedy } = await withoutNeedlessParts(runner, attempt, result, failed);
       // More replicas can keep a count true, but the swarm would still be unable to act.
       if (firstCause?.kind === 'no quorum' && changes.every(({ service }) => service !== undefined)) break;
-      return { fix: fixText(changes, remedy, test, subject) };
+      return { fix: fixText(changes, remedy, test, subject), advice: remedyBesideFix(found) };
     }
     if (runner.hasBudget) failed.add(keyOf(attempt.changes));
     if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
@@ -103,7 +103,8 @@ export async function findFix(
   const told =
     name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
   const noFix = dataObstacle(harms);
-  if (told?.advice === undefined && noFix !== undefined) return { noFix };
+  if (noFix !== undefined && (told?.advice === undefined || firstCause?.kind === 'data lost'))
+    return { advice: told?.advice, noFix };
   // `told` has a note only for a long run, of which a few attempts use up the budget.
   if (told?.note === undefined || runner.hasBudget) return told ?? {};
   return { note: `The search for a fix did not finish: try a shorter run. ${told.note}` };

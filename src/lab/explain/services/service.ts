@@ -18,6 +18,7 @@ import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
+import { dataAdvice } from '../future/data-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
@@ -58,16 +59,10 @@ function explainWithSurprise(record: RunRecord, service: Service): Draft {
   const links = [...draft.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
-  if (!isWell || isNoteworthy || surprise === undefined) return { ...draft, ...rule, chain };
-  const line = msg('because', service.spec.name, surprise.clause);
-  return {
-    ...draft,
-    ...rule,
-    chain,
-    line,
-    isNoteworthy: true,
-    ...(surprise.youCan && { youCan: surprise.youCan }),
-  };
+  const youCan = dataAdvice(record, service) ?? draft.youCan ?? surprise?.youCan;
+  const found = { ...draft, ...rule, chain, ...(youCan && { youCan }) };
+  if (!isWell || isNoteworthy || surprise === undefined) return found;
+  return { ...found, line: msg('because', service.spec.name, surprise.clause), isNoteworthy: true };
 }
 
 function explainTasks(record: RunRecord, service: Service): Draft {
