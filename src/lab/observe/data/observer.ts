@@ -128,6 +128,14 @@ export class DataObserver {
     };
     this.#accesses.clear();
     for (const access of accesses) this.#index(access);
+    // Services that have shared a volume gain no writer when one of them returns to it.
+    for (const all of overlaps) {
+      const { size } = new Set(all.map(({ service }) => service));
+      for (const key of all.map(keyOf)) {
+        const { copies = 0, writers = 0 } = this.#peaks.get(key) ?? {};
+        this.#peaks.set(key, { copies, writers: Math.max(writers, size) });
+      }
+    }
     this.#noteRunning();
     this.#inherited = this.#history.accesses.length;
   }
