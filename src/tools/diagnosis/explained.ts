@@ -26,7 +26,12 @@ export function explained(found: CheckedFailure, service?: string): Advice | und
   const isKnown =
     service === undefined ? requestsOf(record).length > 0 : record.state()?.findByName('service', service);
   if (!isKnown) return undefined;
-  const draft = draftExplanation(record, subject);
+  const own = draftExplanation(record, subject);
+  // A service that is well may still be out of reach for the service of the property.
+  const client = own.isWell && own.youCan === undefined ? propertyService(found) : undefined;
+  const isClientKnown =
+    client !== undefined && client !== subject && record.state()?.findByName('service', client);
+  const draft = isClientKnown ? draftExplanation(record, client) : own;
   const links = [...draft.chain, ...(draft.faults ?? [])];
   const isOwnMistake = !draft.isWell && links.every(({ root }) => root !== 'fault');
   const hasCommand = draft.youCan?.some(({ command }) => command !== undefined);
@@ -51,13 +56,17 @@ function awaitsOperator(found: CheckedFailure): boolean {
   if (cause.kind === 'replaced' && cause.loss.kind === 'given up')
     return found.outage?.length.isOver === false;
   const kinds = cause.kind === 'shortfall' ? [cause.obstacle.kind, cause.loss?.kind] : [];
-  const { faults, properties } = found.checked.run.session;
+  const { faults } = found.checked.run.session;
   const { name } = cause.service.spec;
-  const { service = name } = properties.results.find(({ text }) => text === found.failure.property) ?? {};
+  const service = propertyService(found) ?? name;
   // A search repairs its own faults.
   const lacksDependency =
     faults.schedule.faults.length === 0 && (kinds.includes('dependency') || service !== name);
   return cause.lost !== undefined || kinds.includes('paused') || lacksDependency;
+}
+
+function propertyService({ checked, failure }: CheckedFailure): string | undefined {
+  return checked.run.session.properties.results.find(({ text }) => text === failure.property)?.service;
 }
 
 function sentenceOf(suggestion: Suggestion): string {

@@ -8,6 +8,8 @@ import { explained } from './harness.ts';
 
 const small: ClusterRequest = { managers: 1, workers: 1 };
 
+const doubt = 'If that label is not true of worker1, label or add another machine.';
+
 const create = (name: string, options: string) => (lab: Lab) => {
   lab.docker(`service create -d --name ${name} ${options} nginx`);
   lab.wait('20s');
@@ -18,7 +20,7 @@ test.each<[string, string, (lab: Lab) => void, string]>([
     'web.1',
     'a label that no node has',
     create('web', '--constraint node.labels.ssd==yes'),
-    'Label the node: docker node update --label-add ssd=yes worker1.',
+    `Label the node: docker node update --label-add ssd=yes worker1. ${doubt}`,
   ],
   [
     'web.1',
@@ -73,7 +75,7 @@ test.each<[string, string, (lab: Lab) => void, string]>([
       lab.image('nginx', { startError: 'no' });
       create('web', '--constraint node.labels.ssd==yes')(lab);
     },
-    'Label the node: docker node update --label-add ssd=yes worker1. Even then, tasks of web fail.',
+    `Label the node: docker node update --label-add ssd=yes worker1. ${doubt} Even then, tasks of web fail.`,
   ],
 ])('%s: %s', (subject, _, script, youCan) => {
   expect(explained(small, script, subject).youCan).toBe(youCan);

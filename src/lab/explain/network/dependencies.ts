@@ -107,7 +107,7 @@ export function unreachableLinks(record: RunRecord, client: Task, target: Servic
   const absence = absenceOf(record, target);
   return [
     gapLink(record, client, target) ?? [],
-    absence ? linkAt(record.present, record.taskName(client), causeText(absence).line) : [],
+    absence ? linkAt(record.present, target.spec.name, causeText(absence).line) : [],
   ].flat();
 }
 

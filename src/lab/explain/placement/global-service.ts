@@ -50,7 +50,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Draft
   );
   const [created] = record.historyOf('service', service.id);
   const typo = missedConstraint(record, service);
-  const youCan = skippedNodes(record, service)?.youCan ?? serviceAdvice(record, service.id);
+  const youCan = serviceAdvice(record, service.id) ?? skippedNodes(record, service)?.youCan;
   return {
     subject: name,
     line:

@@ -29,8 +29,8 @@ import { type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /**
  * The remedies for a task that fits on no node, or for a global service that no node qualifies for. The `others` are for
- * when not even an earlier spec helps. A label that may be untrue and a lower reservation are last resorts, because they only
- * hide from the scheduler what the task needs.
+ * when not even an earlier spec helps. A lower reservation is the last resort, because it only
+ * hides from the scheduler what the task needs.
  */
 export function placementRemedies(
   record: RunRecord,
@@ -56,7 +56,9 @@ export function placementRemedies(
   const lost = task && lostNodeOf(record, task);
   const [unready, full, taken] = [rejectedBy('ready'), rejectedBy('resources'), rejectedBy('max replicas')];
   // Labelling also activates a node.
-  const labels = labelCandidates(record, service, task ? rejectedBy('constraints', 'ready') : nodes);
+  const excluded = task ? rejectedBy('constraints', 'ready') : nodes;
+  const forgotten = labelCandidates(record, service, excluded, 'forgotten');
+  const lacksLabel = excluded.some((node) => labelKind(record, service, node) !== undefined);
   // The tasks of a job can take turns.
   const missing = service.spec.mode.kind === 'replicated' ? pending.length : 1;
   const machines = task?.nodeId ? undefined : addMachines(record, service, missing);
@@ -65,17 +67,16 @@ export function placementRemedies(
       lost && bringBack(record, [lost.node], service),
       bringBack(record, unready.slice(0, 1)),
       ...nodeRepairs(record, service, unready),
-      ...labels.former,
+      ...labelCandidates(record, service, excluded, 'former'),
       rejectedBy('host ports').length > 0 ? publishFreePort(record, view, service) : undefined,
       taken.length > 0 ? raiseMaxReplicas(record, service, taken) : undefined,
-      ...(full.length > 0 ? [...labels.forgotten, machines] : []),
+      ...(full.length > 0 ? [...forgotten, machines] : []),
     ],
     others: [
-      ...labels.forgotten,
-      labels.doubtful.length > 0 ? machines : undefined,
+      ...forgotten,
+      lacksLabel ? machines : undefined,
       dropConstraints(record, service, task ? rejectedBy('constraints') : nodes),
       lowerReservation(record, view, service, full),
-      ...labels.doubtful,
     ],
   };
 }
@@ -99,7 +100,10 @@ function nodeCommands(
   nodes: readonly Node[],
   service?: Service,
 ): readonly (Advice | undefined)[] {
-  return nodes.map((node) => (service && labelNode(record, service, node)) ?? activate(record, node));
+  return nodes.map((node) => {
+    const mayLabel = service !== undefined && labelKind(record, service, node) !== 'untrue';
+    return (mayLabel ? labelNode(record, service, node) : undefined) ?? activate(record, node);
+  });
 }
 
 /**
@@ -172,65 +176,66 @@ export function labelsFor(service: Service, node: Node): NodeSpec['labels'] | un
   );
 }
 
+function keepsLabels(service: Service, node: Node): boolean {
+  const labels = labelsFor(service, node) ?? [];
+  return node.spec.labels.every(([key, value]) => lookupLabel(labels, key) === value);
+}
+
+/**
+ * `former`: the machine has had the labels. `forgotten`: it may deserve them, because it is newer than the service, or no
+ * node has had such a label. `untrue`: the user has given it another value, or has labelled only other machines.
+ */
+type LabelKind = 'former' | 'forgotten' | 'untrue';
+
+/** Undefined if labels cannot help, or would only hide a typo. */
+function labelKind(record: RunRecord, service: Service, node: Node): LabelKind | undefined {
+  if (labelsFor(service, node) === undefined) return undefined;
+  const past = record
+    .changesOf('node')
+    .flatMap(({ event }) => (event.action === 'remove' ? [] : event.after));
+  const isSameMachine = ({ id }: Node) => record.nodeName(id) === record.nodeName(node.id);
+  if (past.some((old) => isSameMachine(old) && unmetConstraints(service, old).length === 0)) return 'former';
+  if (missedConstraint(record, service)?.correction !== undefined) return undefined;
+  const isUsed = usableConstraints(unmetConstraints(service, node)).some(({ label }) =>
+    past.some(({ spec }) => lookupLabel(spec.labels, label) !== undefined),
+  );
+  const isNew = node.meta.createdAt > service.meta.createdAt;
+  return keepsLabels(service, node) && (isNew || !isUsed) ? 'forgotten' : 'untrue';
+}
+
 /** Gives a node the labels that the constraints require, and activates it. */
 export function labelNode(record: RunRecord, service: Service, node: Node): Advice | undefined {
-  const labels = labelsFor(service, node);
+  const [labels, kind] = [labelsFor(service, node), labelKind(record, service, node)];
   const text = msg(node.spec.availability === 'active' ? 'labelNode' : 'labelAndActivateNode');
-  return labels && changeNode(record, text, node, { labels, availability: 'active' });
+  const step = labels && kind && changeNode(record, text, node, { labels, availability: 'active' });
+  return step && kind !== 'former'
+    ? { ...step, note: msg('labelMustBeTrue', record.nodeName(node.id)) }
+    : step;
 }
 
 /** Each node to label costs a trial. */
 const maxNodesToLabel = 3;
 
-/**
- * The labels that a machine has had (`former`), those that the user has probably `forgotten`, because the machine is new or
- * no node has such a label, and the `doubtful` rest. The node on which the service ran last comes first, because it has the data.
- * Then come usable nodes that lose no label.
- */
-function labelCandidates(record: RunRecord, service: Service, nodes: readonly Node[]) {
+/** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
+function labelCandidates(
+  record: RunRecord,
+  service: Service,
+  nodes: readonly Node[],
+  kind: LabelKind,
+): readonly Candidate[] {
   const home = tasksThatRan(record, service.id).at(-1)?.nodeId;
-  const keepsLabels = (node: Node): boolean =>
-    node.spec.labels.every(([key, value]) => lookupLabel(labelsFor(service, node) ?? [], key) === value);
-  const past = record
-    .changesOf('node')
-    .flatMap(({ event }) => (event.action === 'remove' ? [] : event.after));
-  const kindOf = (node: Node) => {
-    const isSameMachine = ({ id }: Node) => record.nodeName(id) === record.nodeName(node.id);
-    if (past.some((old) => isSameMachine(old) && unmetConstraints(service, old).length === 0))
-      return 'former';
-    const isUsed = usableConstraints(unmetConstraints(service, node)).some(({ label }) =>
-      past.some(({ spec }) => lookupLabel(spec.labels, label) !== undefined),
-    );
-    return keepsLabels(node) && (!isUsed || node.meta.createdAt > service.meta.createdAt)
-      ? 'forgotten'
-      : 'doubtful';
-  };
-  // A label that matches a typo would only hide the typo.
-  const sorted = (missedConstraint(record, service)?.correction === undefined ? nodes : [])
-    .filter((node) => labelsFor(service, node) !== undefined)
+  return nodes
+    .filter((node) => labelKind(record, service, node) === kind)
     .sort(
       byDescending(
         ({ id }) => id === home,
         (node) => !isUnusable(node),
-        keepsLabels,
+        (node) => keepsLabels(service, node),
         (node) => -unmetConstraints(service, node).length,
       ),
-    );
-  const candidates = (kind: ReturnType<typeof kindOf>): readonly Candidate[] =>
-    sorted
-      .filter((node) => kindOf(node) === kind)
-      .slice(0, maxNodesToLabel)
-      .map((node) => {
-        const [label, ...rest] = bringBack(record, [node], service);
-        const note = msg('labelMustBeTrue', record.nodeName(node.id));
-        const doubt = { note, ...(kind === 'doubtful' && { isLastResort: true as const }) };
-        return [label && kind !== 'former' ? { ...label, ...doubt } : label, ...rest];
-      });
-  return {
-    former: candidates('former'),
-    forgotten: candidates('forgotten'),
-    doubtful: candidates('doubtful'),
-  };
+    )
+    .slice(0, maxNodesToLabel)
+    .map((node) => bringBack(record, [node], service));
 }
 
 /** For a larger shortage, the reservation is the likelier mistake. */

@@ -28,7 +28,9 @@ export function withMistake(
   gap: Gap,
 ): Draft {
   const found = namedMistake(record, withDependency(record, draft, gap), service, who, gap);
-  if (found.isWell || isFullRepair(found.youCan)) return found;
+  // Giving a machine what it lacks keeps the user's change, even if that leaves an update to resume.
+  const isEnough = gap.loss?.kind === 'lack' ? hasSteps : isFullRepair;
+  if (found.isWell || isEnough(found.youCan)) return found;
   const general = serviceAdvice(record, service.id);
   const youCan = hasSteps(found.youCan) && !isFullRepair(general) ? undefined : general;
   return { ...found, ...(youCan && { youCan }) };
