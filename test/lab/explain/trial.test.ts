@@ -69,7 +69,7 @@ test.each<[string, number, string, string]>([
     0,
     `${node} --label-add group=data manager1; ${create} db --mode global --constraint node.labels.group==data db
     ${create} web --constraint node.labels.group==apps app; sleep 30`,
-    'Remove the constraint. docker service update --constraint-rm node.labels.group==apps web',
+    'Add a worker that has group=apps. lab node add worker1 && docker node update --label-add group=apps worker1',
   ],
   [
     'names the service that it stops, if every fix does harm',
@@ -97,7 +97,7 @@ test.each<[string, number, string, string]>([
     0,
     `${node} --label-add logs=yes manager1; ${create} web --mode global --constraint node.labels.logs==yes app
     sleep 9; lab node add worker1; sleep 9`,
-    'Label the node. docker node update --label-add logs=yes worker1',
+    'Label the node. docker node update --label-add logs=yes worker1 If that label is not true of worker1, label or add another machine.',
   ],
 ])('the advice %s', async (_, workers, script, advice) => {
   expect(await adviceAfter(script, workers)).toBe(advice);
