@@ -139,7 +139,9 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
   );
   expect(sentences(explanation)).toContain('The scheduler finds 0.3 CPU free (needs 0.5) on worker3.');
   expect(sentences(explanation)).toContain('The scheduler counts the reservations there: db.1, 0.7 CPU.');
-  expect(explanation.youCan).toBe('Label the node: docker node update --label-add rack=b worker2.');
+  expect(explanation.youCan).toBe(
+    'Add a worker that has rack=b: lab node add worker4 && docker node update --label-add rack=b worker4.',
+  );
   expect(explanation.next).toBe('Nothing changes in the next 3 minutes.');
   expect(explanation.nodes?.find(({ node }) => node === 'worker3')?.rejected).toEqual([
     '0.3 of 0.5 CPU unreserved',
@@ -149,7 +151,7 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
 test.each([
   [{ genericResources: ['gpu=2'] }, 'no gpu=2 on manager1', '--generic-resource-rm gpu'],
   [{ reserveCpus: 0.5, genericResources: ['gpu=2'] }, 'no gpu=2 on manager1', '--generic-resource-rm gpu'],
-  [{ reserveMemory: '6g' }, '4096 MiB free (needs 6144) on manager1', '--reserve-memory 4096m'],
+  [{ reserveMemory: '6g' }, '4096 MiB free (needs 6144) on manager1', undefined],
   [{ reserveMemory: '20g' }, '4096 MiB free (needs 20480) on manager1', '--reserve-memory 4096m'],
 ])('E3: a pending task names the missing resource and a fix: %j', (options, short, help) => {
   const explanation = explained(
@@ -163,7 +165,11 @@ test.each([
     'api.1',
   );
   expect(sentences(explanation)).toContain(`The scheduler finds ${short}.`);
-  expect(explanation.youCan).toBe(`Lower the reservation: docker service update ${help} api.`);
+  expect(explanation.youCan).toBe(
+    help
+      ? `Lower the reservation: docker service update ${help} api.`
+      : 'Add a worker: lab node add worker1.',
+  );
 });
 
 test('the first task of a job is named after its slot', () => {
