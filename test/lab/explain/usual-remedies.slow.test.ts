@@ -329,3 +329,19 @@ test('a paused container that belongs to no service is unpaused', async () => {
   const why = await explainerAfter('docker run -d --name box nginx; sleep 5; docker pause box');
   expect([why('box'), why('')].map(stepsOf)).toEqual(Array(2).fill(['ssh manager1 docker unpause box']));
 });
+
+const loseLabel = 'docker node update --label-rm files worker1; sleep 20';
+const sharer = `${create} other --constraint node.hostname==worker1 --mount src=files,dst=/files app; sleep 9`;
+
+test.each([
+  ['has shared', `${sharer}; ${loseLabel}`, /You can: Label the node/],
+  [
+    'has never shared',
+    `${loseLabel}; ${sharer}`,
+    /You can: Each remedy found does harm: .* also writes to files/,
+  ],
+])('a service returns to a volume that it %s with the service there', async (_, events, advice) => {
+  const why = await explainerAfter(`docker node update --label-add files=yes worker1
+    ${create} web --constraint node.labels.files==yes --mount src=files,dst=/files app; sleep 9; ${events}`);
+  expect(why('web')).toMatch(advice);
+});
