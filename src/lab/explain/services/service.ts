@@ -18,7 +18,7 @@ import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
-import { releaseAdvice } from '../future/release-advice.ts';
+import { dataAdvice } from '../future/data-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
@@ -35,7 +35,6 @@ import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { withMistake, withRefusal } from '../tasks/mistakes.ts';
-import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
@@ -64,16 +63,10 @@ function explainWithSurprise(record: RunRecord, service: Service): Draft {
   const links = [...draft.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
-  if (!isWell || isNoteworthy || surprise === undefined) return { ...draft, ...rule, chain };
-  const line = msg('because', service.spec.name, surprise.clause);
-  return {
-    ...draft,
-    ...rule,
-    chain,
-    line,
-    isNoteworthy: true,
-    ...(surprise.youCan && { youCan: surprise.youCan }),
-  };
+  const youCan = dataAdvice(record, service) ?? draft.youCan ?? surprise?.youCan;
+  const found = { ...draft, ...rule, chain, ...(youCan && { youCan }) };
+  if (!isWell || isNoteworthy || surprise === undefined) return found;
+  return { ...found, line: msg('because', service.spec.name, surprise.clause), isNoteworthy: true };
 }
 
 function explainTasks(record: RunRecord, service: Service): Draft {
@@ -140,17 +133,12 @@ function explainTasks(record: RunRecord, service: Service): Draft {
 function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Draft): Draft {
   const { service, noRollback } = cause;
   const failure = releaseFailure(scope, slotsOf(scope));
-  const isBadRelease = failure !== undefined || releaseExitsCleanly(record, service);
-  const youCan =
-    found.youCan ??
-    (isBadRelease && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
   const crowding = cause.kind === 'shortfall' ? cause.crowding : undefined;
   const draft = {
     ...found,
     ...(crowding && {
       chain: chainOf([...found.chain, linkAt(record.last, 'scheduler', crowdingText(crowding))]),
     }),
-    ...(youCan && { youCan }),
   };
   // A task in a crash loop runs for a moment, and the cause is then no shortfall.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;

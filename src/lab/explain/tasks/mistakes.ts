@@ -5,17 +5,19 @@ import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/
 import type { Service } from '../../../simulation/model/objects.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { edits } from '../../fixes/catalogue.ts';
-import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { serviceAdvice } from '../future/service-advice.ts';
+import { hasSteps, verifiedAdvice } from '../future/trial.ts';
+import { type Gap, withDependency } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
 
 /**
- * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one.
+ * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one. A draft that
+ * has no full repair of its own gets that of the service.
  * @param who what the line starts with
  */
 export function withMistake(
@@ -23,7 +25,27 @@ export function withMistake(
   draft: Draft,
   service: Service,
   who: string | Message,
-  { loss, obstacle }: { readonly loss?: Loss; readonly obstacle?: Obstacle },
+  gap: Gap,
+): Draft {
+  const found = namedMistake(record, withDependency(record, draft, gap), service, who, gap);
+  // Giving a machine what it lacks keeps the user's change, even if that leaves an update to resume.
+  const isEnough = gap.loss?.kind === 'lack' ? hasSteps : isFullRepair;
+  if (found.isWell || isEnough(found.youCan)) return found;
+  const general = serviceAdvice(record, service.id);
+  const youCan = hasSteps(found.youCan) && !isFullRepair(general) ? undefined : general;
+  return { ...found, ...(youCan && { youCan }) };
+}
+
+function isFullRepair(advice: readonly Fix[] | undefined): boolean {
+  return hasSteps(advice) && advice.every(({ text }) => text.id !== 'evenThen');
+}
+
+function namedMistake(
+  record: RunRecord,
+  draft: Draft,
+  service: Service,
+  who: string | Message,
+  { loss, obstacle }: Gap,
 ): Draft {
   if (loss?.kind === 'lack') return withLack(record, draft, service, who, loss);
   if (loss?.kind === 'refusal') return withRefusal(draft, who, loss.task.spec.container.image, loss.refusal);
