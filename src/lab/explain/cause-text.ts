@@ -26,7 +26,7 @@ import type {
   WaitingCommand,
 } from '../observe/cause/cause.ts';
 import { isBlocked } from '../observe/cause/cause-of.ts';
-import { isLostToFault } from '../observe/cause/losses.ts';
+import { isLostToFault, isPeriodic } from '../observe/cause/losses.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
 import { rolloutOf } from '../observe/quiescence.ts';
@@ -82,7 +82,9 @@ export function noRollbackText(verdict: UpdateVerdict): Message {
     case 'tolerated':
       return msg('noRollbackByLimit', limitText(verdict));
     case 'unwatched':
-      return msg('noRollbackUnwatched');
+      return verdict.action === 'rollback'
+        ? msg('noRollbackUnwatched')
+        : msg('noRollbackByAction', verdict.action);
   }
 }
 
@@ -200,7 +202,9 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
     case 'update stopped': {
       const what = msg('updateHasStopped', updateStatus?.state ?? 'paused');
       const { loss, failure } = cause;
-      if (loss === undefined) return [what];
+      // A rollback by command takes back any change, which need not be the last release.
+      if (loss === undefined)
+        return [updateStatus?.state === 'rollback_completed' ? msg('lastChangeRolledBack') : what];
       const image = shortImage(loss.task.spec.container.image);
       const who = loss.kind === 'registry' ? spec.name : image;
       // A release that fails by itself would exceed any sensible ratio.
@@ -319,15 +323,18 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       return lossFirst(msg('notReplacedYet', who));
     case 'restart delay': {
       const clause = msg('about', who, msg('tasksAwaitDelay', n, formatDuration(obstacle.time)));
-      // Lead with a delay above the default, unless the slot's tasks keep ending in the same way.
-      return obstacle.time > defaultRestartDelay && (loss?.times ?? 1) < 2
+      // Lead with a delay above the default, unless the slot's tasks keep failing in the same way.
+      return obstacle.time > defaultRestartDelay && ((loss?.times ?? 1) < 2 || (loss && isPeriodic(loss)))
         ? obstacleFirst(clause)
         : lossFirst(clause);
     }
     case 'paused':
       return [msg('containerIsPaused', first)];
     case 'dependency':
-      return [msg('waitsForAddress', first, obstacle.address)];
+      if (!obstacle.exits) return [msg('waitsForAddress', first, obstacle.address)];
+      return [
+        msg('lacksDependency', first, loss?.kind === 'dependency' ? 'again' : 'soon', obstacle.address),
+      ];
     case 'health check': {
       if (obstacle.mistake) return [msg('testMistake', obstacle.mistake), msg('testForms')];
       if (obstacle.interval !== undefined)
@@ -468,7 +475,7 @@ export function lossClause(loss: Loss, who: string | Message): Message {
     case 'new leader':
       return msg('newLeaderStops', loss.leader, who);
     case 'dependency':
-      return msg('lacksDependency', who, loss.times > 1, loss.address);
+      return msg('lacksDependency', who, loss.times > 1 ? 'again' : 'once', loss.address);
     case 'unhealthy':
       if (loss.mistake) return msg('testMistake', loss.mistake);
       return msg('healthCheckOpen', who, loss.command === '' ? '' : quote(loss.command), true);

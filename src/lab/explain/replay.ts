@@ -124,7 +124,10 @@ export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
   return world;
 }
 
-/** Replays `run` up to a virtual time, without some of its faults. */
+/**
+ * Replays `run` up to a virtual time, without some of its faults. A fault changes the versions of nodes, so each update
+ * of a node gets the version that its client would have read.
+ */
 export function replayWithout(
   run: ReplayableRun,
   omitted: readonly { readonly fault: Fault }[],
@@ -134,9 +137,27 @@ export function replayWithout(
   const inputs = run.journal.slice(world.journal.length).filter(({ at }) => at <= time);
   const isOmitted = (input: Input<SwarmTypes>) =>
     input.kind === 'fault' && omitted.some(({ fault }) => fault === input.fault);
-  world.schedule(inputs.filter(({ input }) => !isOmitted(input)));
+  world.schedule(inputs.filter(({ input }) => !isOmitted(input) && nodeUpdateOf(input) === undefined));
+  for (const { at, input } of inputs) {
+    const call = nodeUpdateOf(input);
+    if (call === undefined) continue;
+    world.runUntil(Math.max(world.now, at - 1));
+    const { version } = SwarmView.of(world).state()?.get('node', call.nodeId)?.meta ?? call;
+    world.schedule([{ at, input: withCall(input, () => ({ ...call, version })) }]);
+  }
   world.runUntil(time);
   return world;
+}
+
+function nodeUpdateOf(input: Input<SwarmTypes>) {
+  const call = input.kind === 'command' && input.body.kind === 'node.call' ? input.body.call : undefined;
+  return call?.method === 'node.update' ? call : undefined;
+}
+
+function withCall(input: Input<SwarmTypes>, change: (call: ApiCall) => ApiCall): Input<SwarmTypes> {
+  return input.kind === 'command' && input.body.kind === 'node.call'
+    ? { ...input, body: { ...input.body, call: change(input.body.call) } }
+    : input;
 }
 
 /** Feeds a world the run's remaining inputs until it has handled `end` events. */
@@ -207,13 +228,9 @@ export function replayModified(
   change: (call: ApiCall) => ApiCall,
   test: (world: SwarmWorld) => boolean,
 ): SwarmWorld {
-  const changed = (input: Input<SwarmTypes>): Input<SwarmTypes> =>
-    input.kind === 'command' && input.body.kind === 'node.call'
-      ? { ...input, body: { ...input.body, call: change(input.body.call) } }
-      : input;
   const world = startOf(run);
   const inputs = run.journal.slice(world.journal.length);
-  world.schedule(inputs.map(({ at, input }) => ({ at, input: changed(input) })));
+  world.schedule(inputs.map(({ at, input }) => ({ at, input: withCall(input, change) })));
   while (world.step(run.now) && !test(world)) {}
   return world;
 }

@@ -33,7 +33,7 @@ test('a container that docker restart has revived ends no outage', async () => {
     0,
   );
   // The replacement waits for the restart delay of 5 s.
-  expect(why('web')).toMatch(/^web.* down for 6s \(cause: "docker restart /);
+  expect(why('web')).toMatch(/^web.* down for 6s\.\n.* types "docker restart /);
 });
 
 test.each(['stop $id', 'kill -s TERM $id', 'exec $id kill 1'])(
@@ -42,7 +42,7 @@ test.each(['stop $id', 'kill -s TERM $id', 'exec $id kill 1'])(
     const { out } = await runWith(`lab cluster --managers 1 --workers 0
       ${create} alpine sh -c 'trap "exit 3" TERM; while true; do sleep 1; done'
       id=$(docker ps -q); docker ${command}; sleep 30; lab explain web`);
-    expect(out).toContain(`(cause: "docker ${command.split(' ')[0]} `);
+    expect(out).toMatch(new RegExp(`down for 6s\\.\n.* types "docker ${command.split(' ')[0]} `));
   },
 );
 

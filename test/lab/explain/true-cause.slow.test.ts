@@ -87,8 +87,8 @@ test('a preference without its prefix has no effect', async () => {
 });
 
 test.each([
-  ['lab crash worker1; sleep 60; lab restart worker1', /down for 1m\ds \(cause: worker1 loses power\)/],
-  ['lab pause worker1; sleep 5; lab resume worker1', /down for 5s .*\n.*worker1 .*\[fault\]/],
+  ['lab crash worker1; sleep 60; lab restart worker1', /down for 1m\ds\.\n.*worker1 loses power/],
+  ['lab pause worker1; sleep 5; lab resume worker1', /down for 5s\.\n.*worker1 .*\[fault\]/],
   ['lab isolate worker1; sleep 60; lab heal', /^.*\n.*cuts off worker1/],
   ['ssh worker1 systemctl restart docker', /down for .*\n.*worker1/],
   [

@@ -45,6 +45,8 @@ export interface Standing extends ServiceScope {
   readonly wanted: number;
   /** The number of slots whose task serves and is out of any crash loop, or has done its work. */
   readonly serving: number;
+  /** The number of slots whose task has ended in the copy, and whose replacement does not serve for good either. */
+  readonly looping: number;
   /** The number of its containers that run, even if their tasks have ended. */
   readonly containers: number;
   /** The number of tasks that wait for a node or an address. */
@@ -95,6 +97,9 @@ export function standingOf(
   const hasFailed = (task: Task) =>
     hasEndedByItself(task) && isNew(task) && equalData(task.spec, service.spec.task);
 
+  const failing = slots.filter((slot) => !isServing(slot[0]) && slot.some(hasFailed));
+  const looping = failing.filter(([task]) => shouldRun(task) && task.nodeId !== '').length;
+
   const outlook = (): Standing['outlook'] => {
     const isPaused = update === 'paused' || update === 'rollback_paused';
     const isAtRest =
@@ -102,7 +107,7 @@ export function standingOf(
       slots.some(isDone) ||
       (!isPaused && isConverged(world, state, service, new ConvergenceCache()));
     if (serving >= wanted && isAtRest) return 'converged';
-    if (slots.some((slot) => !isServing(slot[0]) && slot.some(hasFailed))) return 'failing';
+    if (failing.length > 0) return 'failing';
     const isStarting = waiting.some(({ desiredState }) => desiredState >= TaskState.Running);
     return unplaced === 0 && (isStarting || update === 'updating' || update === 'rollback_started')
       ? 'settling'
@@ -121,7 +126,17 @@ export function standingOf(
           .filter((host) => !covered.includes(host))
       : [];
   const { length: containers } = runningContainers(world).filter(({ task }) => task.serviceId === serviceId);
-  return { ...scope, wanted, serving, containers, unplaced, leftover, lostHosts, outlook: outlook() };
+  return {
+    ...scope,
+    wanted,
+    serving,
+    looping,
+    containers,
+    unplaced,
+    leftover,
+    lostHosts,
+    outlook: outlook(),
+  };
 }
 
 export function runningTasks(scope: ServiceScope): readonly Task[] {

@@ -33,14 +33,17 @@ function explainHops(record: RunRecord, request: string): Draft | undefined {
   );
   const [first] = hops;
   const last = hops.findLast(({ body }) => 'answer' in body);
-  if (first === undefined || 'answer' in first.body) return undefined;
+  if (first === undefined) return undefined;
   const entryHost = first.event.to;
   const answer = last !== undefined && 'answer' in last.body ? last.body.answer : undefined;
   const links = [
     rootLink(record, inputBefore(record, first.event.seq)),
     ...hops.flatMap(({ event, body }) => linkOf(record, event, body)),
   ];
+  // Between two containers of one machine, only the answer is a message.
+  if ('answer' in first.body && !isForContainer(record, request)) return undefined;
   if (answer?.kind !== 'response') {
+    if ('answer' in first.body) return undefined;
     const { port } = first.body;
     const address = `${first.body.kind === 'overlay.request' ? first.body.address : entryHost}:${port}`;
     const outcome = msg(
@@ -71,6 +74,13 @@ function explainHops(record: RunRecord, request: string): Draft | undefined {
   };
 }
 
+function isForContainer(record: RunRecord, request: string): boolean {
+  return requestsOf(record).some(
+    ({ ended: { host, note }, target }) =>
+      target.kind === 'container' && 'id' in note && `${host}/${note.id}` === request,
+  );
+}
+
 /** The route of a request from a container to another one, which begins with a lookup and passes no published port. */
 function explainInnerRoute(
   record: RunRecord,
@@ -90,9 +100,9 @@ function explainInnerRoute(
   if (sent?.note.kind !== 'container.connection' || sent.note.name === sent.note.address) return route;
   const { name, address } = sent.note;
   const found = resolvedName(record, name, address, sent.seq);
-  if (found === undefined) return route;
-  const chain = chainOf(links.toSpliced(1, 0, lookupLink(sent, found)));
-  if (!isShared(found)) return { ...route, chain };
+  const lookup = found ? lookupLink(sent, found) : linkAt(sent, 'DNS', msg('nameResolvesTo', name, address));
+  const chain = chainOf(links.toSpliced(1, 0, lookup));
+  if (found === undefined || !isShared(found)) return { ...route, chain };
   return {
     ...explainSharedName(record, found),
     subject: 'request',

@@ -139,8 +139,8 @@ function disruptionName(
 ): Message | undefined {
   if (event.kind === 'command') {
     if (event.to !== host) return undefined;
-    // A killed daemon is silent long before its containers have stopped.
-    if (event.body.kind === 'node.stop-daemon' && event.body.signal === 'KILL') return msg('theStop');
+    // A daemon is silent long before its containers have stopped.
+    if (event.body.kind === 'node.stop-daemon') return msg('theStop');
     return event.body.kind === 'node.leave' ? msg('theLeave') : undefined;
   }
   if (event.kind !== 'fault') return undefined;

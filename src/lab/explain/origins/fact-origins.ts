@@ -10,6 +10,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { groupsOf } from '../../base/groups.ts';
 import type { Fact, SettingFact } from '../../observe/cause/facts.ts';
+import { isMissingInRegistry } from '../../observe/cause/lacks.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { serviceSettings } from '../../observe/service-settings.ts';
@@ -24,8 +25,8 @@ import { causesOf } from './causes.ts';
 import { lastDisruption } from './disruptions.ts';
 import { linkAt, rootLink } from './links.ts';
 import { listenFailureOrigins } from './listen-origins.ts';
-import { faultAround } from './origins.ts';
 import { changeThatMade, commandedChanges, specChange } from './spec-origins.ts';
+import { faultThatDeposed } from './timeouts.ts';
 
 interface Origin {
   readonly link: ChainLink;
@@ -116,6 +117,12 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
           record.events.findLast(({ body, to }) => to === fact.host && body.kind === 'node.init'),
       );
     }
+    case 'uncertified':
+      return ofEvent(
+        record.events.findLast(
+          ({ body }) => body.kind === 'clock' && body.host === fact.host && body.offset !== 0,
+        ),
+      );
     case 'left':
       return ofEvent(record.departures.get(fact.nodeId));
     case 'nodes excluded':
@@ -148,7 +155,7 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
         .filter(({ at }) => at <= completedAt)
         .slice(-2);
       return previous && next && next.at > startedAt
-        ? ofEvent(faultAround(record, [previous.host], record.eventOf(next.seq))?.event)
+        ? ofEvent(faultThatDeposed(record, previous, record.eventOf(next.seq)))
         : [];
     }
   }
@@ -180,9 +187,11 @@ function endOrigins(record: RunRecord, task: Task): readonly Origin[] {
   const earlier = started.findLast(
     (each) => each.meta.createdAt < task.meta.createdAt && equalData(each.spec, spec),
   );
-  const pull = status.err.startsWith('No such image')
-    ? registryFault(record, task, ended ?? record.last)
-    : undefined;
+  const isMissing = isMissingInRegistry(record.swarm, record.nodeName(task.nodeId), spec.container.image);
+  const pull =
+    status.err.startsWith('No such image') && !isMissing
+      ? registryFault(record, task, ended ?? record.last)
+      : undefined;
   return [
     ...(pull ? [{ link: rootLink(record, pull) }] : []),
     ...changeOrigins(record, earlier ? endOf(earlier.id) : specChange(record, serviceId, spec, status)),

@@ -8,22 +8,17 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
-import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
+import { type RaftNote, raftNotes, rootBefore } from '../raft/raft-facts.ts';
 import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
-import {
-  type Disruption,
-  disruptionSince,
-  lastDisruption,
-  lastRecovery,
-  managerBefore,
-} from './disruptions.ts';
+import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
 import { leakLinks } from './leak.ts';
 import { changeLink, linkAt, rootLink, timerLink } from './links.ts';
 import { isTrigger } from './root.ts';
 import { specChange } from './spec-origins.ts';
+import { faultThatDeposed, faultThatSilenced } from './timeouts.ts';
 
-/** How long before a timeout a fault that has since been repaired may still be its cause. */
-const faultWindow = 60 * second;
+/** How long after an input the periodic timers that it has started count as its effect. */
+const recentInput = 60 * second;
 
 /** The link of an event, preceded by the user's action if the event is a timer. */
 export function originLinks(record: RunRecord, event: Event): readonly ChainLink[] {
@@ -48,18 +43,13 @@ export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink
     links = body.timer.isLeaked
       ? leakLinks(record, event.to)
       : heartbeatSilence(record, record.nodeName(body.timer.nodeId), event).links;
-  } else if (body.kind === 'manager.tick') {
-    const elections = raftNotes(record, 'raft.elected');
-    // If this Raft tick started an election that was won, look for what silenced the previous leader.
-    const wonIndex = elections.findIndex((note) => rootBefore(record, note.seq).seq === event.seq);
-    const previousWin = elections[wonIndex - 1];
-    const fault = previousWin && faultAround(record, [previousWin.host, event.to], event);
-    links = fault ? [fault.link] : [];
+  } else if (body.kind === 'manager.tick' || body.kind === 'agent.heartbeat') {
+    const fault = (body.kind === 'manager.tick' ? faultBehindTick : faultBehindHeartbeat)(record, event);
+    links = fault ? [rootLink(record, fault)] : [];
   }
   if (links.length > 0) return links;
   const input = inputBefore(record, event.seq);
-  if (!isMereAncestor(record, input, event)) return [rootLink(record, input)];
-  return [faultBehindPeriodicTimer(record, event) ?? unknownOrigin(event)];
+  return [isMereAncestor(record, input, event) ? unknownOrigin(event) : rootLink(record, input)];
 }
 
 function unknownOrigin(event: Event): ChainLink {
@@ -86,29 +76,49 @@ function commandBehind(
   return isForContainer && reacts ? input : undefined;
 }
 
-/** A tick or a heartbeat matters when something has happened to its machine, or to a manager that it talks to. */
-function faultBehindPeriodicTimer(record: RunRecord, event: Event): ChainLink | undefined {
-  const managers = record
-    .changesOf('node')
-    .flatMap(({ event: { action, id } }) =>
-      action === 'create' && record.nodeBefore(id, event.seq)?.role === 'manager' ? record.nodeName(id) : [],
+/** A heartbeat matters if its session has ended while its timer ran. */
+function faultBehindHeartbeat(record: RunRecord, timer: Event): Event | undefined {
+  const host = timer.to;
+  const disruption =
+    disruptionDuring(record, host, timer) ??
+    disruptionDuring(record, managerBefore(record, host, timer.seq) ?? host, timer);
+  if (disruption !== undefined) return disruption.event;
+  const expired = record
+    .eventsBetween(timer.cause, timer.seq)
+    .findLast(
+      ({ body }) =>
+        body.kind === 'manager.reactor' &&
+        body.timer.kind === 'expire' &&
+        record.nodeName(body.timer.nodeId) === host,
     );
-  const lastWin = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, event.seq));
-  const isTick = event.body.kind === 'manager.tick';
-  // An agent's manager forwards its heartbeats to the leader.
-  const peers = isTick ? managers : [managerBefore(record, event.to, event.seq), lastWin?.host];
-  const hosts = [event.to, ...peers].filter((host) => host !== undefined);
-  // Several elections may fail before one is won, so the trouble began when the last leader stepped down.
-  const deposed = raftNotes(record, 'raft.deposed').find(
-    ({ host, at }) => isTick && host === lastWin?.host && at > lastWin.at && at < event.at,
+  if (expired !== undefined) return faultThatSilenced(record, host, expired);
+  const leader = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, timer.cause));
+  return leader && hasLostTerm(record, leader, timer) ? faultThatDeposed(record, leader, timer) : undefined;
+}
+
+/** A tick matters if it ends a leader's term, or follows that end. */
+function faultBehindTick(record: RunRecord, tick: Event): Event | undefined {
+  const leader = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, tick.seq));
+  return leader && hasLostTerm(record, leader, tick) ? faultThatDeposed(record, leader, tick) : undefined;
+}
+
+/** Whether a leader has stepped down or has a successor, before a timer or as its effect. */
+function hasLostTerm(record: RunRecord, leader: RaftNote, timer: Event): boolean {
+  return [...raftNotes(record, 'raft.elected'), ...raftNotes(record, 'raft.deposed')].some(
+    ({ seq }) =>
+      record.isBefore(leader.seq, seq) &&
+      (record.isBefore(seq, timer.seq) || rootBefore(record, seq).seq === timer.seq),
   );
-  // The fault may have been repaired just then, after it had lasted for long.
-  const repairs = hosts
-    .flatMap((host) => lastRecovery(record, host, event.seq)?.event ?? [])
-    .filter(({ at }) => (deposed ?? event).at - at <= faultWindow);
-  const moments = [event, ...repairs.map(({ seq }) => record.eventOf(record.previous(seq)))];
-  const [fault] = moments.flatMap((moment) => faultAround(record, hosts, moment) ?? []);
-  return fault?.link;
+}
+
+/** What has disconnected a machine at any time while a timer ran. */
+function disruptionDuring(record: RunRecord, host: string, timer: Event): Disruption | undefined {
+  const start = record.eventOf(timer.cause);
+  return (
+    lastDisruption(record, host, timer.seq) ??
+    lastDisruption(record, host, start.seq) ??
+    disruptionSince(record, host, timer.seq, start.at)
+  );
 }
 
 /**
@@ -119,7 +129,7 @@ function isMereAncestor(record: RunRecord, input: Event, timer: Event): boolean 
   if (!isTrigger(timer) || isExternal(timer) || timer.body.kind === 'agent.container') return false;
   const isSetup =
     input.body.kind === 'node.join' || input.body.kind === 'add' || input === record.foundings[0];
-  return isSetup || timer.at - input.at > faultWindow;
+  return isSetup || timer.at - input.at > recentInput;
 }
 
 /** The command or fault from which an event descends. */
@@ -147,41 +157,6 @@ export function specLinks(record: RunRecord, task: Task): readonly ChainLink[] {
 }
 
 /**
- * The fault that most likely caused a timeout between `hosts`: one that still disconnects a host, else one
- * that did so shortly before, else one that degrades the network, a clock or a disk. Earlier hosts take
- * precedence.
- */
-export function faultAround(
-  record: RunRecord,
-  hosts: readonly string[],
-  { seq, at }: Event,
-): Pick<Disruption, 'event' | 'link'> | undefined {
-  for (const host of hosts) {
-    const disruption =
-      lastDisruption(record, host, seq) ?? disruptionSince(record, host, seq, at - faultWindow);
-    if (disruption !== undefined) return disruption;
-  }
-  const degradesNetwork = ({ kind, body }: Event): boolean =>
-    kind === 'fault' &&
-    body.kind === 'link' &&
-    [...body.from, ...body.to].some((host) => hosts.includes(host));
-  const networkFault = record.lastEvent(seq, degradesNetwork);
-  // Heavy loss silences a machine, whatever has happened to a clock or a disk since.
-  const loss = networkFault?.body.kind === 'link' ? networkFault.body.settings.loss : undefined;
-  const losesHalfOrMore = loss !== undefined && 2 * loss.num >= loss.den;
-  const event = losesHalfOrMore
-    ? networkFault
-    : record.lastEvent(seq, (each) => {
-        const { body } = each;
-        return (
-          degradesNetwork(each) ||
-          ((body.kind === 'clock' || body.kind === 'slow-disk') && hosts.includes(body.host))
-        );
-      });
-  return event && { event, link: rootLink(record, event) };
-}
-
-/**
  * Why the dispatcher received no heartbeat from `host` until the timer `expired`. `isHealthy` means that
  * nothing disconnected `host` itself while the timer ran, so the cause lies elsewhere, such as at a manager.
  */
@@ -190,32 +165,19 @@ export function heartbeatSilence(
   host: string,
   expired: Event,
 ): { readonly links: readonly ChainLink[]; readonly isHealthy: boolean } {
-  const timerStart = record.eventOf(expired.cause);
-  const disruption =
-    lastDisruption(record, host, expired.seq) ??
-    lastDisruption(record, host, timerStart.seq) ??
-    disruptionSince(record, host, expired.seq, timerStart.at);
+  const disruption = disruptionDuring(record, host, expired);
   if (disruption !== undefined) return { links: [disruption.link], isHealthy: false };
-  const elections = raftNotes(record, 'raft.elected').filter(({ seq }) => record.isBefore(seq, expired.seq));
-  const isNewLeader = timerStart.at - (elections.at(-1)?.at ?? 0) < faultWindow;
-  const previousLeader = isNewLeader ? elections.at(-2)?.host : undefined;
-  const suspects = [previousLeader, managerBefore(record, host, timerStart.seq), expired.to, host];
-  const fault = faultAround(
-    record,
-    suspects.filter((each) => each !== undefined),
-    expired,
-  );
+  const fault = faultThatSilenced(record, host, expired);
   if (fault === undefined) return { links: [], isHealthy: true };
   const retries = record.events.filter(
-    ({ to, body, at }) =>
-      to === host && body.kind === 'agent.connect' && at >= fault.event.at && at <= expired.at,
+    ({ to, body, at }) => to === host && body.kind === 'agent.connect' && at >= fault.at && at <= expired.at,
   );
   const lastRetry = retries.at(-1);
-  if (lastRetry === undefined) return { links: [fault.link], isHealthy: true };
+  if (lastRetry === undefined) return { links: [rootLink(record, fault)], isHealthy: true };
   const reconnects: ChainLink = linkAt(lastRetry, 'agent', msg('agentReconnects', host, retries.length), {
     attempts: retries.length,
   });
-  return { links: [fault.link, reconnects], isHealthy: true };
+  return { links: [rootLink(record, fault), reconnects], isHealthy: true };
 }
 
 /** The command that led to a Raft proposal, as the user typed it. */

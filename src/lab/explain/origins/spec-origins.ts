@@ -3,6 +3,7 @@
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Kind, Records, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import type { Change, RunRecord } from '../record.ts';
 
@@ -37,7 +38,10 @@ export function specChange(
   const alike = record.changesOf('task').flatMap(({ event }) => {
     if (event.action !== 'update' || event.after.serviceId !== serviceId) return [];
     const { state, err } = event.after.status;
-    return state === ending?.state && err === ending.err && hasEndedByItself(event.after)
+    // Another image is another program, which exits for a reason of its own.
+    const isSameProgram =
+      state === TaskState.Rejected || event.after.spec.container.image === spec.container.image;
+    return state === ending?.state && err === ending.err && hasEndedByItself(event.after) && isSameProgram
       ? event.after.spec
       : [];
   });

@@ -5,7 +5,8 @@ import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
-import { faultAround, inputBefore, writtenCommand } from '../origins/origins.ts';
+import { inputBefore, writtenCommand } from '../origins/origins.ts';
+import { faultThatDeposed } from '../origins/timeouts.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { raftNotes } from './raft-facts.ts';
@@ -30,11 +31,14 @@ export function explainDiscarded(record: RunRecord, name?: string): Draft | unde
   const origin = record.proposals.get(`${term}/${index}`);
   const command = found.command && (writtenCommand(record, origin) ?? found.command);
   const appended = origin && record.eventOf(origin.begun);
-  const fault = faultAround(record, [origin?.host ?? host], appended ?? record.eventOf(seq));
   const won = raftNotes(record, 'raft.elected').findLast(
     (each) => each.term > term && record.isBefore(each.seq, seq),
   );
-  const links: ChainLink[] = fault ? [fault.link] : [];
+  const author = raftNotes(record, 'raft.elected').findLast(
+    (each) => each.term === term && record.isBefore(each.seq, seq),
+  );
+  const fault = author && faultThatDeposed(record, author, record.eventOf(won?.seq ?? seq));
+  const links: ChainLink[] = fault ? [rootLink(record, fault)] : [];
   if (origin !== undefined && appended !== undefined) {
     if (command !== undefined) links.push(rootLink(record, inputBefore(record, origin.requested)));
     const sentence = msg('appendsUncommitted', origin.host, index, term);

@@ -16,8 +16,9 @@ import { lockLinks } from '../nodes/lock.ts';
 import { currentOutage } from '../origins/availability.ts';
 import type { Disruption } from '../origins/disruptions.ts';
 import { withOrigins } from '../origins/fact-origins.ts';
-import { linkAt } from '../origins/links.ts';
-import { faultAround, originLinks } from '../origins/origins.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
+import { originLinks } from '../origins/origins.ts';
+import { faultThatDeposed } from '../origins/timeouts.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
 import { deposal, stepDownOf } from './deposal.ts';
@@ -81,7 +82,8 @@ function withoutQuorum(
 
 function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclusion {
   const stalled = stalledConnection(record, reach);
-  if (stalled !== undefined)
+  // The connection is to blame only if its recovery brings a leader.
+  if (stalled !== undefined && hasLeader(futureOf(record).world))
     return {
       line: msg('notReconnected', stalled.host, stalled.peer),
       rule: sourceRule('R-R232', msg('ruleReconnect')),
@@ -128,15 +130,11 @@ function linksSince(disruption: Disruption | undefined, record: RunRecord, reach
   const deposed = previous && stepDownOf(record, previous, record.last.seq);
   if (previous && deposed && deposed.term > previous.term)
     return [...outageLinks, ...deposal(record, previous, deposed).links];
-  const fault = faultAround(
-    record,
-    [...(previous ? [previous.host] : []), ...reach.members],
-    record.eventOf((deposed ?? record.last).seq),
-  );
+  const fault = previous && faultThatDeposed(record, previous, record.eventOf((deposed ?? record.last).seq));
   return [
     ...outageLinks,
     ...(fault
-      ? [fault.link]
+      ? [rootLink(record, fault)]
       : originLinks(record, rootBefore(record, (deposed ?? previous ?? record.last).seq))),
   ];
 }

@@ -20,7 +20,7 @@ import { verifiedAdvice } from '../future/trial.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
 import { returnLinks } from '../nodes/node.ts';
 import { causesOf } from '../origins/causes.ts';
-import { inputName, linkAt } from '../origins/links.ts';
+import { linkAt } from '../origins/links.ts';
 import { originLinks, specLinks } from '../origins/origins.ts';
 import { secondsText } from '../phase-text.ts';
 import { fitLine } from '../phrases.ts';
@@ -52,7 +52,7 @@ export function withHindsight(
     const recovered = msg('recovered', secondsText((end.at - start.at) / second));
     return {
       ...well,
-      line: dataLine ?? outageLine(record, summary, recovered, update.length > 0 ? update : causes, cause),
+      line: dataLine ?? msg('because', summary, recovered),
       chain: chainOf(
         [
           ...causes,
@@ -104,32 +104,6 @@ function replacementLine(
   if (loss.kind === 'machine' || loss.kind === 'node left') return plain;
   const reason = msg('wasReplaced', task, lossClause(loss, msg('itsPredecessor')));
   return fitLine(msg('because', summary, reason), plain);
-}
-
-/**
- * Names the last fault that the beginning of an outage is traced to, or else the command that starts that chain.
- * If there is neither, or that command only created the service, the line says why the replaced task ended.
- */
-function outageLine(
-  record: RunRecord,
-  summary: Message,
-  what: Message,
-  chain: readonly ChainLink[],
-  cause: ServiceCause,
-): Message {
-  const root = chain.filter(isUserCause).findLast(({ root }, i) => root === 'fault' || i === 0);
-  const input = root === undefined || root.root === 'image' ? undefined : record.eventOf(root.event);
-  const isCreation = input?.body.kind === 'node.call' && input.body.call.method === 'service.create';
-  const named = input && !isCreation ? inputName(record, input) : undefined;
-  const reason = named
-    ? msg('afterInput', what, named)
-    : cause.kind === 'replaced'
-      ? msg('asClause', what, lossClause(cause.loss, msg('itsPredecessor')))
-      : what;
-  return fitLine(
-    msg('because', summary, reason),
-    fitLine(msg('because', cause.service.spec.name, reason), msg('because', summary, what)),
-  );
 }
 
 /** Undefined also for the gap of a stop-first update, which the spec asks for. */

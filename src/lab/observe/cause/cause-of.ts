@@ -324,13 +324,14 @@ function unfinishedJob(scope: ServiceScope, slots: readonly Slot[]): Shortfall |
   return { kind: 'shortfall', tasks: [task], names: namesOf(scope, [task]), ...why };
 }
 
-/** Counts the service's healthy containers on machines whose node was removed from the swarm. */
+/** Counts the service's healthy containers whose node or task the managers do not know, as after a forced new cluster. */
 function countStrays({ swarm: { world }, state, service }: ServiceScope): number {
   const members = new Set(state.list('node').map(({ description }) => description?.hostname));
   return world
     .hostNames()
-    .flatMap((host) => (members.has(host) ? [] : runningContainersOn(world, host)))
-    .filter((each) => each.isHealthy && each.task.serviceId === service.id).length;
+    .flatMap((host) => runningContainersOn(world, host))
+    .filter((each) => each.isHealthy && each.task.serviceId === service.id)
+    .filter(({ machine, task }) => !members.has(machine) || state.get('task', task.id) === undefined).length;
 }
 
 function namesOf(scope: ServiceScope, tasks: readonly Task[]): readonly string[] {

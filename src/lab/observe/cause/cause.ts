@@ -197,7 +197,8 @@ export type Obstacle =
   | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */
   | { readonly kind: 'restart delay' | 'program starts'; readonly time: number }
-  | { readonly kind: 'dependency'; readonly address: string }
+  /** `exits`: the program does not wait for the address, but is about to exit. */
+  | { readonly kind: 'dependency'; readonly address: string; readonly exits?: true }
   | {
       readonly kind: 'health check';
       readonly command: string;
@@ -253,7 +254,7 @@ export type MachineState = 'off' | 'stopped' | 'frozen' | 'locked' | 'failing' |
  * records. The other states describe the machine itself, whether or not the managers have noticed.
  */
 export interface Outage {
-  readonly state: MachineState | 'down' | 'drained' | 'paused';
+  readonly state: MachineState | 'left' | 'down' | 'drained' | 'paused';
   readonly machines: readonly string[];
   /** Set if the machines are available again when the cause is printed. */
   readonly isOver?: true;

@@ -33,7 +33,7 @@ export type Fact =
   | { readonly kind: 'task ended'; readonly task: Task }
   /** `unavailable`: its machine cannot reach the managers. `inactive`: it is drained or paused. */
   | {
-      readonly kind: 'unavailable' | 'inactive' | 'left' | 'misaddressed';
+      readonly kind: 'unavailable' | 'inactive' | 'left' | 'misaddressed' | 'uncertified';
       readonly nodeId: string;
       readonly host: string;
     }
@@ -73,7 +73,7 @@ export function quorumFacts({ group, absent }: Votes): readonly Fact[] {
   return [
     ...absent.map(
       ({ why, ...node }): Fact => ({
-        kind: why === 'left' || why === 'misaddressed' ? why : 'unavailable',
+        kind: why === 'left' || why === 'misaddressed' || why === 'uncertified' ? why : 'unavailable',
         ...node,
       }),
     ),

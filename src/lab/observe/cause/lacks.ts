@@ -76,8 +76,16 @@ function imageLack(swarm: SwarmState, { spec }: Task, machine: string): Lack | u
   if (unpushed !== undefined) return { kind: 'image', machine, holders, unpushed };
   if (isNeverPushed(swarm.world, image)) return { kind: 'push', machine, holders };
   // A scripted error says more, and a registry that was down has the image.
-  const isMissing = behaviour.pull?.kind === 'denied' || behaviour.pull?.kind === 'unknown';
-  return holders.length > 0 && isMissing ? { kind: 'image', machine, holders } : undefined;
+  return holders.length > 0 && isMissingInRegistry(swarm, machine, image)
+    ? { kind: 'image', machine, holders }
+    : undefined;
+}
+
+/** Whether a pull fails even while the registry is up. */
+export function isMissingInRegistry({ world }: SwarmState, machine: string, image: string): boolean {
+  const registry = world.configOf(registryHost);
+  const pull = registry.role === 'registry' ? behaviourOf(registry.images, machine, image).pull : undefined;
+  return pull?.kind === 'denied' || pull?.kind === 'unknown';
 }
 
 type Stored = Pick<NodeMemory, 'volumes' | 'images'>;

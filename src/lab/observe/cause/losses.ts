@@ -8,13 +8,14 @@ import {
   wasKilled,
   wouldHavePassed,
 } from '../../../simulation/cluster/waits.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { shouldRun } from '../converged.ts';
 import { rolloutOf } from '../quiescence.ts';
 import type { Loss } from './cause.ts';
-import { lackOf } from './lacks.ts';
+import { isMissingInRegistry, lackOf } from './lacks.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import {
   containerOf,
@@ -88,6 +89,13 @@ function updateLoss({ service }: ServiceScope, task: Task): Loss {
   };
 }
 
+/** Whether a program that exits with 0 runs at intervals, by a restart delay above the default. */
+export function isPeriodic(loss: Loss): boolean {
+  return (
+    loss.kind === 'exit' && loss.code === 0 && (loss.task.spec.restart?.delay ?? 0) > defaultRestartDelay
+  );
+}
+
 /** False if the task has ended because of its image or its settings, or through an update. */
 export function isLostToFault({ kind }: Loss): boolean {
   return kind === 'machine' || kind === 'given up' || kind === 'killed';
@@ -129,7 +137,10 @@ function lacksRegistry(scope: ServiceScope, task: Task): boolean {
   const { swarm } = scope;
   const registry = swarm.world.configOf(registryHost);
   const hasPulled = swarm.memoryOf(machineOf(scope, task))?.agent?.tasks.get(task.id)?.pull === 'ended';
-  return hasPulled && registry.role === 'registry' && registry.state.down;
+  const isDown = registry.role === 'registry' && registry.state.down;
+  return (
+    hasPulled && isDown && !isMissingInRegistry(swarm, machineOf(scope, task), task.spec.container.image)
+  );
 }
 
 function removedFile({ state }: ServiceScope, { spec: { container } }: Task) {

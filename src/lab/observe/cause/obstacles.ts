@@ -79,7 +79,10 @@ export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obst
   if (isStoppedWithEngine(scope, task)) return { kind: 'not noticed' };
   if (container?.refusal !== undefined) return restartObstacle(scope, task);
   if (container !== undefined && runs(scope, task)) return containerObstacle(scope, task, container);
-  if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
+  if (state === TaskState.Pending && err !== '')
+    return awaitsOwnPort(scope, task, slot)
+      ? { kind: 'starting', step: 'old task' }
+      : noNode(scope, task, slot);
   if (state === TaskState.Pending && isUnqueued(scope.swarm, task)) return { kind: 'not retried' };
   const noAddress = addressObstacle(scope, task);
   if (noAddress !== undefined) return noAddress;
@@ -102,7 +105,9 @@ export function isUnqueued(swarm: SwarmState, { id, nodeId }: Task): boolean {
 
 function containerObstacle(scope: ServiceScope, task: Task, container: Container): Obstacle | undefined {
   if (container.paused !== undefined) return { kind: 'paused' };
-  if (container.lacks !== undefined) return { kind: 'dependency', address: container.lacks };
+  const exits = container.behaviour.needs?.without === 'exits';
+  if (container.lacks !== undefined)
+    return { kind: 'dependency', address: container.lacks, ...(exits && { exits }) };
   if (!isHealthy(container)) {
     const probe = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
     const readyFor = probe?.kind === 'probe' && probe.isReady ? { interval: probe.interval } : undefined;
@@ -117,6 +122,19 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
 export function restartObstacle({ swarm }: ServiceScope, task: Task): Obstacle {
   const refusal = restartRefusalOf(swarm, task);
   return refusal ? { kind: 'not restarted', refusal } : { kind: 'undecided' };
+}
+
+/** Whether a host port is held by the task that this one replaces, whose available machine is about to release it. */
+function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): boolean {
+  if (!rejectionsIn(task.status.err).some(({ filter }) => filter === 'host ports')) return false;
+  return slot
+    .flatMap(({ id }) => state.get('task', id) ?? [])
+    .filter((old) => !shouldRun(old) && !isTerminal(old.status.state))
+    .flatMap(({ nodeId }) => state.get('node', nodeId) ?? [])
+    .some(
+      (node) =>
+        meetsConstraints(task.spec.placement.constraints, node) && outagesOf(swarm, [node]).length === 0,
+    );
 }
 
 function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot): NoNode {

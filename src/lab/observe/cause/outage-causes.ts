@@ -113,5 +113,8 @@ function phaseOf(cause: Cause): unknown {
     !isCrashLoop(cause) &&
     cause.obstacle.step;
   const obstacle = cause.kind === 'shortfall' && (isCrashLoop(cause) ? 'loop' : cause.obstacle.kind);
-  return [cause.service.id, cause.kind, obstacle, step];
+  // A task may wait for a node for one reason and then for another, as when its machine has just returned.
+  const isAway =
+    cause.kind === 'shortfall' && cause.obstacle.kind === 'no node' && cause.obstacle.outages.length > 0;
+  return [cause.service.id, cause.kind, obstacle, step, isAway];
 }

@@ -33,7 +33,8 @@ export function outagesOf(swarm: SwarmState, nodes: readonly Node[]): readonly O
   const unavailable = [...new Set(nodes)].flatMap((node) => {
     const host = hostOf(swarm, node);
     // A drained node takes no task, whatever has happened to its machine since.
-    const recorded = recordedOutage(node);
+    const isOutside = hasLeft(swarm, host, node.id) && swarm.memoryOf(host)?.identity === undefined;
+    const recorded = isOutside && node.status.state === 'down' ? 'left' : recordedOutage(node);
     const state = host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
     return state === undefined ? [] : { state, machine: node.description?.hostname ?? node.id };
   });

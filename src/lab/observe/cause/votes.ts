@@ -1,5 +1,6 @@
 // Determines which Raft members can vote together, and why each of the others cannot.
 
+import { isLockedOut } from '../../../simulation/cluster/membership/certificate.ts';
 import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
@@ -19,7 +20,7 @@ import { hasLeft, machineOutage } from './outages.ts';
 export interface AbsentMember {
   readonly host: string;
   readonly nodeId: string;
-  readonly why: Outage['state'] | 'left' | 'firewalled' | 'misaddressed';
+  readonly why: Outage['state'] | 'firewalled' | 'misaddressed' | 'uncertified';
 }
 
 export interface Votes {
@@ -40,9 +41,15 @@ export function knownMembers(swarm: SwarmState): readonly Member[] {
   return [...(manager?.members.values() ?? [])];
 }
 
+/** Whether the other managers refuse the TLS handshakes of a member's machine (R-R237). */
+function isUncertified(swarm: SwarmState, member: Member): boolean {
+  const memory = swarm.memoryOf(machineOfMember(swarm, member));
+  return memory !== undefined && isLockedOut(memory);
+}
+
 export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
   const { world } = swarm;
-  const running = members.filter((member) => isAbleToVote(swarm, member));
+  const running = members.filter((member) => isAbleToVote(swarm, member) && !isUncertified(swarm, member));
   const isFirewalled = ({ host }: Member): boolean =>
     running.some(
       (other) => other.host !== host && world.isClosed(host, managerPortOf(world.stateOf(host)), other.host),
@@ -54,6 +61,7 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
     .map((member) => running.filter((other) => areInTouch(swarm, member, other)))
     .sort(byDescending(({ length }) => length));
   const whyAbsent = (member: Member): AbsentMember['why'] => {
+    if (isUncertified(swarm, member)) return 'uncertified';
     if (running.includes(member) && !isAtItsAddress(swarm, member)) return 'misaddressed';
     if (running.includes(member)) return isFirewalled(member) ? 'firewalled' : 'cut off';
     const { shutdown, startup } = swarm.memoryOf(member.host) ?? {};
@@ -79,7 +87,9 @@ export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
     swarm.world.isUp(host) && (swarm.memoryOf(host)?.identity ?? swarm.memoryOf(host)?.locked) === undefined;
   if (swarm.world.hostNames().every(isUpWithoutSwarm)) return undefined;
   const members = knownMembers(swarm);
-  const running = members.filter((member) => isAbleToVote(swarm, member)).length;
+  const running = members.filter(
+    (member) => isAbleToVote(swarm, member) && !isUncertified(swarm, member),
+  ).length;
   const needed = majority(members.length);
   const reached =
     leader === undefined || swarm.world.isPaused(leader) ? 0 : countReachedMembers(swarm, leader);

@@ -6,7 +6,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Loss, Outage, ServiceCount, StoppedUpdate } from '../cause/cause.ts';
-import { isLostToFault } from '../cause/losses.ts';
+import { isLostToFault, isPeriodic } from '../cause/losses.ts';
 import { hasFailedByOwnFault, whyNoRollback } from '../cause/no-rollback.ts';
 import { gapOf } from '../cause/obstacles.ts';
 import type { ServiceScope, Slot } from '../cause/slots.ts';
@@ -76,7 +76,7 @@ export function restartWait(scope: ServiceScope, task: Task, { by, policy }: Res
 export function crashLoopWait(scope: ServiceScope, slot: Slot): LastingWait | undefined {
   const { task, loss, obstacle } = gapOf(scope, slot) ?? {};
   if (loss === undefined || loss.times < 2 || loss.task.specVersion !== task?.specVersion) return undefined;
-  if (obstacle?.kind === 'not restarted' || task === undefined) return undefined;
+  if (obstacle?.kind === 'not restarted' || task === undefined || isPeriodic(loss)) return undefined;
   // The restart policy has yet to decide whether there is a second restart.
   if (loss.times === 2 && loss.task.id === task.id) return undefined;
   const first = slot[slot.findIndex(({ id }) => id === loss.task.id) + loss.times - 1] ?? loss.task;
@@ -87,7 +87,8 @@ export function crashLoopWait(scope: ServiceScope, slot: Slot): LastingWait | un
     lastFailure: loss.task.meta.createdAt,
   } as const;
   if (loss.kind === 'registry') return { kind: 'registry', ...loop };
-  return { kind: 'crash loop', ...loop, ...loopSetting(scope, slot, loss) };
+  const isClean = loss.kind === 'exit' && loss.code === 0;
+  return { kind: 'crash loop', ...loop, ...(isClean && { isClean }), ...loopSetting(scope, slot, loss) };
 }
 
 /** The setting that ends each task, or else the one that leaves a bad release in place. */

@@ -77,6 +77,8 @@ export interface Phase {
   readonly isOldValue?: true;
   /** Only for `update stopped`: whether the update is paused or was rolled back. */
   readonly state?: UpdateState;
+  /** Only for `crash loop`: set if the tasks exit with code 0. */
+  readonly isClean?: true;
   /** The task that waits, such as `web.1`. Absent if the wait is not that of one task. */
   readonly task?: string;
   /** The machine, image, network or address that is waited for. */
@@ -306,9 +308,14 @@ function describe(
   mayNameSetting: boolean,
 ): Omit<Phase, 'seconds'> {
   if (span === undefined) return { kind: 'other' };
-  const { kind, task, awaited, state, setting, value, isOldValue } = span.wait;
+  const { kind, task, awaited, state, isClean, setting, value, isOldValue } = span.wait;
   if (kind === 'scheduling' && end - span.from > longestScheduling) return { kind: 'other' };
-  const subjects = { ...(task && { task }), ...(awaited && { awaited }), ...(state && { state }) };
+  const subjects = {
+    ...(task && { task }),
+    ...(awaited && { awaited }),
+    ...(state && { state }),
+    ...(isClean && { isClean }),
+  };
   if (kind === 'health check' && next !== undefined && hasFailedBefore(span.wait, next.wait))
     return { kind: 'failed health checks', ...subjects };
   if (isInterrupted(span, end)) return { kind: kind === 'heartbeats' ? 'machine' : kind, ...subjects };

@@ -21,7 +21,7 @@ import { balancerWithDeadBackend, type Question, serviceCause, wantedSlots } fro
 import { ownObstacleOf, restartObstacle } from '../cause/obstacles.ts';
 import { machineOutage } from '../cause/outages.ts';
 import { silenceOf } from '../cause/silence.ts';
-import { containerOf, machineOf, type ServiceScope, type Slot, slotsOf } from '../cause/slots.ts';
+import { containerOf, machineOf, runs, type ServiceScope, type Slot, slotsOf } from '../cause/slots.ts';
 import { quorumCause } from '../cause/votes.ts';
 import { isYetToComplete, shouldRun } from '../converged.ts';
 import { hasStarted, startTimeOf } from '../programs.ts';
@@ -55,8 +55,14 @@ export function waitsOf(swarm: SwarmState, question: Question): readonly Wait[] 
   if (state === undefined || service === undefined) return ofService(quorum);
   const scope = { swarm, state, service, quorum, about: question.about };
   if (scope.about === 'surplus') return ofService(surplusStep(scope, question));
-  const slots = wantedSlots(scope, slotsOf(scope)).map((slot) => slotWaits(scope, slot));
-  const waits = slots.flatMap((each) => each.waits);
+  const slots = wantedSlots(scope, slotsOf(scope)).map((slot) => ({ slot, ...slotWaits(scope, slot) }));
+  // A container that the managers have given up for good still counts while it runs, so the other slots decide.
+  const isHeld = ({ slot }: { readonly slot: Slot }) =>
+    scope.about === undefined && !slot.some(shouldRun) && runs(scope, slot[0]);
+  const deciding = slots.some((each) => !each.serves && !isHeld(each))
+    ? slots.filter((each) => !isHeld(each))
+    : slots;
+  const waits = deciding.flatMap((each) => each.waits);
   const hasHostPort = service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   if (scope.about === 'serving' && slots.some(({ serves }) => serves)) return [...waits, shortRun];
   if (scope.about === 'requests' && slots.some(({ serves }) => serves))
@@ -202,7 +208,7 @@ function ownStep(scope: Scope, task: Task, obstacle: Obstacle): Step | undefined
     case 'not retried':
       return { kind: 'no node', isLasting: true };
     case 'dependency':
-      return { kind: 'dependency', awaited: obstacle.address };
+      return obstacle.exits ? { kind: 'other' } : { kind: 'dependency', awaited: obstacle.address };
     case 'program starts':
       return programStep(scope, task);
     case 'health check': {

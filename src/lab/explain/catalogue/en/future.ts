@@ -16,6 +16,8 @@ export const future = {
   nothingWithin: (span: string) => `Nothing changes in the next ${span}.`,
   inTime: (delay: string, clause: string) => `In ${delay}, ${clause}.`,
   afterTime: (span: string, clause: string) => `After ${span}, ${clause}.`,
+  stillLooping: (service: string, looping: number, wanted: number) =>
+    `${service} still restarts ${looping} of ${wanted} tasks again and again`,
   keepsChanging: () => 'More changes follow.',
   willStartEngine: (host: string) => `the engine of ${host} starts`,
   willLead: (host: string) => `${host} becomes the leader`,

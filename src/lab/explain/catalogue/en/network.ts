@@ -122,6 +122,7 @@ export const network = {
     'A container gets SIGTERM, and SIGKILL after its stop grace period. Docker does not wait for open requests.',
   nameResolves: (name: string, network: string, services: string) =>
     `DNS resolves ${name} on the network ${network} to ${services}.`,
+  nameResolvesTo: (name: string, address: string) => `DNS resolves ${name} to ${address}.`,
   nameShared: (services: string, name: string, network: string) =>
     `${services} share the name ${name} on ${network}`,
   respondsOn: (task: string, host: string) => `${task} on ${host} responds`,

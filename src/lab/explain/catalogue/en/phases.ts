@@ -2,7 +2,7 @@
 
 import type { Phase, PhaseKind } from '../../../observe/outages/phases.ts';
 
-function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<PhaseKind, string>> {
+function clauses({ task = '', awaited = '', state, isClean }: Phase): Readonly<Record<PhaseKind, string>> {
   return {
     election: 'the managers elect a leader',
     'no quorum': 'the managers have no quorum',
@@ -27,7 +27,7 @@ function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<Pha
     paused: `the container of ${task} is paused`,
     hang: `the program of ${task} hangs`,
     'short run': 'a new task runs, but only briefly',
-    'crash loop': `${task} fails and is restarted, again and again`,
+    'crash loop': `${task} ${isClean ? 'exits' : 'fails'} and is restarted, again and again`,
     registry: `${task} waits for the registry`,
     'load balancer': `${awaited} has yet to notice a lost machine`,
     routing: 'a task serves, but requests do not succeed reliably',

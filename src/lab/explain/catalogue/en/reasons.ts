@@ -14,6 +14,7 @@ const outageStates: Readonly<Record<Outage['state'], string>> = {
   locked: 'locked',
   failing: 'unable to start as a manager',
   'cut off': 'cut off',
+  left: 'no longer in the swarm',
   down: 'down',
   drained: 'drained',
   paused: 'paused',
@@ -22,6 +23,7 @@ const outageStates: Readonly<Record<Outage['state'], string>> = {
 const absences = {
   ...outageStates,
   left: 'no longer in the swarm, but still counted in Raft',
+  uncertified: 'locked out by a certificate that the local clock shows as not valid',
   misaddressed: 'not at the address that Raft has recorded',
   firewalled: 'behind a firewall that blocks its listen port (2377 by default)',
 };
@@ -89,8 +91,8 @@ export const reasons = {
   newLeaderStops: (leader: string, task: string) => `the new leader ${leader} has stopped the old ${task}`,
   keepsOnlyNewTask: () =>
     'A leader that takes over an update keeps only the new task of a slot, also with start-first.',
-  lacksDependency: (task: string, isRepeated: boolean, address: string) =>
-    `${task} ${isRepeated ? 'keeps exiting' : 'has exited'} without ${address}, which it needs`,
+  lacksDependency: (task: string, when: 'soon' | 'once' | 'again', address: string) =>
+    `${task} ${{ soon: 'is about to exit', once: 'has exited', again: 'keeps exiting' }[when]} without ${address}, which it needs`,
   awaitsProbe: (task: string, interval: string) =>
     `${task} is ready, but its health check interval is ${interval}`,
   limitExceeded: (failed: number, slots: number, limit: string) =>
@@ -201,6 +203,7 @@ export const reasons = {
       : state === 'rollback_paused'
         ? 'its rollback is paused'
         : `its update ${state === 'rollback_started' ? 'is being' : 'was'} rolled back`,
+  lastChangeRolledBack: () => 'its last change was rolled back',
   notServing: (how: keyof typeof notServing) => notServing[how],
   dataIsLost: (mount: 'none' | 'elsewhere' | 'local') =>
     `its new task lacks the old data, which was ${{ none: 'in no volume', elsewhere: 'outside its mounts', local: 'in a local mount' }[mount]}`,

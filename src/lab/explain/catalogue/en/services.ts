@@ -81,7 +81,6 @@ export const services = {
     `The agent of ${node} runs ${task} with ${name} as it was stored at ${time}.`,
   recovered: (outage: string) => `it was down for ${outage}`,
   isNewTask: (task: string) => `${task} is new`,
-  afterInput: (clause: string, input: string) => `${clause} (cause: ${input})`,
   startedWithoutData: () => 'its newest task started without the old data',
   stackWell: (stack: string) => `No service of the stack ${stack} shows a problem.`,
   fileRemoved: (name: string, time: string, services: string) =>

@@ -66,8 +66,7 @@ export const updates = {
     `The updater does not roll back: it counts only failures within the monitor period of ${monitor}.`,
   noRollbackByLimit: (limit: string) =>
     `The updater does not roll back, because ${limit} tolerates the failures.`,
-  noRollbackUnwatched: () =>
-    'The updater does not roll back: after a change of leader or spec, nothing watches the replaced tasks.',
+  noRollbackUnwatched: () => 'The updater does not roll back: it has stopped watching the replaced tasks.',
   crashUnwatched: () => 'no updater was watching when its new task crashed',
   ruleResumedUpdate: () =>
     'A new leader resumes an update, and completes it at once if no slot is left to replace.',

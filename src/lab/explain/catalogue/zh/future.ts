@@ -18,6 +18,8 @@ export const future: typeof english = {
   nothingWithin: (span) => zh`${span}内不会有变化。`,
   inTime: (delay, clause) => zh`${delay}后，${clause}。`,
   afterTime: (span, clause) => zh`${span}后，${clause}。`,
+  stillLooping: (service, looping, wanted) =>
+    zh`${service} 的 ${wanted} 个任务中仍有 ${looping} 个在反复重启`,
   keepsChanging: () => '之后还会继续变化。',
   willStartEngine: (host) => zh`${host} 的 Docker 引擎启动`,
   willLead: (host) => zh`${host} 成为领导者`,

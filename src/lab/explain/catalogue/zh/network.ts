@@ -100,6 +100,7 @@ export const network: typeof english = {
   exitsAfterSignal: (name, time) => zh`${name} 在宽限期开始 ${time}后退出，还没有作出响应`,
   ruleGracePeriod: () => '容器先收到 SIGTERM，停止宽限期过后收到 SIGKILL。Docker 不会等待未完成的请求。',
   nameResolves: (name, network, services) => zh`DNS 在网络 ${network} 上把 ${name} 解析为 ${services}。`,
+  nameResolvesTo: (name, address) => zh`DNS 把 ${name} 解析为 ${address}。`,
   nameShared: (services, name, network) => zh`${services} 在 ${network} 上共用名称 ${name}`,
   respondsOn: (task, host) => zh`${host} 上的 ${task} 作出响应`,
   ruleSharedName: () => '同一网络上多个服务共用的名称会解析到所有这些服务，顺序不定。',

@@ -4,7 +4,7 @@ import type { Phase, PhaseKind } from '../../../observe/outages/phases.ts';
 import type { phases as english } from '../en/phases.ts';
 import { zh } from './spacing.ts';
 
-function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<PhaseKind, string>> {
+function clauses({ task = '', awaited = '', state, isClean }: Phase): Readonly<Record<PhaseKind, string>> {
   return {
     election: '管理节点选举领导者',
     'no quorum': '管理节点没有达到法定人数',
@@ -29,7 +29,7 @@ function clauses({ task = '', awaited = '', state }: Phase): Readonly<Record<Pha
     paused: zh`${task} 的容器已暂停`,
     hang: zh`${task} 的程序卡住`,
     'short run': '新任务在运行，但只持续了一会儿',
-    'crash loop': zh`${task} 反复失败并重启`,
+    'crash loop': zh`${task} 反复${isClean ? '退出' : '失败'}并重启`,
     registry: zh`${task} 等待镜像仓库`,
     'load balancer': zh`${awaited} 还没有发现有机器已失联`,
     routing: '有任务在提供服务，但请求还不能稳定成功',

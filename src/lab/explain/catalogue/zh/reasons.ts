@@ -11,6 +11,7 @@ const outageStates = {
   locked: '已锁定',
   failing: '无法作为管理节点启动',
   'cut off': '被网络隔断',
+  left: '已离开集群',
   down: '被标记为 Down',
   drained: '已排空',
   paused: '已暂停调度',
@@ -19,6 +20,7 @@ const outageStates = {
 const absences = {
   ...outageStates,
   left: '已离开集群，但仍被计为 Raft 成员',
+  uncertified: '按本机时钟，证书不在有效期内',
   misaddressed: '不在 Raft 记录的地址上',
   firewalled: '防火墙挡住了它的监听端口（默认为 2377）',
 };
@@ -75,8 +77,8 @@ export const reasons: typeof english = {
   newTaskOf: (image) => zh`${image} 的一个任务`,
   newLeaderStops: (leader, task) => zh`新领导者 ${leader} 停止了旧的 ${task}`,
   keepsOnlyNewTask: () => '接手更新的领导者在每个槽位只保留新任务，即使采用 start-first 也是如此。',
-  lacksDependency: (task, isRepeated, address) =>
-    zh`${task} 因连不上 ${address} 而${isRepeated ? '反复' : ''}退出`,
+  lacksDependency: (task, when, address) =>
+    zh`${task} 因连不上 ${address} 而${{ soon: '即将', once: '', again: '反复' }[when]}退出`,
   awaitsProbe: (task, interval) => zh`${task} 已就绪，但它的健康检查间隔是 ${interval}`,
   limitExceeded: (failed, slots, limit) =>
     zh`${slots} 个任务中有 ${failed} 个失败，超过了更新的上限（${limit}）。`,
@@ -172,6 +174,7 @@ export const reasons: typeof english = {
       : state === 'rollback_paused'
         ? '它的回滚已暂停'
         : `它的更新${state === 'rollback_started' ? '正在回滚' : '已被回滚'}`,
+  lastChangeRolledBack: () => '它的最后一次更改已被回滚',
   notServing: (how) => notServing[how],
   dataIsLost: (mount) =>
     `它的新任务没有原来的数据，那些数据${{ none: '不在任何卷里', elsewhere: '在挂载点之外', local: '在本地挂载里' }[mount]}`,

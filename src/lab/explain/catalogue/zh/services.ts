@@ -73,7 +73,6 @@ export const services: typeof english = {
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
   recovered: (outage) => zh`它曾中断 ${outage}`,
   isNewTask: (task) => zh`${task} 是新任务`,
-  afterInput: (clause, input) => zh`${clause}，起因是 ${input}`,
   startedWithoutData: () => '它最新的任务启动时没有原来的数据',
   stackWell: (stack) => zh`${stack} 的服务都没有显示出问题。`,
   fileRemoved: (name, time, services) =>

@@ -1,0 +1,71 @@
+// Finds the fault behind a timeout. It is observed if it has disconnected the machine that was waited for. Any other
+// fault, such as packet loss or the crash of a third machine, counts only if a replay without it avoids the timeout.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { isFault } from '../../../simulation/faults/records.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
+import { WorldError } from '../../../simulation/sim/world.ts';
+import { groupsOf } from '../../base/groups.ts';
+import type { RaftNote } from '../raft/raft-facts.ts';
+import { type Event, leaderOf, type RunRecord, stateOf } from '../record.ts';
+import { replayWithout } from '../replay.ts';
+import { lastDisruption } from './disruptions.ts';
+
+/** Each candidate costs a replay, so only this many of the latest faults are tried. */
+const maxTried = 3;
+/** A replay runs this much longer than the original took, so that the effect of the timeout would show. */
+const margin = 2 * second;
+
+/** The fault or command that has ended the term which began with the election `won`, as seen at `timeout`. */
+export function faultThatDeposed(record: RunRecord, won: RaftNote, timeout: Event): Event | undefined {
+  return (
+    lastDisruption(record, won.host, timeout.seq)?.event ??
+    testedFault(
+      record,
+      timeout,
+      `term ${won.term}`,
+      (world) => (leaderOf(world)?.[1].leadership?.term ?? Number.POSITIVE_INFINITY) <= won.term,
+    )
+  );
+}
+
+/** The fault without which the dispatcher's timer `expired` would not have marked a connected node down. */
+export function faultThatSilenced(record: RunRecord, host: string, expired: Event): Event | undefined {
+  return testedFault(
+    record,
+    expired,
+    host,
+    (world) => stateOf(world)?.get('node', record.nodeId(host) ?? '')?.status.state === 'ready',
+  );
+}
+
+/** Many chains pass through one timeout. */
+const tested = new WeakMap<Event, Map<string, Event | undefined>>();
+
+/** @param loss what the timeout has ended, which tells the questions about one event apart */
+function testedFault(
+  record: RunRecord,
+  timeout: Event,
+  loss: string,
+  isAvoidedIn: (world: SwarmWorld) => boolean,
+): Event | undefined {
+  const known = tested.get(timeout) ?? new Map<string, Event | undefined>();
+  if (known.has(loss)) return known.get(loss);
+  const faults = record.events.flatMap((event) =>
+    event.kind === 'fault' &&
+    isFault(event.body) &&
+    record.hits.has(event.seq) &&
+    record.isBefore(event.seq, timeout.seq)
+      ? { event, fault: event.body }
+      : [],
+  );
+  // One command may inject several faults. A later input may need an omitted fault, as a wipe needs a crash.
+  const found = groupsOf(faults, ({ event }) => event.at)
+    .slice(-maxTried)
+    .findLast((omitted) =>
+      attempt(WorldError, () => isAvoidedIn(replayWithout(record.run, omitted, timeout.at + margin))),
+    );
+  tested.set(timeout, known.set(loss, found?.[0].event));
+  return found?.[0].event;
+}
