@@ -1,6 +1,7 @@
 // The counterexample of a campaign: the smallest fault schedule under which the user's workload still fails in
 // the same way.
 
+import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
@@ -60,6 +61,8 @@ export async function counterexampleOf(
   const shrinkWith = async (focus: string | undefined): Promise<ShrunkCounterexample | undefined> => {
     const failing: FaultSchedule[] = [];
     let events = 0;
+    /** Whether the smallest failing schedule so far has a cause that does not pass by itself. */
+    let hasLasted = false;
     let limit: EventLimit | undefined;
     let zones: readonly LostZone[] | undefined;
     /** The last run that failed in the same way, if it has monitored all properties. */
@@ -90,6 +93,12 @@ export async function counterexampleOf(
       const { broken } = checked;
       if (broken === undefined && until === 0) lengths.set(scheduleText(endless), lengthOf(checked.run));
       if (broken === undefined || !isSameFailure(broken, original.failure)) return false;
+      // Fewer faults may exceed the same limit with an outage that ends by itself. A shorter fault cannot hide
+      // that an outage lasts, because the report also follows it without the repair.
+      const cause = checked.causes.of(broken);
+      const lasts = cause !== undefined && isLasting(cause);
+      if (hasLasted && !lasts && targetCount(schedule) < targetCount(failing[0] ?? schedule)) return false;
+      hasLasted = lasts;
       failing.unshift(schedule);
       complete = hasAllMonitors ? { schedule, failure: broken, checked } : undefined;
       return true;
@@ -100,6 +109,10 @@ export async function counterexampleOf(
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };
   return (await shrinkWith(original.failure.property)) ?? (await shrinkWith(undefined));
+}
+
+function targetCount({ faults }: FaultSchedule): number {
+  return faults.flatMap(({ targets }) => targets).length;
 }
 
 /** Repeats a run. Undefined if it does not fail in the same way. */

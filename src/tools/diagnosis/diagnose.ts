@@ -4,7 +4,7 @@
 
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
-import type { Cause } from '../../lab/observe/cause/cause.ts';
+import type { Cause, ServiceCause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
@@ -25,7 +25,7 @@ import type { UserTest } from './user-test.ts';
 export interface Advice {
   /** Sentences that describe changes, and say how far they were tested. */
   readonly fix?: string | undefined;
-  /** What `lab explain` says about the service, if there is no fix. */
+  /** What `lab explain` says about the service or the request. */
   readonly explanation?: string | undefined;
   /** A change that the user's test cannot try. */
   readonly advice?: string | undefined;
@@ -82,11 +82,26 @@ export interface CheckedFailure extends RunFailure {
 }
 
 export async function withOutage(subject: TestDefinition, found: CheckedFailure): Promise<CheckedFailure> {
-  return await optionalStep<CheckedFailure>('follow the outage', found, async () => ({
+  const followed = await optionalStep<CheckedFailure>('follow the outage', found, async () => ({
     ...found,
     outage: await wholeOutage(subject, found.checked, found.failure),
     races: await racesBehind(subject, found, causeOfFailure(found)),
   }));
+  return await optionalStep<CheckedFailure>('explain the failure', followed, async () => {
+    const cause = causeInRun(followed);
+    if (!needsHistory(cause)) return followed;
+    // Imported late, because the code that explains a run is slow to load.
+    const { historyOf } = await import('./history.ts');
+    return { ...followed, explanation: historyOf(followed, cause.service.spec.name) };
+  });
+}
+
+/**
+ * Whether the state shows nothing wrong with a service, so that only the history of the run can say why. `lab explain`
+ * prints any other cause as a report does.
+ */
+function needsHistory(cause: Cause | undefined): cause is ServiceCause {
+  return cause?.kind === 'unknown' || (cause?.kind === 'update stopped' && cause.loss === undefined);
 }
 
 /** @param test the test that found the failure, and that a fix must pass */

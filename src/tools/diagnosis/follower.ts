@@ -110,7 +110,13 @@ export class Follower {
       this.#followed = this.#find(session);
     } while (this.#followed === undefined);
     const hasEnded = yield* this.#awaitEnd(this.#followed, stated);
-    if (!hasEnded && repair(this.#followed)) yield* this.#awaitEnd(this.#followed, yield);
+    if (hasEnded || !repair(this.#followed) || !(yield* this.#awaitEnd(this.#followed, yield))) return;
+    // A repair may help only for a moment, as when a thawed machine stops a task that is not restarted.
+    const outage = stated.monitor.result.outages.at(-1);
+    if (outage === undefined || outage.to !== undefined) return;
+    const relapse = { ...this.#followed, outage };
+    if (!(yield* this.#awaitEnd(relapse, yield)))
+      this.#followed = { ...relapse, outage: { ...outage, from: this.#from } };
   }
 
   /** @returns false if the outage has not ended, and nothing more changes or the horizon has passed */

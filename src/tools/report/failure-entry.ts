@@ -172,15 +172,14 @@ function atViolation(cause: Cause, { checked, failure }: RunFailure): Cause {
 function unknownTexts(found: RunFailure): readonly string[] {
   const { checked, failure, outage } = found;
   if (checked === undefined) return [];
-  if (found.explanation !== undefined) return [found.explanation];
   const { swarm } = checked.run.session;
   const services = failure.location === undefined ? servicesOf(checked, found) : [];
   const texts = checked.causes.attempt(() =>
     placementTexts(swarm.world, services, outage?.from ?? failure.at, failure.at),
   );
-  return texts?.length
-    ? [checked.causes.attempt(() => vacancyText(swarm, services)) ?? 'No cause is known.', ...texts]
-    : [];
+  if (!texts?.length) return [];
+  const vacancy = checked.causes.attempt(() => vacancyText(swarm, services));
+  return [vacancy ?? (found.explanation === undefined ? 'No cause is known.' : []), texts].flat();
 }
 
 /** The services that a failure is about. */
@@ -198,8 +197,8 @@ function unrepairedText({ outage }: RunFailure): string | undefined {
   return `Without a repair, ${render(msg('sentences', [msg('sentence', clause), ...details.slice(0, 1)]), english)}`;
 }
 
-function causeRows(found: RunFailure, { why, isUnknown }: Diagnosis): readonly Row[] {
-  const { failure, checked, outage, culprit, fix, advice, noFix, note } = found;
+function causeRows(found: RunFailure, { title, why, isUnknown }: Diagnosis): readonly Row[] {
+  const { failure, checked, outage, culprit, explanation, fix, advice, noFix, note } = found;
   if (culprit !== undefined)
     return [
       ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
@@ -212,6 +211,7 @@ function causeRows(found: RunFailure, { why, isUnknown }: Diagnosis): readonly R
       'why',
       [
         why,
+        explanation && !`${title} ${why}`.includes(explanation) && explanation,
         ...(isUnknown ? unknownTexts(found) : []),
         unrepairedText(found),
         outage && hiddenPhaseText(outage),
