@@ -40,6 +40,13 @@ export async function hostOfWeb(incident: Incident): Promise<string> {
   return snapshots.at(-1)?.containers.find(({ runs }) => runs)?.machine ?? 'worker1';
 }
 
+/** On a lossy link, each request takes random numbers that other messages would have had. */
+function isDisturbedByRequests({ condition, steps }: Incident): boolean {
+  return (
+    condition === 'responds' && steps.some((step) => 'fault' in step && step.fault.kind === 'lossy-link')
+  );
+}
+
 /** The polled runs of the variants of one incident. None is made twice. */
 export class Experiments {
   readonly #runs = new Map<string, { until: number; snapshots: readonly Snapshot[] }>();
@@ -49,7 +56,10 @@ export class Experiments {
     const known = this.#runs.get(JSON.stringify(incident));
     if (known !== undefined && known.until >= until)
       return known.snapshots.filter(({ at }) => at <= stepsBegin + until);
-    const { snapshots } = await runIncident(incident, { until });
+    const { snapshots } = await runIncident(incident, {
+      until,
+      ...(isDisturbedByRequests(incident) && { observer: 'measure' }),
+    });
     this.add(incident, until, snapshots);
     return snapshots;
   }

@@ -24,7 +24,7 @@ function attempt<T>(action: () => T): T | undefined {
   }
 }
 
-export function runHistory(history: History) {
+function runHistory(history: History) {
   const { managers, workers, seed } = history;
   const lab = createLab({ managers, workers, seed });
   const { swarm } = Reflect.get(lab, 'driver').session;

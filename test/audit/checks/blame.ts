@@ -19,10 +19,12 @@ export function blamedSteps(steps: readonly Step[], chain: readonly ExplanationL
       if ('commands' in step) return step.commands.some(([, line]) => String(command).endsWith(line));
       const { start, duration = 0, kind, targets } = step.fault;
       const since = (at - start) / second - stepsBegin;
+      // A link at the moment of a repair is that of another fault, if one begins then.
+      const isShared = steps.some((other) => 'fault' in other && other.fault.start === start + duration);
       // An orderly stop takes a while, and the commands of a drain do not name their node.
       const isInTime = ['reboot', 'daemon-restart'].includes(kind)
         ? since > -0.2 && since < 60
-        : [0, duration / second].some((time) => Math.abs(since - time) < 0.1);
+        : [0, isShared ? 0 : duration / second].some((time) => Math.abs(since - time) < 0.1);
       const isNamed = kind === 'drain' || targets.some((name) => sentence.includes(name));
       return command === undefined && isInTime && isNamed;
     }),

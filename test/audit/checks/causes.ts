@@ -17,6 +17,7 @@ const machineStates: Readonly<Record<Outage['state'], (machine: Machine) => bool
   locked: ({ isConnected }) => !isConnected,
   failing: ({ isConnected }) => !isConnected,
   'cut off': ({ isCut, isConnected }) => isCut || !isConnected,
+  left: ({ status, isConnected }) => status === 'down' && !isConnected,
   down: ({ status }) => status === 'down',
   drained: ({ availability }) => availability === 'drain',
   paused: ({ availability }) => availability === 'pause',

@@ -37,6 +37,14 @@ const hasTask = (...wanted: string[]) =>
     ),
   );
 
+const startsContainer: Check = ([name, host], states) => {
+  const isHealthyIn = ({ containers }: Snapshot) =>
+    containers.some(
+      (each) => each.machine === host && `${each.service}.${each.slot}` === name && each.isHealthy,
+    );
+  return states.some(isHealthyIn) && !states.every(isHealthyIn);
+};
+
 const whatClientsSee: View = ({ containers, update }) => [
   update,
   containers.flatMap(({ taskId, runs, serves }) => (runs ? [taskId, serves] : [])),
@@ -53,8 +61,25 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
     const at = (states[0]?.at ?? 0) + Number(messagesIn(delay)[0]?.args[0]) / second;
     return isTrue(id, args, between(states, at - 0.3, at + 0.6), viewOf);
   },
-  afterTime: ([, summary], states) => {
-    const [name, running] = messagesIn(summary)[0]?.args ?? [];
+  stillLooping: ([name, looping], states) => {
+    // Each of those slots has had a task end since the question.
+    const ended = ({ tasks }: Snapshot) =>
+      tasks.filter(({ state }) => ['failed', 'rejected', 'complete'].includes(state ?? ''));
+    const known = new Set(
+      states
+        .slice(0, 1)
+        .flatMap(ended)
+        .map(({ id }) => id),
+    );
+    const later = states
+      .flatMap(ended)
+      .filter((task) => !known.has(task.id) && task.name.startsWith(`${name}.`));
+    return new Set(later.map((task) => task.name)).size >= Number(looping);
+  },
+  afterTime: ([, summary], states, viewOf) => {
+    const [{ id = '', args = [] } = {}] = messagesIn(summary);
+    if (id === 'stillLooping') return isTrue(id, args, states, viewOf);
+    const [name, running] = args;
     return states
       .slice(-2)
       .some(
@@ -74,7 +99,9 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
     machines.some(({ name, status }) => name === host && status === messagesIn(state)[0]?.args[0]),
   ),
   willFindNoNode: hasTask('pending'),
-  willRun: hasTask('running', 'failed', 'complete'),
+  // After two forced new clusters, the polls show the tasks of only one of them.
+  willRun: (args, states, viewOf) =>
+    hasTask('running', 'failed', 'complete')(args, states, viewOf) || startsContainer(args, states, viewOf),
   willListen: inSomeState(([, host], { containers }) =>
     containers.some(({ machine, serves }) => machine === host && serves),
   ),

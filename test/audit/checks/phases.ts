@@ -56,6 +56,7 @@ const isLoop = (phase: Phase, { states, later }: Surroundings) => {
 const isSilent = (phase: Phase, state: Snapshot) => awaitedIn(phase, state)?.status !== 'down';
 
 interface Surroundings {
+  readonly symptom: Symptom;
   /** All states of the phase. */
   readonly states: readonly Snapshot[];
   /** Those after it, to the end of the outage. The managers may need a few more seconds to record a failure. */
@@ -77,7 +78,14 @@ const phaseStates: Readonly<Record<PhaseKind, PhaseTest | Unchecked>> = {
   'overlay join': isIn('assigned', 'accepted', 'preparing'),
   'no address': isIn('new', 'preparing'),
   replicas: ({ value }, { spec }) => spec?.mode.kind === 'replicated' && String(spec.mode.replicas) === value,
-  'not restarted': (phase, state) => !containersOf(phase, state).some(({ serves }) => serves),
+  // No request reaches a container that the managers have given up on a machine that is cut off.
+  'not restarted': (phase, state, { symptom }) =>
+    containersOf(phase, state).every(
+      ({ serves, machine }) =>
+        !serves ||
+        (symptom.condition === 'responds' &&
+          state.machines.some(({ name, isCut }) => name === machine && isCut)),
+    ),
   // While the only manager restarts, no task can be polled.
   'restart delay': (phase, state) =>
     state.spec === undefined || tasksOf(phase, state).some(({ desired }) => desired === 'ready'),
@@ -153,7 +161,7 @@ export async function checkOutage(audit: Audit, claimed: ClaimedOutage, snapshot
 
 function checkPhases(
   findings: Findings,
-  { from, seconds, end, phases }: ClaimedOutage,
+  { symptom, from, seconds, end, phases }: ClaimedOutage,
   snapshots: readonly Snapshot[],
 ) {
   let start = from;
@@ -162,7 +170,7 @@ function checkPhases(
     const states = between(snapshots, start, start + phase.seconds + 0.001);
     start += phase.seconds;
     if (typeof test !== 'function' || phase.seconds < minSeconds || states.length === 0) continue;
-    const surroundings = { states, later: between(snapshots, start, from + seconds + 5) };
+    const surroundings = { symptom, states, later: between(snapshots, start, from + seconds + 5) };
     const wrong = shareOf(states, (state) => !test(phase, state, surroundings));
     const what = `${phase.seconds.toFixed(1)} s until ${start.toFixed(1)}`;
     findings.check(

@@ -43,8 +43,18 @@ export function viewOf(subject: string): View {
 const inSomeList = (lists: readonly string[][][], test: (rows: readonly string[][]) => boolean) =>
   lists.length === 0 || lists.some(test);
 
-const isListed = (truth: Truth, host: unknown, word: unknown) =>
-  inSomeList(truth.nodeLists(), (rows) => rows.some((row) => row[0] === host && row.includes(String(word))));
+/** The leader of a swarm that a later `swarm init` has founded knows neither the services nor the other machines. */
+const knowsServices = ({ docker }: Truth, host: string) => docker(host, 'service inspect db') !== undefined;
+
+function isListed(truth: Truth, host: unknown, word: unknown): boolean {
+  const rows = truth
+    .nodeLists()
+    .flat()
+    .filter(([name]) => name === host);
+  return rows.length > 0
+    ? rows.some((row) => row.includes(String(word)))
+    : truth.nodeLists().length === 0 || !truth.hosts.some((each) => knowsServices(truth, each));
+}
 
 /** Whether a machine is as a clause such as `isFrozen`, or the state of an outage, says. */
 export function isInState(truth: Truth, host: unknown, state: unknown): boolean {
@@ -55,22 +65,26 @@ export function isInState(truth: Truth, host: unknown, state: unknown): boolean 
   if (/cut ?off/i.test(word)) return isCut === true;
   if (word === 'reachesNoLeader') return machineOf(truth, host)?.isConnected === false;
   if (/stopped|NoEngine/i.test(word)) return hasEngine === false;
+  if (word === 'left') return truth.docker(String(host), 'info -f {{.Swarm.LocalNodeState}}') !== 'active';
   const listed = { down: 'down', drained: 'drain', paused: 'pause' }[word];
   return listed === undefined || isListed(truth, host, listed);
 }
 
-const hasNoLeader: Check = (_, { now, hosts, accepts }) => now.leader === undefined || !hosts.some(accepts);
+const hasNoLeader: Check = (_, truth) =>
+  truth.now.leader === undefined ||
+  !truth.hosts.some((host) => truth.accepts(host) && knowsServices(truth, host));
 const willElect: Check = (_, { future }) => future().some(({ hasQuorum }) => hasQuorum);
 const isDown: Check = ([host], truth) => isListed(truth, host, 'down');
 const isOutside: Check = ([host], { docker }) =>
   docker(String(host), 'info -f {{.Swarm.LocalNodeState}}') !== 'active';
-/** It is in no swarm, or a manager lists its name with another ID than it has now. */
+/** It is in no swarm or leads a new one, or a manager lists its name with another ID than it has now. */
 const hasLeft: Check = (args, truth) => {
   const { docker, hosts } = truth;
   const id = docker(String(args[0]), 'info -f {{.Swarm.NodeID}}');
   const listsAnother = (manager: string) =>
     (docker(manager, `node inspect -f {{.ID}} ${args[0]}`) ?? id) !== id;
-  return isOutside(args, truth) || hosts.some(listsAnother);
+  const leadsNewSwarm = truth.accepts(String(args[0])) && !knowsServices(truth, String(args[0]));
+  return isOutside(args, truth) || leadsNewSwarm || hosts.some(listsAnother);
 };
 const isReady: Check = ([host], truth) => {
   const { isOn, isFrozen } = machineOf(truth, host) ?? {};

@@ -112,11 +112,20 @@ async function checkOutageRow(subject: Subject): Promise<void> {
   );
 }
 
+/** If all repairs have come before the outage, the run without them is about the earlier outage that they interrupted. */
+async function interruptedStart({ incident, experiments }: Audit, from: number): Promise<number> {
+  if (JSON.stringify(withoutRepairs(incident, from)) !== JSON.stringify(incident)) return from;
+  const states = await experiments.snapshotsOf(incident, horizon);
+  const outages = outagesOf(incident, { condition: incident.condition, rules: 'verdict' }, states);
+  return outages.findLast(({ to }) => to < from)?.from ?? from;
+}
+
 /** The main figures of JSON are those of the run without the repairs that come during the outage. */
-export async function checkLength(audit: Audit, length: OutageLength, from: number): Promise<void> {
+export async function checkLength(audit: Audit, length: OutageLength, start: number): Promise<void> {
   const check = async (
     incident: Incident,
     { seconds, isOver, isEndless, repair, phases = [] }: OutageLength,
+    from: number,
   ) => {
     const symptom: Symptom = { condition: incident.condition, rules: 'verdict' };
     const end = isOver ? 'over' : isEndless || repair ? 'never' : 'so far';
@@ -124,8 +133,9 @@ export async function checkLength(audit: Audit, length: OutageLength, from: numb
     const snapshots = await audit.experiments.snapshotsOf(incident, until);
     await checkOutage({ ...audit, incident }, { symptom, from, seconds, end, phases }, snapshots);
   };
-  await check(withoutRepairs(audit.incident, from), length);
-  if (length.withRepairs) await check(audit.incident, length.withRepairs);
+  const unrepairedFrom = length.withRepairs ? await interruptedStart(audit, start) : start;
+  await check(withoutRepairs(audit.incident, unrepairedFrom), length, unrepairedFrom);
+  if (length.withRepairs) await check(audit.incident, length.withRepairs, start);
 }
 
 /** @returns the text of the report; empty if the property holds */

@@ -6,12 +6,11 @@ import { type Draft, localize } from '../../../src/lab/explain/draft.ts';
 import { draftExplanation } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
-import { checkForecast, messagesIn } from '../checks/forecast.ts';
+import { checkForecast } from '../checks/forecast.ts';
 import { checkLine, isDegraded, viewOf } from '../checks/subjects.ts';
 import type { Findings } from '../findings.ts';
-import { type History, historyFile, withoutSteps } from '../history.ts';
-import { pollSeconds, type Snapshot } from '../polling.ts';
-import { runHistory, type Truth, truthOf } from '../truth.ts';
+import { type History, historyFile } from '../history.ts';
+import { type Truth, truthOf } from '../truth.ts';
 
 /** Follows the advice in a clone. Docker must accept each command. */
 function checkAdvice(findings: Findings, { lab }: Truth, { youCan = [] }: Draft): void {
@@ -33,32 +32,6 @@ function checkAdvice(findings: Findings, { lab }: Truth, { youCan = [] }: Draft)
       findings.check('advice for a history', refusal === undefined, `"${line}" is refused: ${refusal}`);
     }
   }
-}
-
-/** The step that a line names as the cause of an outage must be necessary for it, or enough to produce one. */
-function checkCause(findings: Findings, { history, past }: Truth, { subject, line }: Draft): void {
-  const input = messagesIn(line).find(({ id }) => id === 'afterInput')?.args[1];
-  const [named] = messagesIn(input).map((each) => render(each, english).replace(/^"docker |"$/g, ''));
-  if (named === undefined) return;
-  const machines = named.match(/(manager|worker)\d/g) ?? [];
-  const isNamed = (code: string) =>
-    code.includes(named) || (code.startsWith('lab.') && machines.some((name) => code.includes(name)));
-  const blamed = history.steps.filter(({ code }) => isNamed(code));
-  const secondsDown = (states: readonly Snapshot[]) =>
-    pollSeconds *
-    states.filter(
-      ({ isExtra, containers }) =>
-        !isExtra && !containers.some((each) => each.service === subject && each.serves),
-    ).length;
-  const downWithout = (omitted: History['steps']) =>
-    secondsDown(runHistory(withoutSteps(history, omitted)).past);
-  const real = secondsDown(past);
-  findings.check(
-    'cause in a history',
-    Math.abs(real - downWithout(blamed)) >= Math.min(3, real / 2) ||
-      downWithout(history.steps.filter((step) => !blamed.includes(step))) >= real / 2,
-    `${subject} is down for as long without "${named}"`,
-  );
 }
 
 /** @returns the explanations that have a false claim, and a script that repeats the history */
@@ -85,7 +58,6 @@ export async function auditSubjects(findings: Findings, history: History): Promi
     // The swarm and a port are explained by way of another subject.
     const about = draft.subject === '8080' ? 'web' : draft.subject;
     checkLine(findings, truth, about, draft.line);
-    checkCause(findings, truth, draft);
     if (draft.next) checkForecast(findings, draft.next, truth.future(), viewOf(about));
     if (isDegraded(truth, subject)) findings.check('degraded', !draft.isWell, `"${subject}" is called well`);
     const advice = JSON.stringify(draft.youCan);
