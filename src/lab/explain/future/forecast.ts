@@ -13,6 +13,7 @@ import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts';
+import { standingOf } from './standing.ts';
 
 /** A subject has settled if it does not change for this long before the copy ends. */
 const settledAfter = minute;
@@ -23,7 +24,7 @@ export function withForecast(record: RunRecord, focus: Focus, draft: Draft): Dra
   const span = future.length === horizon ? msg('minutes', horizon / minute) : duration(future.length);
   const sentences =
     milestones.length > 0
-      ? [...changeSentences(record, future, milestones), ...outcomeSentences(future, focus, span)]
+      ? [...changeSentences(record, future, milestones), ...outcomeSentences(record, future, focus, span)]
       : [msg('nothingWithin', span)];
   return {
     ...draft,
@@ -59,11 +60,18 @@ function changeSentences(
   return [...all.slice(0, 2), ...(hasSettled ? all.slice(-1) : [msg('keepsChanging')])];
 }
 
-/** How many tasks of a service run at the end. */
-function outcomeSentences({ world }: Future, focus: Focus, span: Message): readonly Message[] {
+/** How many tasks of a service run at the end. In a crash loop, that number would hold only for a moment. */
+function outcomeSentences(
+  record: RunRecord,
+  { world }: Future,
+  focus: Focus,
+  span: Message,
+): readonly Message[] {
   const state = stateOf(world);
   const service = focus.kind === 'service' ? state?.findByName('service', focus.name) : undefined;
   if (state === undefined || service === undefined || isJob(service.spec.mode)) return [];
+  const { looping = 0, wanted = 0 } = standingOf(record, world, service.id) ?? {};
+  if (looping > 0) return [msg('afterTime', span, msg('stillLooping', focus.name, looping, wanted))];
   const running = runningContainers(world).filter(
     ({ task, isHealthy }) => isHealthy && task.serviceId === service.id,
   );
