@@ -288,9 +288,7 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
       joins.some(({ event }) => event.id === node.id),
   );
   const nodes = lost.map(({ node }) => node);
-  const listed = state.list('node').map(({ id }) => record.nodeName(id));
-  const removed = [...used].map((id) => record.nodeName(id)).filter((host) => !listed.includes(host));
-  const hosts = [...new Set([...nodes.map(({ id }) => record.nodeName(id)), ...removed])];
+  const hosts = [...new Set(nodes.map(({ id }) => record.nodeName(id)))];
   const origins = [
     ...originsOf(record, eligibilityFacts({ swarm: record.swarm, state, service }, nodes)),
     ...joins.slice(-1).flatMap((join) => causesOf(record, join).slice(0, 1)),
