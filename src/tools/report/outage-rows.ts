@@ -63,9 +63,8 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
   if (isOver && Math.abs(seconds - own.seconds) * second < shortOutage)
     return length + (needsNoRepair ? ', and it needs no repair' : '');
   if (isOver) return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended`;
-  return repair?.seconds === undefined
-    ? length
-    : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
+  if (repair?.seconds === undefined) return `${length}; if the fault lasts longer, ${outageText(outage)}`;
+  return `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
 }
 
 function outageText(outage: WholeOutage): string {
