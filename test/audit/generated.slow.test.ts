@@ -44,10 +44,8 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
   );
   expect(checked.size).toBeGreaterThan(isOnlyFixes ? 0 : 10);
   expect(grave.length, grave.join('\n\n')).toBe(0);
-  // In a sample of 500 with the shares of docs/fidelity.md, each part stays below 4 % nineteen times in twenty.
-  for (const part of Object.values(wrong))
-    expect(part.size, [...part.values()].join('\n\n')).toBeLessThanOrEqual(
-      isOnlyFixes ? 0 : cases(0, 0.04 * seeds.length),
-    );
+  expect(total, [...wrong.incidents.values(), ...wrong.histories.values()].join('\n\n')).toBeLessThanOrEqual(
+    isOnlyFixes ? 0 : cases(0, 0.02 * seeds.length),
+  );
   expect(silent.size, [...silent.values()].join('\n\n')).toBeLessThanOrEqual(Math.ceil(0.1 * seeds.length));
 });
