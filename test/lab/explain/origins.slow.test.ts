@@ -88,7 +88,7 @@ test.each([
     'a new leader',
     'web',
     `lab image web:2 --exit 1 --after 8s; ${create} --constraint node.role==worker --update-failure-action rollback --update-monitor 2m web:1; ${release}; lab until image web web:2; sleep 1; lab crash manager1; sleep 90`,
-    /manager1 loses power.*change of leader/s,
+    /manager1 loses power.*stopped watching the replaced tasks/s,
     /after the monitor/,
   ],
   [
@@ -96,7 +96,7 @@ test.each([
     'web',
     `lab image web:2 --exit 1 --after 1s; ${create} --update-failure-action rollback --update-max-failure-ratio 1 web:1; ${release}; sleep 60`,
     /because --update-max-failure-ratio 1 tolerates/,
-    /change of leader/,
+    /stopped watching/,
   ],
   [
     'a deploy that resets a setting',
