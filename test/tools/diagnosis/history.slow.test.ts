@@ -50,14 +50,19 @@ test('the failure action is why an update is not rolled back, even if no updater
 });
 
 test('the title names the lost machine, and not the port that its old task holds when it returns', async () => {
-  const text = await reportOf(
+  const port = '-p mode=host,published=443,target=443';
+  const mount = '--mount type=bind,src=/etc/hostname,dst=/etc/h,ro';
+  const report = await run(
     [
-      `${create} --constraint node.hostname==worker1 -p mode=host,published=443,target=80 nginx`,
-      "lab property 'app.running >= 1 within 1m'",
+      'lab cluster --managers 1 --workers 3',
+      'docker node update --label-add edge=true worker1',
+      `docker service create -q --name proxy --constraint node.labels.edge==true ${port} ${mount} nginx`,
+      "lab property 'proxy.running >= 1 within 1m'",
     ],
     { faults: 'crash worker1 at 0s for 1m' },
   );
-  expect(text).toMatch(/app\.1 waits for a node, because worker1 (is|was) off\./);
+  const text = unwrapped(report.text);
+  expect(text).toMatch(/proxy\.1 waits for a node, because worker1 (is|was) off\./);
   expect(text).not.toContain('port already in use');
 });
 
