@@ -3,6 +3,7 @@
 import { dirname } from 'node:path';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
+import { second } from '../../../src/simulation/model/duration.ts';
 import type { Caveat } from '../../../src/tools/sweep/caveats.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
@@ -10,7 +11,7 @@ import { withSteps } from '../../support/report-steps.ts';
 import { check } from '../../tools/stack-check/checks.ts';
 import type { Audit } from '../checks/phases.ts';
 import { outagesOf } from '../experiments.ts';
-import type { Incident } from '../incident.ts';
+import { type Incident, lastSecond } from '../incident.ts';
 import { onFile } from '../on-file.ts';
 import { scenarioSource } from '../script.ts';
 import { checkLength } from './reports.ts';
@@ -44,11 +45,13 @@ export async function auditCampaign(audit: Audit): Promise<string> {
   // An incident has no forced race or leader.
   if (found?.outage === undefined || rest.races || rest.leaders || calm.condition === 'responds') return '';
   const incident = { ...calm, seed: found.seed, steps: faults.map((fault) => ({ fault })) };
+  // A schedule may be longer than an incident.
+  const lastFault = Math.max(0, ...faults.map(({ start }) => start / second));
   const limit = calm.condition === 'invariant' ? 0 : calm.limit;
   const outages = outagesOf(
     incident,
     { condition: calm.condition, rules: 'verdict' },
-    await audit.experiments.snapshotsOf(incident),
+    await audit.experiments.snapshotsOf(incident, Math.ceil(lastFault) + lastSecond),
   );
   const violated = outages.find(({ from, to }) => to - from >= limit - 0.5);
   audit.findings.check(
