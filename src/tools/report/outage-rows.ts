@@ -86,7 +86,7 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
     return length + endingText(outage.length);
   if (isOver)
     return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended${endsWithoutData ? ', and ended without the data' : ''}`;
-  if (repair?.seconds === undefined) return length;
+  if (repair?.seconds === undefined) return `${length}; if the fault lasts longer, ${outageText(outage)}`;
   if (repair.machines.length > 0) return `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
   // A longer outage shows by itself that it ends with the fault.
   return own.seconds * second < shortOutage
