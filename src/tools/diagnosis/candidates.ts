@@ -16,7 +16,14 @@ import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
 import type { MachineCandidates } from './machine-candidates.ts';
-import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-candidates.ts';
+import {
+  activations,
+  furtherLabels,
+  hardwareLabels,
+  lostLabel,
+  oldEntries,
+  pathCopies,
+} from './node-candidates.ts';
 import { lowerReservation, reservationsFor } from './resource-candidates.ts';
 import { type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
 
@@ -189,7 +196,7 @@ function placementChanges(
   const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
     field.endsWith('label'),
   );
-  const lowered = lacks === 'resources' && lowerReservation(service, session);
+  const hardware = hardwareLabels(service.spec);
   return [
     edit.correction(typo),
     ...activations(outages, lost, swarm, machines.isSpared),
@@ -197,13 +204,12 @@ function placementChanges(
     edit.morePerNode,
     edit.ingress,
     lostLabel(service.spec, swarm),
+    hardware.length > 0 && machines.workerWith(hardware, session),
     ...furtherLabels(service.spec, swarm, machines.isSpared),
     typo === undefined && edit.unpin,
     ...machines.zoneLabels.map(edit.leaveZone),
-    // The reservation is the likelier mistake if the tasks do not even fit while all machines are there.
-    outages.length === 0 && lowered,
-    lacks !== 'platform' && !lacksLabel && machines.oneMoreWorker(session),
-    lowered,
+    lacks !== 'platform' && !lacksLabel && hardware.length === 0 && machines.oneMoreWorker(session),
+    lacks === 'resources' && lowerReservation(service, session),
   ];
 }
 

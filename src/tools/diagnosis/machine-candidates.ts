@@ -8,13 +8,14 @@ import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf } from '../../lab/setup/cluster.ts';
 import { groupsBy, type Layout, layoutOf, type Machine } from '../../lab/setup/layout.ts';
 import { engineLabelPrefix, nodeLabelPrefix } from '../../simulation/model/constraint.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Labels } from '../../simulation/model/spec.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { allowedMachines, maxPicksOf, minorityOf, targetsAround } from '../search/fault-targets.ts';
 import type { Candidate } from './candidate.ts';
-import { withLabels } from './node-candidates.ts';
+import { labelsText, withLabels } from './node-candidates.ts';
 
 const maxManagers = 5;
 /** The value of the label for a zone that the swarm does not have yet. */
@@ -117,16 +118,21 @@ export class MachineCandidates {
   }
 
   /** @param session a run with the changes so far */
-  oneMoreWorker(session: Session): Candidate {
-    return this.#resized('worker', countOf('worker', session.beginning.cluster) + 1, this.#zones('worker'));
+  oneMoreWorker({ beginning }: Session, labels?: Labels): Candidate {
+    return this.#resized('worker', countOf('worker', beginning.cluster) + 1, this.#zones('worker'), labels);
+  }
+
+  /** Only as the first change of the machines: in a larger swarm, a search lets more of them fail together. */
+  workerWith(labels: Labels, session: Session): Candidate | false {
+    return equalData(session.beginning.cluster, this.#cluster) && this.oneMoreWorker(session, labels);
   }
 
   #count(role: NodeRole): number {
     return this.#layout.machines.filter((machine) => machine.role === role).length;
   }
 
-  /** Each added machine goes to the zone that has the fewest machines of its role. */
-  #resized(role: NodeRole, size: number, zones: readonly Zone[]): Candidate {
+  /** Each added machine goes to the zone that has the fewest machines of its role, and gets `labels`. */
+  #resized(role: NodeRole, size: number, zones: readonly Zone[], labels: Labels = []): Candidate {
     const resize = (cluster: ClusterRequest): ClusterRequest => ({ ...cluster, [`${role}s`]: size });
     const added = namesOf(resize(this.#cluster))
       .filter((machine) => machine.role === role)
@@ -136,11 +142,16 @@ export class MachineCandidates {
       emptiest?.members.push(name);
       return emptiest === undefined ? [] : [[name, emptiest.labels]];
     });
+    const labelled = labels.length > 0 ? added.map(({ name }) => [name, labels] as const) : [];
+    const details = [
+      places.length > 0 && placesText(places, 'in'),
+      labels.length > 0 && `the label ${labelsText(labels)} on ${listOf(added.map(({ name }) => name))}`,
+    ].filter(Boolean);
     return {
       setting: `${role}s`,
-      text: `use ${count(size, role)}${places.length > 0 ? `, with ${placesText(places, 'in')}` : ''}`,
-      cluster: (cluster) => placed(resize(cluster), places),
-      ...(places.length > 0 && { labels: 'added' }),
+      text: `use ${count(size, role)}${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`,
+      cluster: (cluster) => placed(resize(cluster), [...places, ...labelled]),
+      ...(details.length > 0 && { labels: 'added' }),
     };
   }
 

@@ -45,13 +45,20 @@ function wantedLabels({ task }: ServiceSpec): Labels {
     .map(({ label, value }) => [label, value] as const);
 }
 
+const hardware = /(?:^|[^a-z])(?:[cgt]pus?|cuda|nvidia|ssd|hdd|nvme|disk|arch|ram|mem(?:ory)?)(?:$|[^a-z])/i;
+
+/** The same if one of them names hardware, and otherwise none. On a machine that lacks it, that label would be untrue. */
+export function hardwareLabels(spec: ServiceSpec): Labels {
+  return hardware.test(labelsText(wantedLabels(spec))) ? wantedLabels(spec) : [];
+}
+
 /** Undefined if the node has another value for one of the labels. A script that sets it would undo the change. */
 function missingLabels({ spec }: Node, wanted: Labels): Labels | undefined {
   const missing = wanted.filter(([key, value]) => lookupLabel(spec.labels, key) !== value);
   return missing.some(([key]) => lookupLabel(spec.labels, key) !== undefined) ? undefined : missing;
 }
 
-function labelsText(labels: Labels): string {
+export function labelsText(labels: Labels): string {
   return labels.map((pair) => pair.join('=')).join(' and ');
 }
 
@@ -80,6 +87,7 @@ export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpare
       text: `give ${machine} the label ${labelsText(missing)}`,
       cluster: (cluster) => withLabels(cluster, machine, missing),
       labels: 'added',
+      ...(hardware.test(labelsText(missing)) && { price: 'needs that hardware there' }),
     }));
 }
 

@@ -14,6 +14,11 @@ export function withMachines(program: string, action: string): string {
     action.matchAll(/(\w+\d+) (?:in|to|the label) (\S+=\S+(?: and \S+=\S+)*)/g),
     ([, machine = '', labels = '']) => ({ machine, labels: labels.split(/,| and /).filter(Boolean) }),
   );
+  const [, shared = '', added = ''] = /the label (\S+=\S+(?: and \S+=\S+)*) on (.*)/.exec(action) ?? [];
+  for (const machine of added.match(/\w+\d+/g) ?? []) {
+    const zone = places.find((each) => each.machine === machine)?.labels ?? [];
+    places.push({ machine, labels: [...zone, ...shared.split(' and ')] });
+  }
   if (size === undefined && places.length === 0) throw new Error(`cannot follow "${action}"`);
   if (isScenario(program))
     return places.reduce(

@@ -75,14 +75,35 @@ test.each([
     /^Activate worker1 \(docker node update --availability active worker1\)\. /,
   ],
   [
-    'a reservation that is too high',
+    'a reservation that needs another machine',
     [
       'lab cluster --managers 1 --workers 0',
       `${create} web -d --replicas 2 --reserve-memory 5g nginx`,
       `lab property 'eventually web.running >= 2 within 1m'`,
     ],
     /insufficient resources/,
-    /^Lower the reservation of web \(--reserve-memory 4096m\), which /,
+    /^Use 1 worker\. /,
+  ],
+  [
+    'a reservation that is too high for any machine',
+    [
+      'lab cluster --managers 1 --workers 1',
+      `${create} web -d --replicas 2 --reserve-memory 9g nginx`,
+      `lab property 'eventually web.running >= 2 within 1m'`,
+    ],
+    /insufficient resources/,
+    /^Lower the reservation of web \(--reserve-memory 8192m\), which /,
+  ],
+  [
+    'hardware that only one machine has',
+    [
+      'lab cluster --managers 1 --workers 2 --label worker1:gpu=yes',
+      `${create} web --constraint node.labels.gpu==yes web:1`,
+      lives('web'),
+      'lab crash worker1',
+    ],
+    /allows only worker1/,
+    /^Use 3 workers, with the label gpu=yes on worker3\. /,
   ],
   [
     'a label that was lost',
@@ -138,10 +159,11 @@ test('data is not copied, and the advice returns the task to it', async () => {
 test('a reservation is not lowered below what the program uses', async () => {
   const { text } = await run([
     'lab cluster --managers 1 --workers 0; lab image web:1 --memory 4500m',
-    `${create} web -d --replicas 2 --reserve-memory 5g web:1`,
+    `${create} web -d --replicas 2 --reserve-memory 5g --constraint node.role==manager web:1`,
     "lab property 'eventually web.running >= 2 within 1m'",
   ]);
-  expect(fixesIn(text)).toEqual(['Use 1 worker. Tested in this run only.']);
+  expect(fixesIn(text)).toEqual([]);
+  expect(text).toContain('insufficient resources');
 });
 
 test('an image that was never pushed gets advice, because no run can test it', async () => {

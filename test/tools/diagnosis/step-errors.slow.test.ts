@@ -84,10 +84,10 @@ test('check reports its findings if the search for fixes throws', async () => {
 
 test("a fix can label a machine that only the script's own cluster has", async () => {
   const large = `lab cluster --managers 1 --workers 5
-for i in 1 2 3 4; do docker node update --label-add ssd=$i worker$i; done
-docker node update --label-add ssd=0 manager1
-docker service create -q --name web --constraint node.labels.ssd==1 nginx
+for i in 1 2 3 4; do docker node update --label-add rack=$i worker$i; done
+docker node update --label-add rack=0 manager1
+docker service create -q --name web --constraint node.labels.rack==1 nginx
 lab property 'web.running >= 1 within 1m'`;
   const { err } = await inProcess(['run', 'a.sh', '--faults', faults], folderWith({ 'a.sh': large }));
-  expect(err).toContain('Give worker5 the label ssd=1');
+  expect(err).toContain('Give worker5 the label rack=1');
 });
