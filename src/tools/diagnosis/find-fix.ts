@@ -71,7 +71,7 @@ export async function findFix(
     for (const next of [...againstRaces, ...(mayTune ? [waitBefore(failed, isReported), ...others] : [])])
       enqueue(changes, next, [...replays, replay]);
   };
-  const firstReplay = replayOf(subject, beginning.seed, faults.schedule);
+  const firstReplay = replayOf(subject, beginning.seed, test.schedule ?? faults.schedule);
   const { from = 0, length } = found.outage ?? {};
   // The remedy for a race removes its outage altogether.
   if (length?.isOver && (found.races ?? []).length === 0)

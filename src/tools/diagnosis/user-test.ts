@@ -26,6 +26,8 @@ export interface UserTest {
   readonly isPart?: boolean;
   /** Which machines the test lets fail together. Absent if the user has chosen each fault. */
   readonly faults?: FaultOptions | undefined;
+  /** The faults that the user has chosen. A failed run has only those that came before its failure. */
+  readonly schedule?: FaultSchedule | undefined;
   /** Awaited between two runs, with the used share of the budget. False ends the search for a fix, as after Ctrl-C. */
   readonly mayContinue?: (share: number) => Promise<boolean> | boolean;
   /**
@@ -84,6 +86,7 @@ export function givenRuns(
 ): UserTest {
   return {
     name: seeds.length === 1 ? 'this run only' : `the same ${seeds.length} seeds`,
+    schedule,
     repeat: async (change, onRun, made = []) => {
       const outcomes: RunOutcome[] = [];
       for (const seed of seeds) {
