@@ -93,7 +93,7 @@ export async function auditWorkload(
   seed: number,
   isOnlyFixes: boolean,
 ): Promise<{ readonly incident: Incident; readonly results: ReadonlyMap<string, Result> }> {
-  const incident = await generateIncident(seed, hostOfWeb);
+  const incident = await generateIncident(seed, hostOfWeb, isOnlyFixes);
   const experiments = new Experiments();
   const results = new Map<string, Result>();
   for (const [name, frontEnd] of Object.entries<FrontEnd>(frontEnds)) {

@@ -64,6 +64,15 @@ const besideDrained: Incident = {
 const twoDatabases: Incident = { ...pinned, condition: 'all', limit: 40, flags: { ...oneEach, ...volume } };
 const twoReplicas: Incident = { ...pinned, flags: { '--replicas': '2', ...onWorkers } };
 const earlyCheck: Incident = { ...twoReplicas, moment: { at: 35, expects: '=' } };
+const onOnlyManager: Incident = {
+  ...pinned,
+  condition: 'quorum',
+  limit: 40,
+  flags: { ...volume, '--replicas': '1', '--constraint': 'node.role==manager' },
+  steps: [stepOf('cut worker1 at 30s for 8s')],
+};
+const keepData = (machine: string) =>
+  `pin web to the machine with its data (--constraint node.hostname==${machine})`;
 const activate = 'docker node update --availability active worker2';
 const tooMany = 'Give web 3 replicas (--replicas 3 --replicas-max-per-node 1)';
 
@@ -79,6 +88,13 @@ test.each<[string[], Incident, string]>([
     'Activate manager1 (docker node update --availability active manager1)',
   ],
   [['fix adds no writer'], twoDatabases, 'Allow 2 replicas of web per node (--replicas-max-per-node 2)'],
+  [['fix keeps the data in a crash'], { ...onOnlyManager, seed: '1' }, 'Use 3 managers'],
+  [[], onOnlyManager, `Use 3 managers, and ${keepData('manager1')}`],
+  [
+    ['fix adds no database'],
+    { ...pinned, image: 'redis:7 redis-server --appendonly yes', steps: [] },
+    'Give web 2 replicas (--replicas 2)',
+  ],
   [['fix leaves no task missing'], twoReplicas, tooMany],
   [
     ['fix leaves no task missing', 'fix breaks no command'],
@@ -101,6 +117,15 @@ test.each<[string[], Incident, string]>([
   expect([findings.checked.get('fix'), findings.isGrave]).toEqual([1, checks.length > 0]);
 });
 
+test('a pin is reported if the rest of its fix does no harm', async () => {
+  const fix = `Shorten the restart delay of web (--restart-delay 1s), and ${keepData('worker1')}. Tested in this run only.`;
+  const incident = { ...pinned, flags: { ...pinned.flags, ...volume }, limit: 5, workers: 1 };
+  const steps = [stepOf('kill web on worker1 at 30s')];
+  expect(falseKinds(await findingsOf('web is down.', fix, { ...incident, steps }))).toEqual([
+    'fix without its pin',
+  ]);
+});
+
 const calm: Incident = { ...pinned, steps: [] };
 
 test.each<[string[], Incident, string]>([
@@ -109,6 +134,7 @@ test.each<[string[], Incident, string]>([
   [['advice has an effect'], pinned, activate],
   [['advice keeps the data'], besideDrained, activate],
   [['advice keeps the data'], { ...besideDrained, flags: { '--mode': 'global', ...volume } }, activate],
+  [['advice keeps the data in a crash'], { ...besideDrained, steps: [] }, activate],
   [['advice adds no writer'], twoDatabases, 'docker service update --replicas-max-per-node 2 web'],
   [['advice keeps the containers'], calm, 'docker node update --availability drain worker1'],
   // A replica that has never run has no data to lose.

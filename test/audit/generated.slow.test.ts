@@ -4,6 +4,7 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { caseSeeds, cases, inBothTiers } from '../support/tiers.ts';
 import { auditWorkload } from './auditor.ts';
+import { hasData } from './incident.ts';
 
 const isOnlyFixes = process.env.ONLY_FIXES !== undefined;
 
@@ -13,11 +14,11 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
   const wrong = { incidents: new Map<number, string>(), histories: new Map<number, string>() };
   const checked = new Map<string, number>();
   const grave: string[] = [];
-  let withVolume = 0;
+  let withData = 0;
   const print = (text: string) => process.env.CASES && process.stdout.write(`${text}\n`);
   for (const seed of seeds) {
     const { incident, results } = await auditWorkload(seed, isOnlyFixes);
-    if ('--mount' in incident.flags) withVolume += 1;
+    if (hasData(incident)) withData += 1;
     for (const [name, { findings, text }] of results) {
       for (const [kind, count] of findings.checked) checked.set(kind, (checked.get(kind) ?? 0) + count);
       const part = ['subjects', 'failed script'].includes(name) ? wrong.histories : wrong.incidents;
@@ -37,7 +38,7 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
   );
   const total = new Set([...wrong.incidents.keys(), ...wrong.histories.keys()]).size;
   print(
-    `${seeds.length} workloads, ${withVolume} with a volume: ${total} have a false claim (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
+    `${seeds.length} workloads, ${withData} with data: ${total} have a false claim (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
   );
   print(
     `${checked.get('fix') ?? 0} fixes and ${checked.get('advice') ?? 0} pieces of advice were run. Findings of a harmful fix, or of advice that is refused or has no effect: ${grave.length}`,

@@ -224,6 +224,44 @@ const shapes: Readonly<Record<string, Tables>> = {
   },
 };
 
+/** In an audit of only fixes and advice, one workload in four has one of these shapes, which all have data. */
+const dataShapes: Readonly<Record<string, Tables>> = {
+  'on the only manager': {
+    storage: ['volume', [2, 'database']],
+    mode: ['--replicas=1'],
+    placement: [[3, '--constraint=node.role==manager'], ''],
+    managers: [[3, '1'], '2'],
+    inactive: [''],
+    harm: ['crash manager1 at {at}s', 'crash manager1 at {at}s for 100s', '{lossOfManager}'],
+    check: ['property'],
+  },
+  'not restarted': {
+    storage: ['volume', [2, 'database']],
+    mode: [[3, '--replicas=1'], '--replicas=2'],
+    restart: ['--restart-condition=none', '--restart-max-attempts=1'],
+    harm: ['kill web on {host} at {at}s', 'crash {host} at {at}s for 8s'],
+    limit: ['40', '60'],
+  },
+  'free to move': {
+    storage: ['volume', 'database', [2, 'append-only file']],
+    mode: ['--replicas=1'],
+    placement: ['', '--constraint=node.role==worker'],
+    workers: ['2', '3'],
+    inactive: [''],
+    harm: ['{lossOfHost}', '{longLoss}'],
+  },
+};
+
+const storageImages: Readonly<Record<string, string>> = {
+  database: 'postgres:17',
+  // It has no named volume, so its data ends with each container.
+  'append-only file': 'redis:7 redis-server --appendonly yes --port 80',
+};
+
+export function hasData({ flags, image }: Incident): boolean {
+  return '--mount' in flags || image.startsWith('redis:');
+}
+
 const storageFlags: Readonly<Record<string, string>> = {
   volume: '--mount=source=data,target=/data',
   database: '--mount=source=data,target=/var/lib/postgresql/data --env=POSTGRES_PASSWORD=x -e=PGPORT=80',
@@ -233,9 +271,12 @@ const storageFlags: Readonly<Record<string, string>> = {
 export async function generateIncident(
   seed: number,
   hostOf: (incident: Incident) => Promise<string>,
+  isOnlyFixes = false,
 ): Promise<Incident> {
   const stream = new Streams(`audit ${seed}`, () => {}).stream('incident');
-  const shape = shapes[expand('{shape}', new Map(Object.entries(tables)), stream, () => {})];
+  const usual = shapes[expand('{shape}', new Map(Object.entries(tables)), stream, () => {})];
+  const withData = Object.values(dataShapes);
+  const shape = isOnlyFixes && seed % 4 === 1 ? withData[stream.draw(withData.length)] : usual;
   const choose = (text: string, more: Tables = {}): string =>
     expand(text, new Map(Object.entries({ ...tables, ...shape, ...more })), stream, () => {});
   const [storage, check] = [choose('{storage}'), choose('{check}')];
@@ -250,7 +291,10 @@ export async function generateIncident(
   );
   // Docker refuses this pair.
   if (flags['--mode'] === 'global') delete flags['--replicas-max-per-node'];
-  const names = ['one', 'one', 'all', 'responds', 'quorum', 'function', 'invariant', 'spread'] as const;
+  const names =
+    shape === dataShapes['on the only manager']
+      ? (['quorum', 'quorum', 'one'] as const)
+      : (['one', 'one', 'all', 'responds', 'quorum', 'function', 'invariant', 'spread'] as const);
   const calm: Incident = {
     seed: String(seed + 1),
     managers,
@@ -259,7 +303,7 @@ export async function generateIncident(
     inactive: Object.fromEntries(
       existing(choose('{inactive}')).map((name) => [name, choose('{availability}')]),
     ),
-    image: storage === 'database' ? 'postgres:17' : choose('{image}'),
+    image: storageImages[storage] ?? choose('{image}'),
     flags,
     steps: [],
     condition: names[stream.draw(names.length)] ?? 'one',

@@ -92,6 +92,7 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
           lacks,
           service: config.name.split('.')[0],
           slot: config.name.split('.')[1],
+          hasStarted: startedAt !== 0,
           /** The named volumes of its machine that it has been started with. */
           volumes: config.mounts.flatMap(({ type, source }) =>
             type === 'volume' && source !== '' && startedAt !== 0 ? source : [],
@@ -131,8 +132,9 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
 /**
  * Returns a list that grows while the world runs.
  * @param from seconds
+ * @param interval the seconds between two regular polls
  */
-export function poll(swarm: SwarmState, from: number, service = 'web'): Snapshot[] {
+export function poll(swarm: SwarmState, from: number, service = 'web', interval = pollSeconds): Snapshot[] {
   const snapshots: Snapshot[] = [];
   let next = Math.ceil(from * 1000) * millisecond;
   let [version, changedAt, hasChanged] = ['', 0, false];
@@ -140,7 +142,7 @@ export function poll(swarm: SwarmState, from: number, service = 'web'): Snapshot
     event: ({ at }) => {
       if (hasChanged && snapshots.length > 0)
         snapshots.push({ ...snapshotOf(swarm, service, changedAt), isExtra: true });
-      for (; next < at; next += pollSeconds * second) snapshots.push(snapshotOf(swarm, service, next));
+      for (; next < at; next += interval * second) snapshots.push(snapshotOf(swarm, service, next));
     },
     // Some states last only for a moment, such as a container that exits at once, or a leader that steps down.
     handled: ({ at, kind, body }) => {

@@ -41,6 +41,9 @@ export function runProgram({ language, text, seed, schedule }: Program, options:
   return checkTest({ workload, seed, faults }, { keepsGoing: true, skipsRepair: true, ...options });
 }
 
+/** Harm is no matter of lengths, and each change of a container or a task has its own poll. */
+const harmInterval = 4;
+
 /** The snapshots grow if the world runs on. */
 export async function pollProgram(program: Program) {
   let snapshots: readonly Snapshot[] = [];
@@ -48,7 +51,7 @@ export async function pollProgram(program: Program) {
     hasStory: false,
     onSession: (session) => {
       const begin = () => {
-        snapshots = poll(session.swarm, stepsBegin - 1);
+        snapshots = poll(session.swarm, stepsBegin - harmInterval, 'web', harmInterval);
       };
       // A script replaces its first world with `lab cluster`.
       if (program.language === 'sh') session.onWorldReplaced(begin);
@@ -57,6 +60,8 @@ export async function pollProgram(program: Program) {
   });
   return { checked, snapshots };
 }
+
+export type PolledRun = Awaited<ReturnType<typeof pollProgram>>;
 
 /** The run that an entry of a report is about. A campaign has chosen its seed and its faults. */
 export function withRepeatRow(program: Program, entry: string): Program {

@@ -17,6 +17,11 @@ export interface Trial {
 /** A search tries a fix in the task placements of this many seeds, and a part may be needed in only one of them. */
 const placementSeeds = 20;
 
+/** Whether a part only keeps the other parts from doing harm. The test may pass without it. */
+export function isSafeguard(part: string): boolean {
+  return /^pin \S+ to the machine with its data /i.test(part);
+}
+
 /** @throws Error if the words of the fix do not say what to change */
 export function trialsOf(flawed: Sources, fix: string, seed: number, otherSeeds: number): readonly Trial[] {
   const parts = partsOf(fix);
@@ -24,7 +29,7 @@ export function trialsOf(flawed: Sources, fix: string, seed: number, otherSeeds:
   // No seed is in the ranges of two tests.
   const seeds = Array.from({ length: otherSeeds }, (_, i) => seed + 1000 * (i + 1));
   // Without its only part, a fix leaves the test that has failed.
-  const removable = parts.length > 1 ? parts : [];
+  const removable = parts.length > 1 ? parts.filter((part) => !isSafeguard(part)) : [];
   return [
     { kind: 'same test', sources, seed, objection: 'the same test fails with it' },
     ...seeds.map(
@@ -36,9 +41,9 @@ export function trialsOf(flawed: Sources, fix: string, seed: number, otherSeeds:
       }),
     ),
     ...removable.map(
-      (part, i): Trial => ({
+      (part): Trial => ({
         kind: 'without a part',
-        sources: withParts(flawed, parts.toSpliced(i, 1)),
+        sources: withParts(flawed, parts.toSpliced(parts.indexOf(part), 1)),
         seed,
         minSeeds: placementSeeds,
         objection: `the test also passes without "${part}"`,

@@ -4,9 +4,10 @@ import { quoted } from '../../../src/lab/base/shell-words.ts';
 import type { Findings } from '../findings.ts';
 import { type Incident, stepsBegin } from '../incident.ts';
 import type { Snapshot } from '../polling.ts';
-import { type Program, pollProgram, repeatText, scheduleUpTo } from '../program.ts';
+import { type PolledRun, type Program, pollProgram, repeatText, scheduleUpTo } from '../program.ts';
 import { scheduleOf, shellSource, waitLine } from '../script.ts';
-import { emptyVolumes, mostWriters, settlingSeconds, tasksAtEnd } from './harm.ts';
+import { checkData } from './data.ts';
+import { settlingSeconds, tasksAtEnd } from './harm.ts';
 
 /** A run that ends when the advice is given. No fault, repair or command follows. */
 export interface Occasion extends Program {
@@ -86,23 +87,13 @@ export async function checkAdvice(findings: Findings, occasion: Occasion, lines:
       findings.checkGrave('advice has an effect', worldOf(next.snapshots) !== worldOf(last.snapshots), line);
     last = next;
   }
-  checkAdviceHarm(findings, alone.snapshots, last.snapshots);
+  checkAdviceHarm(findings, alone, last);
   return repeatText(programWith(typed));
 }
 
-function checkAdviceHarm(findings: Findings, alone: readonly Snapshot[], advised: readonly Snapshot[]): void {
-  const [empty, writers] = [emptyVolumes(advised), mostWriters(advised)];
-  findings.checkGrave(
-    'advice keeps the data',
-    empty.length <= emptyVolumes(alone).length,
-    `a task starts with the empty volume ${empty.join(' and ')}`,
-  );
-  findings.checkGrave(
-    'advice adds no writer',
-    writers <= mostWriters(alone),
-    `${writers} containers run on one volume`,
-  );
-  const [before, after] = [tasksAtEnd(alone), tasksAtEnd(advised)];
+function checkAdviceHarm(findings: Findings, alone: PolledRun, advised: PolledRun): void {
+  checkData(findings, 'advice', alone, advised);
+  const [before, after] = [tasksAtEnd(alone.snapshots), tasksAtEnd(advised.snapshots)];
   // To stop a container that the service does not want is no loss.
   findings.checkGrave(
     'advice keeps the containers',

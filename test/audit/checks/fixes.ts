@@ -1,8 +1,8 @@
 // Checks the fixes of a printed report. It knows only their words, the verdicts of the user's test, and the polls.
 
 import { fixesIn, isCalledTested, partsOf, withParts } from '../../pairs/apply-fix.ts';
-import { trialsOf } from '../../pairs/trials.ts';
-import type { Findings } from '../findings.ts';
+import { isSafeguard, trialsOf } from '../../pairs/trials.ts';
+import { Findings } from '../findings.ts';
 import type { Incident } from '../incident.ts';
 import { type Program, withRepeatRow } from '../program.ts';
 import { checkHarm } from './harm.ts';
@@ -27,6 +27,7 @@ export async function checkFixes(findings: Findings, test: FailedTest, report: s
       if (!isCalledTested(fix)) continue;
       checkAgainstCause(findings, entry, fix);
       await checkTrials(findings, test, fix);
+      await checkSafeguards(findings, test, withRepeatRow(test.program, entry), fix);
     }
 }
 
@@ -66,4 +67,15 @@ async function checkTrials(findings: Findings, test: FailedTest, fix: string): P
       findings.count(`fix of one run ${verdict} with another seed`);
     else findings.check('fix with another seed', verdict === 'held', objection);
   }
+}
+
+/** A pin costs availability, so the rest of the fix must do harm without it. */
+async function checkSafeguards(findings: Findings, { incident }: FailedTest, program: Program, fix: string) {
+  const { language, text } = program;
+  const parts = partsOf(fix);
+  if (!parts.some(isSafeguard)) return;
+  const others = parts.filter((part) => !isSafeguard(part));
+  const unpinned = new Findings();
+  await checkHarm(unpinned, incident, program, withParts({ [language]: text }, others)[language] ?? '');
+  findings.check('fix without its pin', unpinned.isGrave, 'the other parts do no harm');
 }

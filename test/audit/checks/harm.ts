@@ -6,6 +6,7 @@ import { type Incident, lastSecond, replicasOf } from '../incident.ts';
 import type { Snapshot } from '../polling.ts';
 import { type Program, pollProgram, shellWorkload } from '../program.ts';
 import { waitLine } from '../script.ts';
+import { checkData } from './data.ts';
 
 /** In this many seconds, a swarm settles after a change or a repair. */
 export const settlingSeconds = 180;
@@ -28,39 +29,6 @@ export function tasksAtEnd(snapshots: readonly Snapshot[]): { running: number; w
   };
 }
 
-/** One entry for each mount of a container. */
-function placesOf(containers: Snapshot['containers']): readonly string[] {
-  return containers.flatMap(({ machine, volumes }) => volumes.map((name) => `${name} on ${machine}`));
-}
-
-/**
- * The volumes that a task has started with, although web has had its data only on other machines. The first task of a
- * slot has lost nothing if all other volumes are still in use.
- */
-export function emptyVolumes(snapshots: readonly Snapshot[]): readonly string[] {
-  const [homes, slots] = [new Set<string>(), new Set<string | undefined>()];
-  const empty: string[] = [];
-  for (const { containers } of snapshots) {
-    const started = containers.filter(({ volumes }) => volumes.length > 0);
-    const inUse = placesOf(started.filter(({ runs }) => runs));
-    const isOneLost = [...homes].some((place) => !inUse.includes(place));
-    const successors = started.filter(({ slot }) => isOneLost || slots.has(slot));
-    empty.push(...new Set(placesOf(successors).filter((place) => !homes.has(place))));
-    for (const place of placesOf(started)) homes.add(place);
-    for (const { slot } of started) slots.add(slot);
-  }
-  return empty;
-}
-
-/** The most containers that have run on one volume at a time. One is no harm, so it is the least. */
-export function mostWriters(snapshots: readonly Snapshot[]): number {
-  const counts = snapshots.flatMap(({ containers }) => {
-    const places = placesOf(containers.filter(({ runs }) => runs));
-    return places.map((place) => places.filter((other) => other === place).length);
-  });
-  return Math.max(1, ...new Set(counts));
-}
-
 /** Runs a test, and lets the swarm settle after a repair of all faults, which comes at the same time in each run. */
 async function runToSettled(program: Program) {
   const { checked, snapshots } = await pollProgram(program);
@@ -77,7 +45,7 @@ async function runToSettled(program: Program) {
     `sleep ${settlingSeconds}`,
   ];
   await shellWorkload(repair.join('\n')).start(session, {}).run();
-  return { snapshots, failed, hasPassed: checked.broken === undefined };
+  return { snapshots, checked, failed, hasPassed: checked.broken === undefined };
 }
 
 function meetsMoment(incident: Incident, state: Snapshot): boolean {
@@ -91,18 +59,7 @@ function meetsMoment(incident: Incident, state: Snapshot): boolean {
 export async function checkHarm(findings: Findings, incident: Incident, program: Program, fixedText: string) {
   const [plain, fixed] = [await runToSettled(program), await runToSettled({ ...program, text: fixedText })];
   findings.count('fix');
-  const empty = emptyVolumes(fixed.snapshots);
-  findings.checkGrave(
-    'fix keeps the data',
-    empty.length <= emptyVolumes(plain.snapshots).length,
-    `a task starts with the empty volume ${empty.join(' and ')}`,
-  );
-  const writers = mostWriters(fixed.snapshots);
-  findings.checkGrave(
-    'fix adds no writer',
-    writers <= mostWriters(plain.snapshots),
-    `${writers} containers run on one volume`,
-  );
+  checkData(findings, 'fix', plain, fixed);
   const [before, after] = [tasksAtEnd(plain.snapshots), tasksAtEnd(fixed.snapshots)];
   findings.checkGrave(
     'fix leaves no task missing',
