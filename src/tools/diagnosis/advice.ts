@@ -1,15 +1,28 @@
 // What a report says in place of a tested fix.
 
-import type { Harm } from '../../lab/explain/future/harm.ts';
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Hop } from '../../simulation/model/networking/traffic.ts';
+import { workloadSucceeds } from '../run/check-test.ts';
+import type { Rejected } from './attempts.ts';
 
-/** Why a service has no fix, if the judge has rejected the candidates because of its data. */
-export function dataObstacle(harms: readonly Harm[]): string | undefined {
-  const [harm] = harms.flatMap((each) => ('use' in each ? each : []));
+const replicate = 'a program that replicates its data';
+
+/** Why a service has no fix, if it has lost its data, or if the judge has rejected the candidates because of its data. */
+export function dataObstacle(
+  rejections: readonly Rejected[],
+  cause: Cause | undefined,
+  swarm: Swarm,
+): string | undefined {
+  if (cause?.kind === 'data lost') return lossObstacle(cause.service.spec.name, rejections, swarm);
+  const [harm] = rejections
+    .flatMap(({ harms = [] }) => harms)
+    .filter((each) => 'use' in each || each.kind === 'further database');
   if (harm === undefined) return undefined;
+  if (!('use' in harm))
+    return `A further replica of ${harm.service} would be a separate database. Use ${replicate}.`;
   const { service, source, path } = harm.use;
   if (source === '')
     return `${service} keeps ${path} in no named volume, so another task would start without that data. Copy the data to a volume, and mount that.`;
@@ -17,7 +30,25 @@ export function dataObstacle(harms: readonly Harm[]): string | undefined {
     harm.kind === 'second writer'
       ? `${service} keeps its data in ${source}, and a further task there would be a second writer`
       : `${service} keeps its data in ${source} on ${'from' in harm ? harm.from : 'its machine'}, so a task on another machine would start without it`;
-  return `${obstacle}. Use ${harm.kind === 'second writer' ? '' : 'shared storage, or '}a program that replicates its data.`;
+  return `${obstacle}. Use ${harm.kind === 'second writer' ? '' : 'shared storage, or '}${replicate}.`;
+}
+
+function lossObstacle(name: string, rejections: readonly Rejected[], { world }: Swarm): string {
+  const data = DataObserver.of(world);
+  const { home } = data.history.losses.find((each) => each.home.service === name) ?? {};
+  const fate = home && data.fateOf(home);
+  const { breaks } = rejections.find((each) => each.breaks !== undefined) ?? {};
+  if (home !== undefined && fate === 'ends with its container')
+    return `${name} keeps ${home.path} in no named volume. Mount one there, and use shared storage or pin ${name} to one machine.`;
+  const obstacle =
+    home !== undefined && fate !== 'kept'
+      ? `No setting of ${name} keeps data whose ${fate === 'disk erased' ? 'disk is erased' : 'volume is removed'}`
+      : breaks !== undefined
+        ? `A pin to one machine keeps the data of ${name}, but then ${breaks === workloadSucceeds ? 'the workload' : JSON.stringify(breaks)} fails`
+        : (home?.replicas ?? 1) > 1
+          ? `No constraint holds each replica of ${name} on its own machine`
+          : `No change that was tried keeps the data of ${name}`;
+  return `${obstacle}. Use shared storage, or ${replicate}.`;
 }
 
 /** A change that no run can test, because it is outside the swarm, or in the user's own commands. */

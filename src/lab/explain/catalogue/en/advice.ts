@@ -68,6 +68,10 @@ export const advice = {
     `that stops ${all === 1 ? 'the only task' : `${lost} of the ${all} tasks`} of ${service}`,
   leavesData: (service: string, to: string, source: string, from: string) =>
     `${service} moves to ${to}, but its data in ${source} stays on ${from}`,
+  risksData: (service: string, to: string, source: string, from: string) =>
+    `after a loss of ${from}, ${service} would start on ${to} without its data in ${source}`,
+  addsDatabase: (service: string) => `each further replica of ${service} is a separate database`,
+  pinToData: (service: string, host: string) => `Keep ${service} on ${host}, which has its data`,
   splitsData: (service: string, source: string, isShared: boolean) =>
     `a further task of ${service} ${isShared ? 'also writes to' : 'starts without the data in'} ${source}`,
   losesAnonymousVolume: (service: string, path: string) =>

@@ -65,6 +65,10 @@ export const advice: typeof english = {
   stopsTasks: (service, lost, all) => zh`这会停止 ${service} 的 ${all} 个任务中的 ${lost} 个`,
   leavesData: (service, to, source, from) =>
     zh`${service} 随后会在 ${to} 上启动，而它的数据留在 ${from} 的 ${source} 中`,
+  risksData: (service, to, source, from) =>
+    zh`一旦失去 ${from}，${service} 就会在 ${to} 上启动，而那里没有它在 ${source} 中的数据`,
+  addsDatabase: (service) => zh`${service} 每多一个副本，就多一个互不相干的数据库`,
+  pinToData: (service, host) => zh`把 ${service} 固定在存有它的数据的 ${host} 上`,
   splitsData: (service, source, isShared) =>
     isShared
       ? zh`${service} 的另一个任务也会写入 ${source}`
