@@ -1,11 +1,11 @@
 // Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
 
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
-import { runAhead } from '../../lab/explain/future/look-ahead.ts';
-import { longestTrial, type Standing, standingOf } from '../../lab/explain/future/standing.ts';
+import { lossTrialIn, settle } from '../../lab/explain/future/machine-loss.ts';
+import { standingOf } from '../../lab/explain/future/standing.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { DataObserver, keyOf } from '../../lab/observe/data/observer.ts';
-import { isUpdating, Quiescence } from '../../lab/observe/quiescence.ts';
+import { isUpdating } from '../../lab/observe/quiescence.ts';
 import { expectCondition } from '../../lab/operations/conditions.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -75,6 +75,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
       return { ...use, writers: Math.max(use.writers, writers) };
     }),
     services: () => later().services,
+    lossTrial: () => later().lossTrial,
     failures: [
       ...checked.failed.map(({ location, line }) => location ?? line),
       // A script may have handled the timeout.
@@ -85,7 +86,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
   };
 }
 
-function settledCopy(session: Session): Pick<Aftermath, 'data'> & { readonly services: readonly Standing[] } {
+function settledCopy(session: Session) {
   const swarm = session.swarm.at(session.swarm.world.fork());
   const watcher = new DataObserver(swarm.world);
   repairAll(swarm, session.faults.schedule);
@@ -94,10 +95,6 @@ function settledCopy(session: Session): Pick<Aftermath, 'data'> & { readonly ser
   return {
     data: watcher.uses,
     services: services.flatMap(({ id }) => standingOf(undefined, swarm.world, id) ?? []),
+    lossTrial: lossTrialIn(swarm),
   };
-}
-
-function settle(swarm: Swarm): void {
-  const quiescence = new Quiescence(swarm);
-  runAhead(swarm.world, () => quiescence.isReached(), longestTrial / 2);
 }

@@ -5,6 +5,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type Aftermath, type Harm, harmOf, mayBeHarmful } from '../../lab/explain/future/harm.ts';
 import type { MetRace } from '../../lab/session/races.ts';
+import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
 import { type CheckedRun, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
@@ -47,8 +48,14 @@ export interface Remedy {
   readonly overridden: ReadonlySet<Candidate>;
 }
 
-/** `rejected`: the changes do harm, or the budget has ended before the counterexample passed. */
-export type AttemptResult = FailedAttempt | Remedy | { readonly kind: 'rejected'; readonly harm?: Harm };
+/** The changes do harm, they break another property, or the budget has ended before the counterexample passed. */
+export interface Rejected {
+  readonly kind: 'rejected';
+  readonly harms?: readonly Harm[];
+  readonly breaks?: string;
+}
+
+export type AttemptResult = FailedAttempt | Remedy | Rejected;
 
 /** Ends the runs of a test early. */
 class AttemptEnd extends Error {
@@ -93,6 +100,12 @@ export class AttemptRunner {
     this.#service = cause && 'service' in cause ? cause.service.spec.name : result?.service;
     this.#limitOfRun = eventLimitOf(checked);
     this.hasBudget = checked.events < eventBudget;
+  }
+
+  /** The services without any change, once the faults are repaired. A failed run may end without a manager that knows them. */
+  get services(): readonly Service[] {
+    const [known] = this.#baselines.values();
+    return known?.aftermath.services?.().map(({ service }) => service) ?? [];
   }
 
   /** Changes nothing in the system. Every property gets its verdict, and each run counts against the budget. */
@@ -151,7 +164,8 @@ export class AttemptRunner {
         for (const property of failed) {
           // Until the property is known to fail anyway, the change may be what breaks it.
           hasEvidence = false;
-          if (!(await this.#failsWithoutChange(property, replay))) throw new AttemptEnd();
+          if (!(await this.#failsWithoutChange(property, replay)))
+            throw new AttemptEnd({ kind: 'rejected', breaks: property });
           remaining.add(property);
         }
         [runs, hasEvidence] = [runs + 1, earlier.length > 0];
@@ -179,8 +193,9 @@ export class AttemptRunner {
     if (violated.length === 0 && !mayBeHarmful(aftermath)) return checked;
     // The original run ended at its first violation, so it has no verdict for the other properties.
     const before = this.#baselines.get(replay) ?? (await this.#baselineOf(replay));
-    requireNoHarm(harmOf(before.aftermath, aftermath, isReported ? this.#service : undefined));
-    if (violated.some((property) => !before.violated.includes(property))) throw new AttemptEnd();
+    requireNoHarm(harmOf(before.aftermath, aftermath, isReported ? { service: this.#service } : undefined));
+    const breaks = violated.find((property) => !before.violated.includes(property));
+    if (breaks !== undefined) throw new AttemptEnd({ kind: 'rejected', breaks });
     return checked;
   }
 
@@ -244,8 +259,8 @@ export class AttemptRunner {
   }
 }
 
-function requireNoHarm([harm]: readonly Harm[]): void {
-  if (harm !== undefined) throw new AttemptEnd({ kind: 'rejected', harm });
+function requireNoHarm(harms: readonly Harm[]): void {
+  if (harms.length > 0) throw new AttemptEnd({ kind: 'rejected', harms });
 }
 
 function isUnavoidable({ name }: MetRace): boolean {

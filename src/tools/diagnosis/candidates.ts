@@ -1,6 +1,7 @@
 // Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
 // more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
+import { type Harm, pinsAgainst } from '../../lab/explain/future/harm.ts';
 import { usualValues } from '../../lab/fixes/usual-values.ts';
 import type { Cause, NoNode, ServiceCause, ServiceCount, Shortfall } from '../../lab/observe/cause/cause.ts';
 import type { Lack } from '../../lab/observe/cause/lacks.ts';
@@ -49,6 +50,14 @@ export function changesAgainst({ name, subject }: MetRace, session: Session): Ca
   const service = session.swarm.state()?.findByName('service', subject);
   if (service === undefined || races[name].subjectKind !== 'service') return [];
   return serviceCandidates(service.spec, session).against(name);
+}
+
+/** The pins with which changes would no longer do this harm. */
+export function pinsFor(harms: readonly Harm[], services: readonly Service[], session: Session): Suggestion {
+  return [...pinsAgainst(harms)].flatMap(([name, machine]) => {
+    const service = services.find(({ spec }) => spec.name === name);
+    return (service && serviceCandidates(service.spec, session).pinToData(machine)) || [];
+  });
 }
 
 /** Global mode for each of these services that has a replica for each machine, and has not returned to one. */

@@ -8,14 +8,13 @@
 // in the end, so each part of a fix is then taken away again.
 
 import { Rejection, WaitFailure } from '../../lab/base/failure.ts';
-import type { Harm } from '../../lab/explain/future/harm.ts';
 import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import { adviceFor, dataObstacle } from './advice.ts';
-import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
+import { type Attempt, AttemptRunner, type Rejected, type Remedy } from './attempts.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
-import { changesAgainst, changesFor, changesForVacancies } from './candidates.ts';
+import { changesAgainst, changesFor, changesForVacancies, pinsFor } from './candidates.ts';
 import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
 import { checkOf, waitBefore } from './early-check.ts';
 import { explained } from './explained.ts';
@@ -78,7 +77,7 @@ export async function findFix(
     enqueue([], enoughFor(length.seconds - (firstFailure.at - from) / second, savings), [firstReplay]);
   queueFollowUps({ changes: [], replays: [] }, found, firstReplay);
   const failed = new Set<string>();
-  const harms: Harm[] = [];
+  const rejections: Rejected[] = [];
   while (failed.size < maxAttempts && runner.hasBudget) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
@@ -91,18 +90,23 @@ export async function findFix(
     }
     if (runner.hasBudget) failed.add(keyOf(attempt.changes));
     if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
-    else if (result.harm !== undefined) harms.push(result.harm);
+    else {
+      rejections.push(result);
+      const pins = result.harms !== undefined && pinsFor(result.harms, runner.services, first.run.session);
+      enqueue(attempt.changes, pins, attempt.replays);
+    }
   }
   const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
   const obstacle = firstCause && machines.obstacle(firstCause);
   if (obstacle !== undefined) return { noFix: obstacle };
   const advice = firstCause && adviceFor(firstCause, first.run.session.swarm);
-  if (advice !== undefined) return { advice };
+  const noFix = dataObstacle(rejections, firstCause, first.run.session.swarm);
+  // More managers are no advice if the judge has just rejected them.
+  if (advice !== undefined) return noFix !== undefined && ownService === undefined ? { noFix } : { advice };
   const name = ownService?.spec.name ?? service;
   // The row of a race says how to avoid it.
   const told =
     name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
-  const noFix = dataObstacle(harms);
   if (told?.advice === undefined && noFix !== undefined) return { noFix };
   // `told` has a note only for a long run, of which a few attempts use up the budget.
   if (told?.note === undefined || runner.hasBudget) return told ?? {};

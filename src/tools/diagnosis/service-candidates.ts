@@ -65,6 +65,15 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     );
   };
   const scaled = offer(`give ${name} ${replicas + 1} replicas`, edits.replicas(replicas + 1));
+  const pinTo = (machine: string, place = 'one machine'): Candidate | false =>
+    machine !== '' &&
+    replicas === 1 &&
+    pin === undefined &&
+    offer(
+      `pin ${name} to ${place}`,
+      edits.addConstraints(`node.hostname==${machine}`),
+      `keeps ${name} down while ${machine} is`,
+    );
   const overlaps = 'runs both versions side by side';
   const isSlower = (rollout: Rollout): string => `makes its ${rollout}s slower`;
   const rollBack = (monitor: number | undefined): Candidate | false =>
@@ -173,15 +182,12 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     correction: (typo: Typo | undefined) =>
       typo?.meant !== undefined &&
       offer(`correct the constraint of ${name}`, edits.correctConstraint(typo.written, typo.meant)),
-    pin: (machine: string) =>
-      machine !== '' &&
-      replicas === 1 &&
-      pin === undefined &&
-      offer(
-        `pin ${name} to one machine`,
-        edits.addConstraints(`node.hostname==${machine}`),
-        `keeps ${name} down while ${machine} is`,
-      ),
+    pin: (machine: string) => pinTo(machine),
+    /** It goes with other changes, even with one of the constraints. */
+    pinToData: (machine: string) => {
+      const change = pinTo(machine, 'the machine with its data');
+      return change && { ...change, setting: 'pin' };
+    },
     // A global service would no longer cover the managers.
     onManagers:
       replicas > 0 && offer(`keep ${name} on the managers`, edits.addConstraints('node.role==manager')),

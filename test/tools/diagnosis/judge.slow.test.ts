@@ -29,7 +29,7 @@ async function verdictOn(lines: string[], changes: Candidate[], seeds = ['1']) {
     failure: checked.broken,
   });
   const result = await runner.run({ changes, replays: [replayOf(subject, '1', 'none')] });
-  return result.kind === 'rejected' ? result.harm?.kind : result.kind;
+  return result.kind === 'rejected' ? result.harms?.[0]?.kind : result.kind;
 }
 
 const pinned = (rest: string, property = 'db.running >= 1 within 1m') => [

@@ -1,38 +1,71 @@
 // Asks the judge (harm.ts) about a copy of the world that has a remedy, and puts its answer into words.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { clearFaults } from '../../../simulation/faults/repair.ts';
+import { edits } from '../../fixes/catalogue.ts';
+import { fileChanges, fileKeys, updateLine } from '../../fixes/forms.ts';
 import type { DataObserver } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { stackOf } from '../network/service-names.ts';
 import type { RunRecord } from '../record.ts';
-import { type Aftermath, harmOf } from './harm.ts';
+import { TrialConsole } from './console.ts';
+import { type Aftermath, type Harm, harmOf, pinsAgainst } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
+import { type LossTrial, lossTrialIn, settle } from './machine-loss.ts';
 import { standingOf } from './standing.ts';
 import type { Advice } from './trial.ts';
 
-/** One clause for each service that loses tasks or data. */
+/** One clause for each service that loses tasks or data, and the steps that may avert all of that. */
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
   fixed: { readonly world: SwarmWorld; readonly data: DataObserver },
   steps: readonly Advice[],
-): readonly Message[] {
+): { readonly harm: readonly Message[]; readonly pins: readonly Advice[] } {
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
-    data: uses.filter(({ source }) => !copied.includes(source)),
+    // A machine has to return at some time, although its next task gets a new anonymous volume.
+    data: uses.filter(({ source }) => !copied.includes(source) && !(isRepair && source === '')),
     services: () =>
       (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),
+    lossTrial: () => (isRepair ? undefined : lossTrialAfterRepair(world)),
   });
   const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
-  return harms.flatMap((harm) => {
-    if (harm.kind === 'missing tasks') return msg('stopsTasks', harm.service, harm.missing, harm.of);
-    if (!('use' in harm)) return [];
-    const { service, source, path } = harm.use;
-    // A machine has to return at some time, although its next task gets a new anonymous volume.
-    if (isRepair && source === '') return [];
-    if (source === '') return msg('losesAnonymousVolume', service, path);
-    return harm.kind === 'data left'
-      ? msg('leavesData', service, harm.to, source, harm.from)
-      : msg('splitsData', service, source, harm.kind === 'second writer');
-  });
+  return {
+    harm: harms.flatMap((harm) => clauseOf(harm) ?? []),
+    pins: [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []),
+  };
+}
+
+const lossTrials = new WeakMap<SwarmWorld, LossTrial | undefined>();
+
+function lossTrialAfterRepair(world: SwarmWorld): LossTrial | undefined {
+  if (!lossTrials.has(world)) {
+    const { swarm } = new TrialConsole(world.fork());
+    clearFaults(swarm);
+    settle(swarm);
+    lossTrials.set(world, lossTrialIn(swarm));
+  }
+  return lossTrials.get(world);
+}
+
+function clauseOf(harm: Harm): Message | undefined {
+  if (harm.kind === 'missing tasks') return msg('stopsTasks', harm.service, harm.missing, harm.of);
+  if (harm.kind === 'further database') return msg('addsDatabase', harm.service);
+  if (!('use' in harm)) return undefined;
+  const { service, source, path } = harm.use;
+  if (source === '') return msg('losesAnonymousVolume', service, path);
+  if (!('from' in harm)) return msg('splitsData', service, source, harm.kind === 'second writer');
+  return msg(harm.kind === 'data left' ? 'leavesData' : 'risksData', service, harm.to, source, harm.from);
+}
+
+/** The command does not wait, because the service may converge only after the other steps. */
+function pinStep(record: RunRecord, name: string, host: string): Advice | undefined {
+  const service = record.state()?.findByName('service', name);
+  const edit = edits.addConstraints(`node.hostname==${host}`);
+  const command = service && updateLine(fileChanges(service.spec, edit), name);
+  if (service === undefined || command === undefined) return undefined;
+  const note = stackOf(service) !== undefined && msg('changeStackFile', '', fileKeys(service.spec, edit));
+  return { text: msg('pinToData', name, host), command, ...(note && { note }) };
 }

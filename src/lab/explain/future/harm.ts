@@ -1,7 +1,9 @@
 // The judge of a change. A test that passes does not make a change a fix, so reports, `lab explain` and the stack check
 // all ask here what the change has done to the world, compared with the same run without it.
 
+import { rowOfImage } from '../../../simulation/model/images/known-images.ts';
 import { type DataUse, keyOf } from '../../observe/data/observer.ts';
+import type { LossTrial } from './machine-loss.ts';
 import type { Standing } from './standing.ts';
 
 /** What a run has left behind. */
@@ -9,6 +11,8 @@ export interface Aftermath {
   readonly data: readonly DataUse[];
   /** The services, once the swarm has had the time to settle. That can take minutes of simulation. */
   readonly services?: () => readonly Standing[];
+  /** What the loss of a machine would do next. Each machine costs a copy of the world. */
+  readonly lossTrial?: () => LossTrial | undefined;
   /** The places of the commands that have failed and of the waits that have timed out, and the updates without room. */
   readonly failures?: readonly string[];
   /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
@@ -16,10 +20,16 @@ export interface Aftermath {
 }
 
 export type Harm =
-  /** A task on `to` starts without the data that is on `from`. */
-  | { readonly kind: 'data left'; readonly use: DataUse; readonly from: string; readonly to: string }
+  /** A task on `to` starts without the data that is on `from`. `data at risk`: it would, after the loss of `from`. */
+  | {
+      readonly kind: 'data left' | 'data at risk';
+      readonly use: DataUse;
+      readonly from: string;
+      readonly to: string;
+    }
   /** `further copy`: a further replica starts without the data of the others. */
   | { readonly kind: 'further copy' | 'second writer'; readonly use: DataUse }
+  | { readonly kind: 'further database'; readonly service: string }
   | {
       readonly kind: 'missing tasks';
       readonly service: string;
@@ -29,20 +39,27 @@ export type Harm =
   | { readonly kind: 'failed command' | 'passing check' };
 
 /**
- * @param subject a service that the change is about. A change applies from the start of a test, so it can place that
- * service on another machine by chance. In a swarm that runs already, the task would then leave its data.
+ * A change applies from the start of a test, so it can place a service on another machine by chance, where it meets
+ * other faults. That counts only in the run of a report. There, the service that the report is about must even keep its
+ * machine, because in a swarm that runs already, its task would leave the data.
  */
-export function harmOf(without: Aftermath, changed: Aftermath, subject?: string): readonly Harm[] {
+export function harmOf(
+  without: Aftermath,
+  changed: Aftermath,
+  report?: { readonly service: string | undefined },
+): readonly Harm[] {
+  const compared = (changed.services?.() ?? []).filter((each) => mayLackTasks(each) || databasesOf(each) > 1);
   const harms: (Harm | false | undefined)[] = [
     ...changed.data.map((use) => {
       const before = without.data.find((each) => keyOf(each) === keyOf(use));
-      return before && dataHarm(before, use, use.service === subject);
+      return before && (dataHarm(before, use, report) ?? newRisk(without, before, changed, use));
     }),
-    ...(changed.services?.() ?? []).filter(mayLackTasks).map((after) => {
-      const before = without
-        .services?.()
-        .find(({ service }) => service.spec.name === after.service.spec.name);
-      return before && missingTasks(before, after);
+    ...compared.map((after) => {
+      const { name } = after.service.spec;
+      const before = without.services?.().find(({ service }) => service.spec.name === name);
+      if (before !== undefined && databasesOf(after) > Math.max(1, databasesOf(before)))
+        return { kind: 'further database', service: name } as const;
+      return before && mayLackTasks(after) && missingTasks(before, after);
     }),
     changed.failures?.some((place) => !without.failures?.includes(place)) && { kind: 'failed command' },
     changed.hasPassingCheck && { kind: 'passing check' },
@@ -52,10 +69,52 @@ export function harmOf(without: Aftermath, changed: Aftermath, subject?: string)
 
 /** False if a change does no harm, whatever the run without it has left behind. That run can then be saved. */
 export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, services }: Aftermath): boolean {
-  return data.length + failures.length > 0 || hasPassingCheck || services?.().some(mayLackTasks) === true;
+  if (data.length + failures.length > 0 || hasPassingCheck) return true;
+  return services?.().some((each) => mayLackTasks(each) || databasesOf(each) > 1) === true;
 }
 
-function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | undefined {
+/** By service, the machine to which a pin must hold it to avert all of the harm. Empty if pins cannot do that. */
+export function pinsAgainst(harms: readonly Harm[]): ReadonlyMap<string, string> {
+  const pins = harms.flatMap((harm) =>
+    'from' in harm && harm.use.replicas === 1 && harm.use.source !== ''
+      ? [[harm.use.service, harm.from] as const]
+      : [],
+  );
+  return new Map(pins.length === harms.length ? pins : []);
+}
+
+/** The replicas of a server that has one writer, and no peers. Each is a database of its own, with or without a volume. */
+function databasesOf({ service: { spec } }: Standing): number {
+  const { image, command, args, env } = spec.task.container;
+  const { writer, isProxy, statelessWith, followerWith, clusteredWith } = rowOfImage(image);
+  const options = [...command, ...args, ...env].join(' ');
+  const mayScale = [statelessWith, followerWith, clusteredWith].some((each) => each?.test(options));
+  if (writer !== 'single' || isProxy || mayScale) return 0;
+  return 'replicas' in spec.mode ? spec.mode.replicas : Number.POSITIVE_INFINITY;
+}
+
+/**
+ * The risk is not new if Swarm has moved the service without the change, or would place it elsewhere. That task need not
+ * start: the repair of a broken release does not put the data at risk.
+ */
+function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: DataUse): Harm | undefined {
+  const staysPut = before.source === '' || use.replicas === Number.POSITIVE_INFINITY;
+  if (staysPut || !use.isEssential || before.machines.size === 0 || before.moves.size > 0) return undefined;
+  const trial = without.lossTrial?.();
+  if (trial === undefined || [...before.machines].some((lost) => trial(before, lost))) return undefined;
+  for (const lost of use.machines) {
+    const { to = '', starts } = changed.lossTrial?.()?.(use, lost) ?? {};
+    if (starts) return { kind: 'data at risk', use, from: homeOf(before, lost), to };
+  }
+  return undefined;
+}
+
+/** A machine that has the data without the change. */
+function homeOf({ machines }: DataUse, preferred: string): string {
+  return machines.has(preferred) ? preferred : ([...machines][0] ?? preferred);
+}
+
+function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmOf>[2]): Harm | undefined {
   if (use.writers > Math.max(1, before.writers)) return { kind: 'second writer', use };
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
   // Data that gets a volume ended with each container before.
@@ -63,14 +122,13 @@ function dataHarm(before: DataUse, use: DataUse, isSubject: boolean): Harm | und
   // An anonymous volume that a restart has left behind is at least on the machine of the new task.
   const away = ({ moves }: DataUse): number => [...moves].filter(([from, to]) => from !== to).length;
   const movesMore = use.moves.size > before.moves.size || away(use) > away(before);
-  // A task that was elsewhere without the change has met other faults, so its move says nothing about the change.
   const move = [...use.moves].find(
-    ([from, to]) => movesMore && before.machines.has(from) && before.moves.get(from) !== to,
+    ([from, to]) => movesMore && (report || before.machines.has(from)) && before.moves.get(from) !== to,
   );
-  if (move !== undefined) return { kind: 'data left', use, from: move[0], to: move[1] };
+  if (move !== undefined) return { kind: 'data left', use, from: homeOf(before, move[0]), to: move[1] };
   const [from] = [...before.machines].filter((machine) => !use.machines.has(machine));
   const [to] = [...use.machines].filter((machine) => !before.machines.has(machine));
-  const hasMoved = isSubject && from !== undefined && to !== undefined;
+  const hasMoved = report?.service === use.service && from !== undefined && to !== undefined;
   return hasMoved ? { kind: 'data left', use, from, to } : undefined;
 }
 

@@ -3,7 +3,7 @@
 // repairs only a part, or depends on a race, is offered only if there is no better one, and then it says so.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
-import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { type RaceName, raceNames } from '../../../simulation/model/races.ts';
@@ -57,11 +57,16 @@ interface Result {
   /** What is still wrong, as a clause. */
   readonly remainder: Message | undefined;
   readonly harm: readonly Message[];
+  /** The steps with which the fix may no longer do that harm. */
+  readonly pins: readonly Advice[];
   /** The races that the fix has met. */
   readonly races: readonly RaceName[];
   /** How far the copy has run, if its event limit has ended it. */
   readonly cutShortAt: number | undefined;
 }
+
+/** A user does not take the next step at once, and a task can leave its data in between. */
+const timeToType = 20 * second;
 
 /** From the best kind of fix to the worst. */
 const ranks = { repair: 0, partialRepair: 1, lastResort: 2, harmful: 3, useless: 4 } as const;
@@ -84,12 +89,16 @@ export function verifiedAdvice(
   if (isSolved(record, untouched, goal)) return undefined;
   let best: { readonly steps: readonly Advice[]; readonly result: Result } | undefined;
   let bestRank: number = ranks.useless;
-  for (const [steps] of groupsOf(fixes, (each) => each.map(printedPart))) {
+  const queue = groupsOf(fixes, (each) => each.map(printedPart)).map(([steps]) => steps);
+  for (const steps of queue) {
     const bestPossible = steps.some(({ isLastResort }) => isLastResort) ? ranks.lastResort : ranks.repair;
     if (bestPossible >= bestRank) continue;
     const result = tryFix(record, untouched, steps, goal);
     const rank = Math.max(bestPossible, rankOf(result));
     if (rank < bestRank) [best, bestRank] = [{ steps, result }, rank];
+    // A rollback would undo an earlier pin, and without a quorum no pin is accepted.
+    if (result.pins.length > 0 && fixes.includes(steps))
+      queue.push([...result.pins, ...steps], [...steps, ...result.pins]);
   }
   if (best === undefined) return undefined;
   const { steps, result } = best;
@@ -176,7 +185,7 @@ function tryFix(
   const terminal = new TrialConsole(world);
   const fibers = new Fibers(terminal.swarm);
   const remaining = [...steps];
-  const user = fibers.start(takeSteps(terminal, fibers, remaining));
+  const user = fibers.start(takeSteps(terminal, fibers, remaining, data.uses.length > 0 ? timeToType : 0));
   const hasFailed = (): boolean => {
     if (user.end !== undefined && 'error' in user.end) throw user.end.error;
     return user.end?.result === false;
@@ -206,12 +215,14 @@ function tryFix(
   const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];
   const remainder = goal.remainder?.(world) ?? (after && remainderOf(after, goal));
   const hasImproved = after !== undefined && (remainder === undefined || isBetter(after, before));
+  const helps =
+    hasRun && (goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined);
   return {
-    helps:
-      hasRun &&
-      (goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined),
+    helps,
     remainder,
-    harm: harmInCopy(record, untouched, { world, data }, steps),
+    ...(helps || harmfulRace
+      ? harmInCopy(record, untouched, { world, data }, steps)
+      : { harm: [], pins: [] }),
     races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),
     cutShortAt: length < horizon ? length : undefined,
   };
@@ -220,9 +231,15 @@ function tryFix(
 /**
  * Takes the steps in order, each when the one before has ended.
  * @param remaining loses each step as it begins
+ * @param pause follows each command, in microseconds
  * @returns false if a line fails, or if a line for the managers changes no service and no node
  */
-function* takeSteps(terminal: TrialConsole, fibers: Fibers, remaining: Advice[]): Fiber<boolean> {
+function* takeSteps(
+  terminal: TrialConsole,
+  fibers: Fibers,
+  remaining: Advice[],
+  pause: number,
+): Fiber<boolean> {
   const { world } = terminal.swarm;
   // Any update of a node changes its `membership`.
   const specs = () => [
@@ -241,6 +258,7 @@ function* takeSteps(terminal: TrialConsole, fibers: Fibers, remaining: Advice[])
     if (step.isConcurrent) fibers.start(terminal.run(line));
     else if (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs())))
       return false;
+    else if (pause > 0) yield* sleepUntil(world.now + pause);
   }
   return true;
 }
