@@ -276,7 +276,7 @@ export async function generateIncident(
   const stream = new Streams(`audit ${seed}`, () => {}).stream('incident');
   const usual = shapes[expand('{shape}', new Map(Object.entries(tables)), stream, () => {})];
   const withData = Object.values(dataShapes);
-  const shape = isOnlyFixes && seed % 4 === 1 ? withData[stream.draw(withData.length)] : usual;
+  const shape = isOnlyFixes && seed % 4 === 3 ? withData[stream.draw(withData.length)] : usual;
   const choose = (text: string, more: Tables = {}): string =>
     expand(text, new Map(Object.entries({ ...tables, ...shape, ...more })), stream, () => {});
   const [storage, check] = [choose('{storage}'), choose('{check}')];

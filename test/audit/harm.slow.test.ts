@@ -1,0 +1,126 @@
+// Generated workloads about which the judge and the auditor once disagreed. Each has a remedy, or says why it has none.
+
+import { expect, test } from 'vitest';
+import { unwrapped } from '../tools/report/unwrapped.ts';
+import { auditWith, frontEnds } from './auditor.ts';
+import { type Incident, stepOf } from './incident.ts';
+
+const usual = {
+  seed: '1',
+  managers: 3,
+  workers: 3,
+  image: 'plain:1',
+  condition: 'one',
+  limit: 40,
+  asked: 80,
+} as const;
+const volume = { '--mount': 'source=data,target=/data' };
+const onWorkers = { '--constraint': 'node.role==worker' };
+const slowCheck = {
+  '--health-cmd': '/check',
+  '--health-interval': '10s',
+  '--health-start-period': '1m',
+  '--health-start-interval': '5s',
+};
+
+test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
+  [
+    'with more managers, web starts on another machine, and an election moves it from its data',
+    'fix of a run',
+    {
+      ...usual,
+      seed: '166261',
+      condition: 'spread',
+      inactive: { worker2: 'drain', worker3: 'drain', manager1: 'drain' },
+      flags: { '--replicas': '1', '--restart-delay': '5s', ...slowCheck, ...volume },
+      steps: ['torn-write manager2 at 30s for 30s', 'cut manager1 at 34s for 1m'].map(stepOf),
+    },
+    / fix Use 5 managers, and pin web to the machine with its data/,
+  ],
+  [
+    'a node that is activated before the network is repaired takes the task that has data',
+    'advice',
+    {
+      ...usual,
+      seed: '167081',
+      managers: 5,
+      inactive: { worker2: 'pause', worker3: 'drain', manager1: 'pause' },
+      flags: {
+        '--replicas': '3',
+        ...onWorkers,
+        '--replicas-max-per-node': '1',
+        '--restart-delay': '5s',
+        '--health-cmd': '/check',
+        '--health-interval': '30s',
+        ...volume,
+      },
+      steps: ['cut worker1 at 30s', 'drain worker2 at 32s for 8s'].map(stepOf),
+    },
+    /^You can: Repair the network\./,
+  ],
+  [
+    'a node that returns starts the next task while it stops the old one',
+    'fix of a run',
+    {
+      ...usual,
+      seed: '167105',
+      managers: 1,
+      workers: 2,
+      image: 'big:1',
+      condition: 'responds',
+      limit: 60,
+      flags: {
+        '--replicas': '2',
+        ...onWorkers,
+        '--replicas-max-per-node': '1',
+        '--restart-condition': 'none',
+        '--update-order': 'start-first',
+        ...volume,
+      },
+      steps: ['drain worker1 at 30s for 100s', 'cut manager1 at 32s for 30s'].map(stepOf),
+    },
+    / fix Restart web on any exit/,
+  ],
+  [
+    'the same happens to two replicas on one volume',
+    'fix of a run',
+    {
+      ...usual,
+      seed: '168238',
+      workers: 2,
+      labelled: ['worker1', 'worker2'],
+      inactive: { worker2: 'drain' },
+      flags: {
+        '--replicas': '2',
+        '--constraint': 'node.labels.disk==ssd',
+        '--restart-condition': 'none',
+        ...slowCheck,
+        ...volume,
+      },
+      steps: ['crash worker1 at 30s for 8s', 'partition worker1 at 1m for 1m'].map(stepOf),
+    },
+    / fix Restart web on any exit/,
+  ],
+  [
+    'a fault that comes after the failure lets a wait time out',
+    'fix of a run',
+    {
+      ...usual,
+      seed: '167122',
+      flags: {
+        '--replicas': '2',
+        ...onWorkers,
+        '--restart-delay': '20s',
+        '--update-order': 'start-first',
+        '--stop-grace-period': '25s',
+      },
+      steps: ['30 service update -d --image slow:2 web', 'torn-write worker1 at 32s for 100s'].map(stepOf),
+      moment: { at: 33, expects: 'responds', waits: true },
+    },
+    /^(?!.* 3 replicas)/,
+  ],
+])('%s', async (_, frontEnd, incident, expected) => {
+  const { findings, said } = await auditWith(frontEnds[frontEnd], incident);
+  expect(findings.falseClaims).toEqual([]);
+  expect(unwrapped(said)).toMatch(expected);
+});
