@@ -132,7 +132,7 @@ test('data is also judged in the runs of a test that have not failed', async () 
     'docker node update --availability active worker2',
     `${create} web --restart-condition none --constraint node.hostname==worker2 nginx`,
     "lab property 'web.running >= 1 within 30s'",
-    'if [ "$(lab seed)" = 1 ]; then lab kill web worker2; else lab crash worker1; fi; sleep 120',
+    'if [ "$(lab seed)" = 1 ]; then lab kill web worker2; sleep 20; docker node update --availability pause worker2; else lab crash worker1; fi; sleep 120',
   ];
   const changes = [...edit('web', edits.restart({ condition: 'any' })), ...edit('db', unpin)];
   expect(await verdictOn(lines, changes)).toBe('remedy');

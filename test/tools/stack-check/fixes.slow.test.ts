@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { inFullRun } from '../../support/tiers.ts';
-import { checkAndFix } from './checks.ts';
+import { checkAndFix, fileOf, postgres } from './checks.ts';
 import { reportText } from './report-text.ts';
 
 const text = `
@@ -141,3 +141,11 @@ test(
     expect(report).toMatch(/delay: \d+s/);
   },
 );
+
+test('a restart policy that would let a database move comes with a pin', inFullRun, async () => {
+  const deploy = '{ restart_policy: { condition: on-failure } }';
+  const text = `services: { db: { ${postgres}, volumes: ['pg:/var/lib/postgresql/data'], deploy: ${deploy} } }\nvolumes: { pg: {} }`;
+  const { findings } = await checkAndFix(fileOf(text), { managers: 3, workers: 1 });
+  const { fix } = findings.find(({ name }) => name === 'never-back') ?? {};
+  expect(fix?.changes.map(({ value }) => value)).toEqual(['any', 'node.labels.shop_db == yes']);
+});

@@ -53,6 +53,44 @@ test('a single manager gets two others, and an accepted finding gets no fix', in
   expect(accepted).toHaveLength(1);
 });
 
+/** The commands of each finding's fix, for a database that can run only on the only manager. */
+async function fixesForDatabase(replicas: number) {
+  const Mounts = [
+    {
+      Type: 'volume',
+      Source: replicas > 1 ? 'rows{{.Task.Slot}}' : 'rows',
+      Target: '/var/lib/postgresql/data',
+    },
+  ];
+  const db = service('db', '', {
+    Labels: {},
+    Mode: { Replicated: { Replicas: replicas } },
+    TaskTemplate: {
+      ContainerSpec: { Image: 'postgres:16', Env: ['POSTGRES_PASSWORD=x'], Mounts },
+      Placement: { Constraints: ['node.role == manager'] },
+    },
+  });
+  const settings = { cluster: { ...swarm(1), content: { services: [db] } } };
+  const { findings } = await fixStack([], await checkStack([], settings), settings);
+  return new Map(findings.map(({ name, fix }) => [name, fix?.commands]));
+}
+
+test('more managers come with a pin for the database that the only manager has held', inFullRun, async () => {
+  expect((await fixesForDatabase(1)).get('no-majority')?.slice(-3)).toEqual([
+    'docker node update --label-add db=yes NODE',
+    'docker node promote left right',
+    "docker service update --detach --constraint-add 'node.labels.db == yes' db",
+  ]);
+});
+
+test(
+  'more managers are no fix if no pin can hold the replicas that they would let move',
+  inFullRun,
+  async () => {
+    expect([...(await fixesForDatabase(2))]).toContainEqual(['no-majority', undefined]);
+  },
+);
+
 test('a file replaces its deployed services, whatever their stack is called', async () => {
   const text = `
 services:

@@ -1,8 +1,10 @@
 // Compares the results of a check with and without fixes.
 
 import { harmOf } from '../../../lab/explain/future/harm.ts';
+import type { StackService } from '../../project/services/services.ts';
 import type { Finding } from '../finding.ts';
 import { type Cell, dataByTrial, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
+import { lost } from '../trials/trials.ts';
 
 export function isSame(one: Finding, other: Finding): boolean {
   // All violated user properties have the same name, and no service.
@@ -80,4 +82,14 @@ export function harmsData(fullName: string, before: StackResult, after: StackRes
     const data = uses.filter(({ service }) => service === fullName);
     return harmOf({ data: before[dataByTrial]?.get(trial) ?? [] }, { data }).length > 0;
   });
+}
+
+/** Whether a service leaves its data only in the trials that were repeated as if the managers had their quorum. */
+export function staysWithoutQuorum({ name, fullName, hosts }: StackService, result: StackResult): boolean {
+  const uses = hosts.flatMap((host) => result[dataByTrial]?.get(lost(host).name) ?? []);
+  return (
+    result.findings.some((each) => each.service === name && each.name === 'data-left-behind') &&
+    uses.some(({ service }) => service === fullName) &&
+    uses.every(({ service, moves }) => service !== fullName || moves.size === 0)
+  );
 }

@@ -6,7 +6,7 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
-import { affectedGroups, harmsData, isFixed, isSame, worseCells } from './compare.ts';
+import { affectedGroups, harmsData, isFixed, isSame, staysWithoutQuorum, worseCells } from './compare.ts';
 import { combined, type FindingWithFix, type Fix, withTradeOff } from './fixed-result.ts';
 import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
@@ -95,7 +95,8 @@ class Search {
     const worse = this.#worse(after, steps);
     for (const step of trying) {
       const { finding } = step;
-      if (!isFixed(finding, this.#before, after) || !this.#isSafe(finding.service, after)) this.#reject(step);
+      if (!isFixed(finding, this.#before, after)) this.#reject(step);
+      else if (!this.#isSafe(finding.service, after)) this.#chain(step, after, undefined, 'data-left-behind');
       else if (worse.some(({ service }) => service === finding.service)) this.#chain(step, after);
       else step.chosenIn = after;
     }
@@ -173,6 +174,11 @@ class Search {
         ];
       }),
     );
+    // Further managers are safe only with these pins, so all of them are one fix.
+    const isPin = (step: FindingSearch) => fixes.get(step)?.label && this.#isFreed(step.finding.service);
+    const parts = [...chosen.filter(isPin), ...chosen.filter((step) => fixes.get(step)?.promotes)];
+    const whole = combined(...parts.flatMap((step) => fixes.get(step) ?? []));
+    for (const step of parts) fixes.set(step, whole);
     return this.#steps.map((step) => {
       const { finding } = step;
       // The fix of another finding of the service may remove this one too.
@@ -216,12 +222,22 @@ class Search {
         [later.queue, later.chosenIn] = [undefined, undefined];
   }
 
-  /** Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one. */
-  #chain(step: FindingSearch, after: StackResult, harmed = new Set([step.finding.service])): void {
+  /**
+   * Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one.
+   * @param name the finding to fix instead, which need not be new
+   */
+  #chain(
+    step: FindingSearch,
+    after: StackResult,
+    harmed = new Set([step.finding.service]),
+    name?: Finding['name'],
+  ): void {
     const [first, ...rest] = step.queue ?? [];
     this.#reject(step);
     const caused = after.findings.find(
-      (found) => harmed.has(found.service) && !this.#before.findings.some((old) => isSame(old, found)),
+      (found) =>
+        harmed.has(found.service) &&
+        (name ? found.name === name : !this.#before.findings.some((old) => isSame(old, found))),
     );
     if (first === undefined || caused === undefined || first.length === maxChain) return;
     const chains = this.#subject
@@ -246,12 +262,19 @@ class Search {
     const isChanged = this.#steps.some(
       ({ finding, queue }) => finding.service === name && queue?.[0] !== undefined,
     );
-    if (!isChanged) return true;
+    if (!isChanged) return !(this.#isFreed(name) && harmsData(now.fullName, this.#before, after));
     if (harmsData(now.fullName, this.#before, after)) return false;
     return (
       this.#protectsData(name) ||
       !longerOutages(name, this.#before, after).some((outage) => prohibitsFix(outage, old, now))
     );
+  }
+
+  /** Whether the further managers of a chosen fix let a service leave its data. */
+  #isFreed(name: string): boolean {
+    const service = this.#before.services.find((each) => each.name === name);
+    const hasPromoted = fixesOf(this.#chosen()).some(({ promotes }) => promotes !== undefined);
+    return hasPromoted && service !== undefined && staysWithoutQuorum(service, this.#before);
   }
 
   /** Whether a fix that is chosen or being tried for the service protects its data. */
