@@ -36,12 +36,13 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
       .sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10))
       .join(', '),
   );
+  const emptyStarts = [...checked].reduce((sum, [kind, n]) => sum + (kind.startsWith('empty start') ? n : 0), 0);
   const total = new Set([...wrong.incidents.keys(), ...wrong.histories.keys()]).size;
   print(
     `${seeds.length} workloads, ${withData} with data: ${total} have a false claim (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
   );
   print(
-    `${checked.get('fix') ?? 0} fixes and ${checked.get('advice') ?? 0} pieces of advice were run. Findings of a harmful fix, or of advice that is refused or has no effect: ${grave.length}`,
+    `${checked.get('fix') ?? 0} fixes and ${checked.get('advice') ?? 0} pieces of advice were run. ${emptyStarts} empty starts were looked for in a text. Findings of a harmful fix, of advice that is refused or has no effect, or of an empty start that is not mentioned: ${grave.length}`,
   );
   expect(checked.size).toBeGreaterThan(isOnlyFixes ? 0 : 10);
   expect(grave.length, grave.join('\n\n')).toBe(0);

@@ -15,6 +15,7 @@ test.each([
   'checks/fixes.ts',
   'checks/forecast.ts',
   'checks/harm.ts',
+  'checks/mentions.ts',
   'checks/subjects.ts',
 ])('%s imports only types from observers and explanations', (file) => {
   const source = readFileSync(new URL(file, import.meta.url), 'utf8');

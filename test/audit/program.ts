@@ -45,9 +45,10 @@ export function runProgram({ language, text, seed, schedule }: Program, options:
 const harmInterval = 4;
 
 /** The snapshots grow if the world runs on. */
-export async function pollProgram(program: Program) {
+export async function pollProgram(program: Program, options: CheckOptions = {}) {
   let snapshots: readonly Snapshot[] = [];
   const checked = await runProgram(program, {
+    ...options,
     hasStory: false,
     onSession: (session) => {
       const begin = () => {

@@ -1,9 +1,15 @@
-// Audits the suggestions that `lab explain web` prints, once during the incident and once at its end.
+// Audits the suggestions that `lab explain web` prints, once during the incident and once at its end. If web
+// has data, that text and the one of a bare `lab explain` must mention each start without it.
 
 import { checkAdvice, occasionOf } from '../checks/advice.ts';
+import { checkMentions } from '../checks/mentions.ts';
 import type { Audit } from '../checks/phases.ts';
-import { lastSecond } from '../incident.ts';
-import { runProgram } from '../program.ts';
+import { hasData, lastSecond, stepsBegin } from '../incident.ts';
+import { pollProgram, repeatText } from '../program.ts';
+import { waitLine } from '../script.ts';
+
+const separator = '=====';
+const forecastSeconds = 180;
 
 /** @returns the suggestions, each with a script that follows it */
 export async function auditAdvice({ incident, findings }: Audit): Promise<string> {
@@ -14,10 +20,17 @@ export async function auditAdvice({ incident, findings }: Audit): Promise<string
     const out = (text: string) => {
       printed += text;
     };
-    const { failed } = await runProgram({ ...occasion, text: `${occasion.text}\nlab explain web` }, { out });
-    const unanswered = failed.find(({ words }) => words[1] === 'explain');
+    const more = hasData(incident) ? [`echo ${separator}`, 'lab explain', waitLine(at + forecastSeconds)] : [];
+    const text = [occasion.text, `echo ${separator}`, 'lab explain web', ...more].join('\n');
+    const { checked, snapshots } = await pollProgram({ ...occasion, text }, { out });
+    const unanswered = checked.failed.find(({ words }) => words[1] === 'explain');
     if (unanswered !== undefined) throw new Error(unanswered.message);
-    const [advice = ''] = /^You can: .*/ms.exec(printed) ?? [];
+    const [, ofWeb = '', ofAll = ''] = printed.split(`${separator}\n`);
+    const falseBefore = findings.falseClaims.length;
+    checkMentions(findings, 'an explanation or its forecast', ofWeb, snapshots);
+    checkMentions(findings, 'a bare explanation', ofAll, snapshots, stepsBegin + at, true);
+    if (findings.falseClaims.length > falseBefore) said.push(ofWeb, ofAll, repeatText({ ...occasion, text }));
+    const [advice = ''] = /^You can: .*/ms.exec(ofWeb) ?? [];
     const lines = advice.split('\n').filter(Boolean);
     // A command is indented below its sentence.
     const isCommand = (line = '') => line.startsWith('  ');

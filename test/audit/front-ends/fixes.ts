@@ -7,10 +7,11 @@ import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { rowsIn } from '../../pairs/apply-fix.ts';
 import { checkAdvice, occasionOf } from '../checks/advice.ts';
 import { checkFixes, entriesOf, type FailedTest } from '../checks/fixes.ts';
+import { checkMentions } from '../checks/mentions.ts';
 import type { Findings } from '../findings.ts';
-import { type Incident, lastSecond, stepsBegin } from '../incident.ts';
+import { hasData, type Incident, lastSecond, stepsBegin } from '../incident.ts';
 import { onFile } from '../on-file.ts';
-import { fileNames, type Program, runProgram, withRepeatRow } from '../program.ts';
+import { fileNames, type Program, pollProgram, runProgram, withRepeatRow } from '../program.ts';
 import { scenarioSource, scheduleOf, shellSource } from '../script.ts';
 
 interface CommandTest extends FailedTest {
@@ -99,8 +100,12 @@ export async function auditFix(findings: Findings, test: CommandTest): Promise<s
   const { code, out, err } = await onFile(fileNames[language], text, (file) =>
     inProcessWith('fix')(words, dirname(file)),
   );
-  if (code === 0) return '';
   const report = out + err;
+  if (words[0] === 'run' && hasData(test.incident)) {
+    const { snapshots } = await pollProgram(test.program, { keepsGoing: false });
+    checkMentions(findings, code === 0 ? 'a pass' : 'a report', report, snapshots);
+  }
+  if (code === 0 && findings.falseClaims.length === 0) return '';
   await checkFixes(findings, test, report);
   const scripts = await checkAdviceRows(findings, test, report);
   const line = words.map((word) => (word.includes(' ') ? `'${word}'` : word)).join(' ');
