@@ -158,8 +158,8 @@ const imagesWithData = new Map<string, boolean>();
 export function needsVolume(image: string): boolean {
   let needs = imagesWithData.get(image);
   if (needs === undefined) {
-    const { isDatabase, needsVolume } = rowOfImage(image);
-    needs = isDatabase === true || needsVolume === true;
+    const { isDatabase, needsVolume, persistsWith } = rowOfImage(image);
+    needs = isDatabase === true || needsVolume === true || persistsWith !== undefined;
     imagesWithData.set(image, needs);
   }
   return needs;

@@ -98,8 +98,8 @@ export function unmountedData(
 ): string | undefined {
   const { path, tag = 'latest' } = parseImage(image);
   const known = knownImages.get(kindOf(path) ?? '');
-  if (!known?.isDatabase && !known?.needsVolume) return undefined;
   const text = options.join(' ');
+  if (!known?.isDatabase && !known?.needsVolume && !known?.persistsWith?.test(text)) return undefined;
   const isElsewhere =
     [known.statelessWith, known.storedElsewhereWith, known.dataWith?.[0]].some((each) => each?.test(text)) ||
     movesData(known, options);
