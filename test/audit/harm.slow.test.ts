@@ -119,6 +119,18 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     },
     /^(?!.* 3 replicas)/,
   ],
+  [
+    'a pass says that a Redis with an append-only file has started empty',
+    'fix of a run',
+    {
+      ...usual,
+      condition: 'quorum',
+      image: 'redis:7 redis-server --appendonly yes',
+      flags: { '--replicas': '1', '--constraint': 'node.hostname==worker1' },
+      steps: [stepOf('kill web on worker1 at 30s')],
+    },
+    /^$/,
+  ],
 ])('%s', async (_, frontEnd, incident, expected) => {
   const { findings, said } = await auditWith(frontEnds[frontEnd], incident);
   expect(findings.falseClaims).toEqual([]);

@@ -5,7 +5,7 @@ import type { Snapshot } from '../polling.ts';
 import { emptyStarts } from './data.ts';
 
 /** A further replica has lost nothing of its own, so its empty volume is called a separate one. */
-const phrases = ['without (?:its|the old) data', 'the old data stays', 'a separate '];
+const phrases = ['without (?:its|the old) data', 'the old data stays', 'a separate ', 'has lost its data'];
 
 /**
  * @param kind the text, for the name of the check
@@ -20,7 +20,9 @@ export function checkMentions(
   until = Number.POSITIVE_INFINITY,
   isBrief = false,
 ): void {
-  const machines = emptyStarts(snapshots).flatMap(({ at, place }) => (at <= until ? place.split(' on ').slice(1) : []));
+  const machines = emptyStarts(snapshots).flatMap(({ at, place }) =>
+    at <= until ? place.split(' on ').slice(1) : [],
+  );
   for (const machine of new Set(machines)) {
     const name = isBrief ? '' : `\\b${machine}\\b`;
     const mention = new RegExp(`${name}(?:[^.]|\\.\\S)* (?:${phrases.join('|')})|more such case`);

@@ -103,7 +103,7 @@ export async function auditFix(findings: Findings, test: CommandTest): Promise<s
   const report = out + err;
   if (words[0] === 'run' && hasData(test.incident)) {
     const { snapshots } = await pollProgram(test.program, { keepsGoing: false });
-    checkMentions(findings, code === 0 ? 'a pass' : 'a report', report, snapshots);
+    checkMentions(findings, code === 0 ? 'a pass' : 'a report', report, snapshots, undefined, code === 0);
   }
   if (code === 0 && findings.falseClaims.length === 0) return '';
   await checkFixes(findings, test, report);
