@@ -120,6 +120,20 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     /^(?!.* 3 replicas)/,
   ],
   [
+    'a pin that follows a forced new cluster can come too late',
+    'advice',
+    {
+      ...usual,
+      seed: '2064',
+      managers: 2,
+      workers: 1,
+      asked: 35,
+      flags: { '--replicas': '1', '--constraint': 'node.role==manager', ...volume },
+      steps: [stepOf('crash manager1 at 30s for 100s')],
+    },
+    /^You can: Restart manager1\.(?!.*force-new-cluster)/,
+  ],
+  [
     'a pass says that a Redis with an append-only file has started empty',
     'fix of a run',
     {

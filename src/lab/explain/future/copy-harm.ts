@@ -15,13 +15,13 @@ import { type LossTrial, lossTrialIn, settle } from './machine-loss.ts';
 import { standingOf } from './standing.ts';
 import type { Advice } from './trial.ts';
 
-/** One clause for each service that loses tasks or data, and the steps that may avert all of that. */
+/** One clause for each service that loses tasks or data, and the fixes with pins that may avert all of that. */
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
   fixed: { readonly world: SwarmWorld; readonly data: DataObserver },
   steps: readonly Advice[],
-): { readonly harm: readonly Message[]; readonly pins: readonly Advice[] } {
+): { readonly harm: readonly Message[]; readonly pinned: readonly (readonly Advice[])[] } {
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
@@ -32,9 +32,12 @@ export function harmInCopy(
     lossTrial: () => (isRepair ? undefined : lossTrialAfterRepair(world)),
   });
   const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
+  const pins = [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []);
+  // A rollback undoes an earlier pin. A later pin would race against a task that the steps move by themselves.
+  const later = harms.every(({ kind }) => kind === 'data at risk') ? [[...steps, ...pins]] : [];
   return {
     harm: harms.flatMap((harm) => clauseOf(harm) ?? []),
-    pins: [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []),
+    pinned: pins.length > 0 ? [[...pins, ...steps], ...later] : [],
   };
 }
 

@@ -57,8 +57,8 @@ interface Result {
   /** What is still wrong, as a clause. */
   readonly remainder: Message | undefined;
   readonly harm: readonly Message[];
-  /** The steps with which the fix may no longer do that harm. */
-  readonly pins: readonly Advice[];
+  /** The same fix with pins, with which it may no longer do that harm. */
+  readonly pinned: readonly (readonly Advice[])[];
   /** The races that the fix has met. */
   readonly races: readonly RaceName[];
   /** How far the copy has run, if its event limit has ended it. */
@@ -89,16 +89,16 @@ export function verifiedAdvice(
   if (isSolved(record, untouched, goal)) return undefined;
   let best: { readonly steps: readonly Advice[]; readonly result: Result } | undefined;
   let bestRank: number = ranks.useless;
-  const queue = groupsOf(fixes, (each) => each.map(printedPart)).map(([steps]) => steps);
+  const queue: (readonly Advice[])[] = groupsOf(fixes, (each) => each.map(printedPart)).map(
+    ([steps]) => steps,
+  );
   for (const steps of queue) {
     const bestPossible = steps.some(({ isLastResort }) => isLastResort) ? ranks.lastResort : ranks.repair;
     if (bestPossible >= bestRank) continue;
     const result = tryFix(record, untouched, steps, goal);
     const rank = Math.max(bestPossible, rankOf(result));
     if (rank < bestRank) [best, bestRank] = [{ steps, result }, rank];
-    // A rollback would undo an earlier pin, and without a quorum no pin is accepted.
-    if (result.pins.length > 0 && fixes.includes(steps))
-      queue.push([...result.pins, ...steps], [...steps, ...result.pins]);
+    if (fixes.some((each) => each === steps)) queue.push(...result.pinned);
   }
   if (best === undefined) return undefined;
   const { steps, result } = best;
@@ -222,7 +222,7 @@ function tryFix(
     remainder,
     ...(helps || harmfulRace
       ? harmInCopy(record, untouched, { world, data }, steps)
-      : { harm: [], pins: [] }),
+      : { harm: [], pinned: [] }),
     races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),
     cutShortAt: length < horizon ? length : undefined,
   };
