@@ -75,8 +75,9 @@ test.each<[string, number, string, string]>([
     'names the service that it stops, if every fix does harm',
     1,
     `${node} --label-add group=apps worker1
-    ${create} web --constraint node.labels.group==apps --mount src=files,dst=/files app; sleep 9
-    ${node} --label-add group=data worker1; ${create} db --constraint node.labels.group==data db; sleep 30`,
+    ${create} web --constraint node.labels.group==apps --mount src=files,dst=/files -p mode=host,published=80,target=80 app; sleep 9
+    ${node} --label-add group=data worker1; sleep 9
+    ${create} db --constraint node.labels.group==data -p mode=host,published=80,target=80 db; sleep 30`,
     'Each remedy found does harm: that stops the only task of db.',
   ],
   [
