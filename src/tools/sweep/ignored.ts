@@ -103,7 +103,7 @@ function dataOfOtherReplicas(
 }
 
 /** The services that have lost data in this run, although no property has failed for it. */
-function lostData(session: Session): readonly PropertyCaveat[] {
+export function lostData(session: Session): readonly PropertyCaveat[] {
   const { swarm, properties, subjects } = session;
   const failed = properties.results.filter(({ text }) =>
     properties.failures.some(({ property }) => property === text),

@@ -14,7 +14,7 @@ import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
-import { needsIgnoredByRequests } from './ignored.ts';
+import { lostData, needsIgnoredByRequests } from './ignored.ts';
 import { unusedSettings } from './unused-settings.ts';
 
 export function workloadCaveats({
@@ -29,6 +29,8 @@ export function workloadCaveats({
     ...stuckJobs(session),
     ...assertionCaveats(session),
     ...unusedSettings(session),
+    // A property has this caveat itself.
+    ...(session.assertedAt !== undefined && session.properties.results.length === 0 ? lostData(session) : []),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
