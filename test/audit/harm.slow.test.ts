@@ -145,8 +145,21 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     },
     /^$/,
   ],
+  [
+    'so does the pass of a test that has only an assertion',
+    'fix of a run',
+    {
+      ...usual,
+      flags: { '--replicas': '1', ...onWorkers, ...volume },
+      inactive: { worker2: 'pause', worker3: 'pause' },
+      steps: [stepOf('30 node update --availability active worker2'), stepOf('drain worker1 at 32s')],
+      moment: { at: 50, expects: '>=' },
+    },
+    /^$/,
+  ],
 ])('%s', async (_, frontEnd, incident, expected) => {
   const { findings, said } = await auditWith(frontEnds[frontEnd], incident);
   expect(findings.falseClaims).toEqual([]);
+  if (said === '') expect(findings.checked.get('empty start in a pass')).toBe(1);
   expect(unwrapped(said)).toMatch(expected);
 });
