@@ -152,6 +152,14 @@ test.each<[string[], Incident, string]>([
   expect(findings.checked.get('advice')).toBe(1);
 });
 
+test('a repair among the commands of advice is made too', async () => {
+  const findings = new Findings();
+  const report = '  advice    Restart worker1. Move web (docker service update --force web).\n';
+  const [script] = await checkAdviceRows(findings, runOf(pinned), report);
+  expect(findings.falseClaims).toEqual([]);
+  expect(script).toMatch(/in worker1; do lab restart \$host; done\n.*\n.*--force web/);
+});
+
 test('the command of a row advice is run at the moment of the failure', async () => {
   const findings = new Findings();
   const report = '  advice    Remove the node (docker node\n            rm worker1).\n';

@@ -55,13 +55,39 @@ function managerAt(snapshots: readonly Snapshot[], at: number): string {
   );
 }
 
+/** The sentences that ask for a repair, each with the line that makes it. */
+const repairs: readonly (readonly [sentence: RegExp, line: (hosts: string) => string])[] = [
+  [/^Restart (?:manager|worker)\d/, (hosts) => `for host in ${hosts}; do lab restart $host; done`],
+  [/^Resume /, (hosts) => `for host in ${hosts}; do lab resume $host; done`],
+  [/^Repair the network/, () => 'lab heal'],
+  [/^Bring the registry up/, () => 'lab registry up'],
+  [/^(?:Undo this fault|Open \S+ again|Give \S+ its address)/, () => 'lab repair'],
+];
+
+/** A step that the reader takes without a printed command. */
+export interface Repair {
+  readonly repair: string;
+}
+
+/** @param advice the whole text. One that offers a way out in case the repair is impossible is followed without it */
+export function repairIn(sentence: string, advice: string): readonly Repair[] {
+  const [, lineFor] = repairs.find(([pattern]) => pattern.test(sentence)) ?? [];
+  const hosts = sentence.match(/(?:manager|worker)\d/g) ?? [];
+  return lineFor && !advice.includes('lost permanently') ? [{ repair: lineFor(hosts.join(' ')) }] : [];
+}
+
 /**
  * @param lines the steps of one piece of advice
  * @returns a script that repeats it; empty if nothing was run
  */
-export async function checkAdvice(findings: Findings, occasion: Occasion, lines: readonly string[]) {
-  if (lines.length === 0) return '';
-  if (lines.some((line) => placeholder.test(line))) {
+export async function checkAdvice(
+  findings: Findings,
+  occasion: Occasion,
+  lines: readonly (string | Repair)[],
+) {
+  const commands = lines.filter((line) => typeof line === 'string');
+  if (commands.length === 0) return '';
+  if (commands.some((line) => placeholder.test(line))) {
     findings.count('advice with a placeholder');
     return '';
   }
@@ -77,15 +103,24 @@ export async function checkAdvice(findings: Findings, occasion: Occasion, lines:
   const typed: string[] = [];
   let last = alone;
   for (const [i, line] of lines.entries()) {
-    typed.push(waitLine(timeOf(i)), `timeout ${commandSeconds} ssh ${manager} ${quoted(line)}`);
-    const next = await pollProgram(programWith(typed));
+    const isRepair = typeof line !== 'string';
+    typed.push(
+      waitLine(timeOf(i)),
+      isRepair ? line.repair : `timeout ${commandSeconds} ssh ${manager} ${quoted(line)}`,
+    );
+    const [before, next] = [last, await pollProgram(programWith(typed))];
+    last = next;
+    if (isRepair) continue;
     const [refusal] = next.checked.failed
-      .slice(last.checked.failed.length)
+      .slice(before.checked.failed.length)
       .filter(({ message }) => !timeoutMessage.test(message));
     findings.checkGrave('advice is accepted', refusal === undefined, `${line}: ${refusal?.message}`);
     if (refusal === undefined)
-      findings.checkGrave('advice has an effect', worldOf(next.snapshots) !== worldOf(last.snapshots), line);
-    last = next;
+      findings.checkGrave(
+        'advice has an effect',
+        worldOf(next.snapshots) !== worldOf(before.snapshots),
+        line,
+      );
   }
   checkAdviceHarm(findings, alone, last);
   return repeatText(programWith(typed));

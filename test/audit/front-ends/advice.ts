@@ -1,7 +1,7 @@
 // Audits the suggestions that `lab explain web` prints, once during the incident and once at its end. If web
 // has data, that text and the one of a bare `lab explain` must mention each start without it.
 
-import { checkAdvice, occasionOf } from '../checks/advice.ts';
+import { checkAdvice, occasionOf, type Repair, repairIn } from '../checks/advice.ts';
 import { checkMentions } from '../checks/mentions.ts';
 import type { Audit } from '../checks/phases.ts';
 import { hasData, lastSecond, stepsBegin } from '../incident.ts';
@@ -20,7 +20,9 @@ export async function auditAdvice({ incident, findings }: Audit): Promise<string
     const out = (text: string) => {
       printed += text;
     };
-    const more = hasData(incident) ? [`echo ${separator}`, 'lab explain', waitLine(at + forecastSeconds)] : [];
+    const more = hasData(incident)
+      ? [`echo ${separator}`, 'lab explain', waitLine(at + forecastSeconds)]
+      : [];
     const text = [occasion.text, `echo ${separator}`, 'lab explain web', ...more].join('\n');
     const { checked, snapshots } = await pollProgram({ ...occasion, text }, { out });
     const unanswered = checked.failed.find(({ words }) => words[1] === 'explain');
@@ -37,7 +39,9 @@ export async function auditAdvice({ incident, findings }: Audit): Promise<string
     const isCommand = (line = '') => line.startsWith('  ');
     for (const [i, line] of lines.entries())
       if (!isCommand(line) && !isCommand(lines[i + 1])) findings.count('suggestion without a command');
-    const commands = lines.filter(isCommand).map((line) => line.trim());
+    const commands = lines.flatMap<string | Repair>((line) =>
+      isCommand(line) ? line.trim() : repairIn(line.replace('You can: ', ''), advice),
+    );
     said.push(advice, await checkAdvice(findings, occasion, commands));
   }
   return said.filter(Boolean).join('\n');

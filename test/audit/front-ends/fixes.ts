@@ -5,7 +5,7 @@ import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { rowsIn } from '../../pairs/apply-fix.ts';
-import { checkAdvice, occasionOf } from '../checks/advice.ts';
+import { checkAdvice, occasionOf, type Repair, repairIn } from '../checks/advice.ts';
 import { checkFixes, entriesOf, type FailedTest } from '../checks/fixes.ts';
 import { checkMentions } from '../checks/mentions.ts';
 import type { Findings } from '../findings.ts';
@@ -79,8 +79,13 @@ export async function checkAdviceRows(findings: Findings, test: FailedTest, repo
   const scripts: string[] = [];
   for (const entry of entriesOf(report))
     for (const advice of rowsIn(entry, 'advice')) {
-      const commands = advice.match(/(?<=\()(?:docker|lab|ssh) .*?(?=\)\.(?: |$))/g);
-      if (commands === null) {
+      const commands = advice
+        .split(/(?<=\.) (?=[A-Z])/)
+        .flatMap<string | Repair>(
+          (sentence) =>
+            /(?<=\()(?:docker|lab|ssh) .*(?=\)\.$)/.exec(sentence)?.[0] ?? repairIn(sentence, advice),
+        );
+      if (commands.every((each) => typeof each !== 'string')) {
         findings.count('suggestion without a command');
         continue;
       }
@@ -101,7 +106,7 @@ export async function auditFix(findings: Findings, test: CommandTest): Promise<s
     inProcessWith('fix')(words, dirname(file)),
   );
   const report = out + err;
-  if (words[0] === 'run' && hasData(test.incident)) {
+  if (words[0] === 'run' && hasData(test.incident) && !report.includes('the faults were not tested')) {
     const { snapshots } = await pollProgram(test.program, { keepsGoing: false });
     checkMentions(findings, code === 0 ? 'a pass' : 'a report', report, snapshots, undefined, code === 0);
   }
