@@ -28,7 +28,7 @@ export async function auditAdvice({ incident, findings }: Audit): Promise<string
     const unanswered = checked.failed.find(({ words }) => words[1] === 'explain');
     if (unanswered !== undefined) throw new Error(unanswered.message);
     const [, ofWeb = '', ofAll = ''] = printed.split(`${separator}\n`);
-    if (ofWeb === '') throw new Error(checked.broken?.message ?? 'the explanation is empty');
+    if (ofWeb === '') throw new Error(checked.broken?.found ?? 'the explanation is empty');
     const falseBefore = findings.falseClaims.length;
     checkMentions(findings, 'an explanation or its forecast', ofWeb, snapshots);
     checkMentions(findings, 'a bare explanation', ofAll, snapshots, stepsBegin + at, true);
