@@ -145,7 +145,7 @@ test(
 test('a restart policy that would let a database move comes with a pin', inFullRun, async () => {
   const deploy = '{ restart_policy: { condition: on-failure } }';
   const text = `services: { db: { ${postgres}, volumes: ['pg:/var/lib/postgresql/data'], deploy: ${deploy} } }\nvolumes: { pg: {} }`;
-  const { findings } = await checkAndFix(fileOf(text), { managers: 3, workers: 1 });
+  const { findings } = await checkAndFix(fileOf(text), {});
   const { fix } = findings.find(({ name }) => name === 'never-back') ?? {};
   expect(fix?.changes.map(({ value }) => value)).toEqual(['any', 'node.labels.shop_db == yes']);
 });

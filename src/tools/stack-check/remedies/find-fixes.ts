@@ -95,8 +95,11 @@ class Search {
     const worse = this.#worse(after, steps);
     for (const step of trying) {
       const { finding } = step;
+      const { fullName = '' } = after.services.find(({ name }) => name === finding.service) ?? {};
       if (!isFixed(finding, this.#before, after)) this.#reject(step);
-      else if (!this.#isSafe(finding.service, after)) this.#chain(step, after, undefined, 'data-left-behind');
+      else if (harmsData(fullName, this.#before, after))
+        this.#chain(step, after, undefined, 'data-left-behind');
+      else if (!this.#isSafe(finding.service, after)) this.#reject(step);
       else if (worse.some(({ service }) => service === finding.service)) this.#chain(step, after);
       else step.chosenIn = after;
     }
