@@ -11,9 +11,11 @@ test.each([
   'checks/advice.ts',
   'checks/blame.ts',
   'checks/causes.ts',
+  'checks/data.ts',
   'checks/fixes.ts',
   'checks/forecast.ts',
   'checks/harm.ts',
+  'checks/mentions.ts',
   'checks/subjects.ts',
 ])('%s imports only types from observers and explanations', (file) => {
   const source = readFileSync(new URL(file, import.meta.url), 'utf8');

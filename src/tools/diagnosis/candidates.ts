@@ -1,6 +1,7 @@
 // Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
 // more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
+import { type Harm, pinsAgainst } from '../../lab/explain/future/harm.ts';
 import { usualValues } from '../../lab/fixes/usual-values.ts';
 import type { Cause, NoNode, ServiceCause, ServiceCount, Shortfall } from '../../lab/observe/cause/cause.ts';
 import type { Lack } from '../../lab/observe/cause/lacks.ts';
@@ -16,7 +17,14 @@ import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { Candidate, Suggestion } from './candidate.ts';
 import type { MachineCandidates } from './machine-candidates.ts';
-import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-candidates.ts';
+import {
+  activations,
+  furtherLabels,
+  hardwareLabels,
+  lostLabel,
+  oldEntries,
+  pathCopies,
+} from './node-candidates.ts';
 import { lowerReservation, reservationsFor } from './resource-candidates.ts';
 import { type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
 
@@ -42,6 +50,14 @@ export function changesAgainst({ name, subject }: MetRace, session: Session): Ca
   const service = session.swarm.state()?.findByName('service', subject);
   if (service === undefined || races[name].subjectKind !== 'service') return [];
   return serviceCandidates(service.spec, session).against(name);
+}
+
+/** The pins with which changes would no longer do this harm. */
+export function pinsFor(harms: readonly Harm[], services: readonly Service[], session: Session): Suggestion {
+  return [...pinsAgainst(harms)].flatMap(([name, machine]) => {
+    const service = services.find(({ spec }) => spec.name === name);
+    return (service && serviceCandidates(service.spec, session).pinToData(machine)) || [];
+  });
 }
 
 /** Global mode for each of these services that has a replica for each machine, and has not returned to one. */
@@ -189,7 +205,7 @@ function placementChanges(
   const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
     field.endsWith('label'),
   );
-  const lowered = lacks === 'resources' && lowerReservation(service, session);
+  const hardware = hardwareLabels(service.spec);
   return [
     edit.correction(typo),
     ...activations(outages, lost, swarm, machines.isSpared),
@@ -197,13 +213,12 @@ function placementChanges(
     edit.morePerNode,
     edit.ingress,
     lostLabel(service.spec, swarm),
+    hardware.length > 0 && machines.workerWith(hardware, session),
     ...furtherLabels(service.spec, swarm, machines.isSpared),
     typo === undefined && edit.unpin,
     ...machines.zoneLabels.map(edit.leaveZone),
-    // The reservation is the likelier mistake if the tasks do not even fit while all machines are there.
-    outages.length === 0 && lowered,
-    lacks !== 'platform' && !lacksLabel && machines.oneMoreWorker(session),
-    lowered,
+    lacks !== 'platform' && !lacksLabel && hardware.length === 0 && machines.oneMoreWorker(session),
+    lacks === 'resources' && lowerReservation(service, session),
   ];
 }
 

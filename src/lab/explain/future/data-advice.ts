@@ -15,7 +15,7 @@ import { verifiedAdvice } from './trial.ts';
 export function dataAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
   const { data } = record;
   const { name, mode } = service.spec;
-  const loss = data.current
+  const loss = runningContainers(record.world)
     .flatMap(({ task }) => (task.serviceId === service.id ? data.lossesOf(task) : []))
     .find(
       ({ home, machine }) => home.isEssential && home.machine !== machine && data.fateOf(home) === 'kept',
