@@ -134,6 +134,21 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     /^You can: Restart manager1\.(?!.*force-new-cluster)/,
   ],
   [
+    'tasks run on while their node is cut off, and are stopped for good when it returns',
+    'fix of a run',
+    {
+      ...usual,
+      seed: '4021',
+      managers: 1,
+      workers: 2,
+      inactive: { worker2: 'drain', manager1: 'drain' },
+      flags: { '--replicas': '2', ...onWorkers, '--restart-max-attempts': '1' },
+      steps: ['crash worker1 at 30s for 800ms', 'cut manager1 at 34s for 1m'].map(stepOf),
+      moment: { at: 40, expects: '>=' },
+    },
+    /^(?!.* fix Shorten).* FAILED /,
+  ],
+  [
     'a pass says that a Redis with an append-only file has started empty',
     'fix of a run',
     {

@@ -33,9 +33,14 @@ export function observe(session: Session, check: string | undefined): void {
   session.onWorldReplaced(() => watchUpdates(session.swarm, observation.stalled));
   if (check === undefined) return;
   beforeCheckAt(check, session, 'last', (words, isNegated) => {
-    observation.holdsLater = trialIn(session, (copy) => {
+    observation.holdsLater = trialIn(session, function* (copy) {
       settle(copy.swarm);
-      return expectCondition(copy, words, { isNegated }, unattended);
+      yield* expectCondition(copy, words, { isNegated }, unattended);
+      // A copy does not end the injected faults by itself, and their end can stop a task that has run on.
+      if (!session.faults.hasSource) return;
+      repairAll(copy.swarm, session.faults.schedule);
+      settle(copy.swarm);
+      yield* expectCondition(copy, words, { isNegated }, unattended);
     });
     return undefined;
   });

@@ -58,9 +58,9 @@ function mostWriters(snapshots: readonly Snapshot[]): number {
 
 /** The most replicas that web has wanted while it was a database. */
 function mostDatabases(snapshots: readonly Snapshot[]): number {
-  const counts = snapshots.map(({ spec }) => {
+  const counts = snapshots.map(({ spec, tasks }) => {
     if (spec === undefined || !isDatabase(spec.task.container.image)) return 0;
-    return spec.mode.kind === 'replicated' ? spec.mode.replicas : Number.POSITIVE_INFINITY;
+    return spec.mode.kind === 'replicated' ? spec.mode.replicas : new Set(tasks.map(({ name }) => name)).size;
   });
   return Math.max(1, ...new Set(counts));
 }

@@ -67,6 +67,16 @@ test.each([
   expect(rowsIn(text, 'no fix')).toHaveLength(1 - fixes.length);
 });
 
+test('a global database gets no further machine', async () => {
+  const { text } = await run([
+    'lab cluster --managers 1 --workers 1',
+    `${create} --mode global --constraint node.role==worker ${rows}`,
+    "lab property 'db.running >= 1 within 1m'; lab crash worker1; sleep 120",
+  ]);
+  expect(fixesIn(text)).toEqual([]);
+  expect(rowsIn(text, 'no fix').join()).toMatch(/^A further replica of db would be a separate database/);
+});
+
 test.each([
   [
     rows,

@@ -84,13 +84,13 @@ export function pinsAgainst(harms: readonly Harm[]): ReadonlyMap<string, string>
 }
 
 /** The replicas of a server that has one writer, and no peers. Each is a database of its own, with or without a volume. */
-function databasesOf({ service: { spec } }: Standing): number {
+function databasesOf({ service: { spec }, wanted, lostHosts }: Standing): number {
   const { image, command, args, env } = spec.task.container;
   const { writer, isProxy, statelessWith, followerWith, clusteredWith } = rowOfImage(image);
   const options = [...command, ...args, ...env].join(' ');
   const mayScale = [statelessWith, followerWith, clusteredWith].some((each) => each?.test(options));
   if (writer !== 'single' || isProxy || mayScale) return 0;
-  return 'replicas' in spec.mode ? spec.mode.replicas : Number.POSITIVE_INFINITY;
+  return 'replicas' in spec.mode ? spec.mode.replicas : wanted + lostHosts.length;
 }
 
 /**
