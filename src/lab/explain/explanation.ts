@@ -115,7 +115,7 @@ export interface Explanation<Text = string> {
   readonly chain: readonly ExplanationLink<Text>[];
   /** For a service: its current or last outage, a time in which no task served. Absent if it was shorter than 3 s. */
   readonly outage?: OutagePhases;
-  /** Tasks that started without their data, data that is gone, and volumes with two writers, unless the chain says so. */
+  /** Tasks that started without their data, data that is gone, and volumes with two writers. */
   readonly data?: Text;
   /** Active faults on the chain's machines that the chain does not mention. Absent if there are none. */
   readonly faults?: readonly ExplanationLink<Text>[];

@@ -8,6 +8,7 @@ import type { Lack } from '../../lab/observe/cause/lacks.ts';
 import { isLostToFault } from '../../lab/observe/cause/losses.ts';
 import { vacatedMachines } from '../../lab/observe/cause/vacancy.ts';
 import { eligibleNodesOf } from '../../lab/observe/converged.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { rolloutOf } from '../../lab/observe/quiescence.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -143,7 +144,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
     case 'unreachable':
       return [...spread, edit.oneMoreReplica];
     case 'data lost':
-      return [edit.volume(cause.unmounted), edit.pin(firstMachine(cause, swarm))];
+      return [edit.volume(cause.unmounted), edit.pin(machineWithData(cause, swarm))];
     default:
       return [];
   }
@@ -222,10 +223,6 @@ function placementChanges(
   ];
 }
 
-/** The machine of the oldest task, which has the data. */
-function firstMachine({ service }: ServiceCause, swarm: Swarm): string {
-  const state = swarm.state();
-  const [first] =
-    state?.tasksOfService(service.id).toSorted((a, b) => a.meta.createdAt - b.meta.createdAt) ?? [];
-  return state?.get('node', first?.nodeId ?? '')?.description?.hostname ?? '';
+function machineWithData({ service }: ServiceCause, { world }: Swarm): string {
+  return DataObserver.of(world).homesOf(service.spec.name)[0]?.machine ?? '';
 }

@@ -5,13 +5,15 @@
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
 import type { Cause, ServiceCause } from '../../lab/observe/cause/cause.ts';
-import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
+import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
+import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { unmetConditions } from '../../lab/operations/conditions.ts';
 import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import { skippedSteps } from '../run/report-steps.ts';
@@ -155,9 +157,26 @@ export function causeOfFailure(found: RunFailure): Cause | undefined {
   if (failure.location === undefined) return outage?.cause ?? causes.of(failure);
   if (isWholeReason(run.failure?.cause)) return undefined;
   const { swarm } = run.session;
-  return causes.attempt(() =>
-    refusalOf(found) === undefined ? causeAmong(swarm, subjectWords(found)) : quorumCause(swarm),
+  return causes.attempt(() => {
+    if (refusalOf(found) !== undefined) return quorumCause(swarm);
+    const words = subjectWords(found);
+    const service = asksForData(found) ? words.find((word) => hasLostData(swarm, word)) : undefined;
+    return service === undefined ? causeAmong(swarm, words) : causeOf(swarm, { service, about: 'data' });
+  });
+}
+
+/** Whether the failed check is `SERVICE keeps its data`. */
+function asksForData(found: RunFailure): boolean {
+  const error = found.checked?.run.failure?.cause;
+  const { condition } = (isError(error) && unmetConditions.get(error)) || {};
+  return (
+    condition?.kind === 'keeps its data' ||
+    /keeps its data$/.test(failedCommandOf(found)?.words.join(' ') ?? '')
   );
+}
+
+function hasLostData({ world }: Swarm, service: string): boolean {
+  return DataObserver.of(world).history.losses.some(({ home }) => home.service === service);
 }
 
 /** The words with which the failed property, check or command names its subject. */

@@ -31,11 +31,15 @@ test.each([
   expect(why('worker2').split('You can: ')[1]?.replace(/\s+/g, ' ')).toBe(advice);
 });
 
-test('the repair of a release does not put at risk what was free to move before', async () => {
-  const why = await explainerAfter(`lab image app:2 --missing; docker node update --availability pause worker2
-    ${create} db ${files} app:1; sleep 9; docker service update -d --image app:2 db; sleep 30`);
-  expect(why('db')).toMatch(/You can: Roll back/);
-});
+test.each([1, 2])(
+  'the repair of a release does no harm to %i replicas on the only active node',
+  async (replicas) => {
+    const why =
+      await explainerAfter(`lab image app:2 --missing; docker node update --availability pause worker2
+    ${create} db --replicas ${replicas} ${files} app:1; sleep 9; docker service update -d --image app:2 db; sleep 30`);
+    expect(why('db')).toMatch(/You can: Roll back/);
+  },
+);
 
 test('a database gets no further replica', async () => {
   const { session } = await sessionAfter(`lab cluster --managers 1 --workers 2
@@ -49,4 +53,26 @@ test('a database gets no further replica', async () => {
   expect(advice?.map(({ text }) => render(text, english))).toEqual([
     'Each remedy found does harm: each further replica of cache is a separate database.',
   ]);
+});
+
+const postgres = `lab image postgres:17 --memory 300m; lab image postgres:99 --missing
+  ${create} db -e POSTGRES_PASSWORD=x --mount src=pg,dst=/var/lib/postgresql/data postgres:17; sleep 20`;
+
+test.each([
+  ['--limit-memory 100m', '--limit-memory 400m'],
+  ['--image postgres:99', '--image postgres:17'],
+  ['--reserve-memory 64g', '--reserve-memory 0m'],
+])('after an update with %s, a database is pinned before its task is replaced', async (mistake, remedy) => {
+  const why = await explainerAfter(`${postgres}; docker service update -d ${mistake} db; sleep 60`);
+  const [, home] = /puts db\.1 on (\w+)/.exec((await explainerAfter(postgres))('db')) ?? [];
+  expect(why('db')).toMatch(
+    new RegExp(`You can: .*\\n.* --constraint-add node.hostname==${home} db\\n.*\\n.* ${remedy}`),
+  );
+});
+
+test('a database is not sent to another machine for a label', async () => {
+  const why = await explainerAfter(
+    `${postgres}; docker service update -d --constraint-add node.labels.disk==ssd db; sleep 60`,
+  );
+  expect(why('db')).toContain('on another machine, db would lack its data');
 });

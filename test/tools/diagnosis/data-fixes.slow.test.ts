@@ -102,3 +102,19 @@ test.each([
   ]);
   expect(rowsIn(text, 'no fix').join()).toMatch(expected);
 });
+
+test.each(["lab property 'db keeps its data'; BREAK", "BREAK; lab expect 'db keeps its data'"])(
+  'a pin names the machine with the data, although the managers have forgotten its task: %s',
+  async (lines) => {
+    const { text } = await run([
+      'lab cluster --managers 1 --workers 2; lab image postgres:99 --missing',
+      `${create} --constraint node.role==worker ${rows}`,
+      lines.replace(
+        'BREAK',
+        'docker service update -d --image postgres:99 db; sleep 68; docker service rollback -q db',
+      ),
+    ]);
+    const [, home] = /stays\s+on\s+(worker\d)/.exec(text) ?? [];
+    expect(fixesIn(text).join()).toContain(`--constraint node.hostname==${home})`);
+  },
+);

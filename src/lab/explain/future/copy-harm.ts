@@ -9,7 +9,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { stackOf } from '../network/service-names.ts';
 import type { RunRecord } from '../record.ts';
 import { TrialConsole } from './console.ts';
-import { type Aftermath, type Harm, harmOf, pinsAgainst } from './harm.ts';
+import { type Aftermath, type Harm, harmByChance, harmOf, pinsAgainst } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
 import { type LossTrial, lossTrialIn, settle } from './machine-loss.ts';
 import { standingOf } from './standing.ts';
@@ -31,14 +31,31 @@ export function harmInCopy(
       (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),
     lossTrial: () => (isRepair ? undefined : lossTrialAfterRepair(world)),
   });
-  const harms = harmOf(aftermathOf(untouched, futureOf(record).data), aftermathOf(fixed.world, fixed.data));
+  const [without, changed] = [
+    aftermathOf(untouched, futureOf(record).data),
+    aftermathOf(fixed.world, fixed.data),
+  ];
+  const harms = [
+    ...harmOf(without, changed),
+    ...(changed.data.length > 0 ? chancesIn(without, changed) : []),
+  ];
   const pins = [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []);
-  // A rollback undoes an earlier pin. A later pin would race against a task that the steps move by themselves.
-  const later = harms.every(({ kind }) => kind === 'data at risk') ? [[...steps, ...pins]] : [];
+  // A rollback undoes an earlier pin. A later pin races against a task that the steps move, so it is the last resort.
+  const isRace = harms.some(({ kind }) => kind === 'data by chance');
+  const laterPins = pins.map((pin): Advice => (isRace ? { ...pin, isLastResort: true } : pin));
+  const later = harms.some(({ kind }) => kind === 'data left') ? [] : [[...steps, ...laterPins]];
   return {
     harm: harms.flatMap((harm) => clauseOf(harm) ?? []),
     pinned: pins.length > 0 ? [[...pins, ...steps], ...later] : [],
   };
+}
+
+function chancesIn(without: Aftermath, changed: Aftermath): readonly Harm[] {
+  const earlier = without.services?.() ?? [];
+  return (changed.services?.() ?? []).flatMap((after) => {
+    const before = earlier.find(({ service }) => service.id === after.service.id);
+    return before === undefined ? [] : harmByChance(before, after, changed.data);
+  });
 }
 
 const lossTrials = new WeakMap<SwarmWorld, LossTrial | undefined>();
@@ -60,7 +77,10 @@ function clauseOf(harm: Harm): Message | undefined {
   const { service, source, path } = harm.use;
   if (source === '') return msg('losesAnonymousVolume', service, path);
   if (!('from' in harm)) return msg('splitsData', service, source, harm.kind === 'second writer');
-  return msg(harm.kind === 'data left' ? 'leavesData' : 'risksData', service, harm.to, source, harm.from);
+  const id = (
+    { 'data left': 'leavesData', 'data at risk': 'risksData', 'data by chance': 'mayLeaveData' } as const
+  )[harm.kind];
+  return msg(id, service, harm.to, source, harm.from);
 }
 
 /** The command does not wait, because the service may converge only after the other steps. */

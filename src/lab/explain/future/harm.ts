@@ -1,7 +1,9 @@
 // The judge of a change. A test that passes does not make a change a fix, so reports, `lab explain` and the stack check
 // all ask here what the change has done to the world, compared with the same run without it.
 
+import { equalData } from '../../../simulation/model/equal.ts';
 import { rowOfImage } from '../../../simulation/model/images/known-images.ts';
+import { eligibleNodesOf } from '../../observe/converged.ts';
 import { type DataUse, keyOf } from '../../observe/data/observer.ts';
 import type { LossTrial } from './machine-loss.ts';
 import type { Standing } from './standing.ts';
@@ -20,9 +22,12 @@ export interface Aftermath {
 }
 
 export type Harm =
-  /** A task on `to` starts without the data that is on `from`. `data at risk`: it would, after the loss of `from`. */
+  /**
+   * A task on `to` starts without the data that is on `from`. `data at risk`: it would, after the loss of `from`.
+   * `data by chance`: it would with other timing.
+   */
   | {
-      readonly kind: 'data left' | 'data at risk';
+      readonly kind: 'data left' | 'data at risk' | 'data by chance';
       readonly use: DataUse;
       readonly from: string;
       readonly to: string;
@@ -67,6 +72,26 @@ export function harmOf(
   return harms.flatMap((harm) => harm || []);
 }
 
+/**
+ * For a change of a swarm that runs already. If it replaces the only task of a service with data, and other machines may
+ * take the new one, one copy shows only where the scheduler happens to put it.
+ */
+export function harmByChance(before: Standing, after: Standing, uses: readonly DataUse[]): readonly Harm[] {
+  const { state, service } = after;
+  if (equalData(before.service.spec.task, service.spec.task)) return [];
+  const allowed = eligibleNodesOf(state, service).flatMap(({ description, spec }) =>
+    spec.availability === 'active' ? (description?.hostname ?? []) : [],
+  );
+  return uses.flatMap((use) => {
+    const [from = ''] = use.machines;
+    const to = allowed.find((machine) => machine !== from);
+    const isLocal = use.service === service.spec.name && use.isEssential && use.source !== '';
+    return isLocal && use.replicas === 1 && allowed.includes(from) && to !== undefined
+      ? { kind: 'data by chance', use, from, to }
+      : [];
+  });
+}
+
 /** False if a change does no harm, whatever the run without it has left behind. That run can then be saved. */
 export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, services }: Aftermath): boolean {
   if (data.length + failures.length > 0 || hasPassingCheck) return true;
@@ -109,9 +134,9 @@ function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: D
   return undefined;
 }
 
-/** A machine that has the data without the change. */
-function homeOf({ machines }: DataUse, preferred: string): string {
-  return machines.has(preferred) ? preferred : ([...machines][0] ?? preferred);
+/** A machine that has the data without the change. A single replica has begun its data on its first machine. */
+function homeOf({ machines, replicas }: DataUse, preferred: string): string {
+  return replicas !== 1 && machines.has(preferred) ? preferred : ([...machines][0] ?? preferred);
 }
 
 function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmOf>[2]): Harm | undefined {

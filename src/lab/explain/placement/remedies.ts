@@ -208,9 +208,12 @@ export function labelNode(record: RunRecord, service: Service, node: Node): Advi
   const [labels, kind] = [labelsFor(service, node), labelKind(record, service, node)];
   const text = msg(node.spec.availability === 'active' ? 'labelNode' : 'labelAndActivateNode');
   const step = labels && kind && changeNode(record, text, node, { labels, availability: 'active' });
-  return step && kind !== 'former'
-    ? { ...step, note: msg('labelMustBeTrue', record.nodeName(node.id)) }
-    : step;
+  const [host, { name }] = [record.nodeName(node.id), service.spec];
+  const hasData = record.data
+    .homesOf(name)
+    .some((home) => home.machine === host && home.isEssential && !home.isShared);
+  const note = hasData ? msg('labelMustBeTrueAtData', host, name) : msg('labelMustBeTrue', host);
+  return step && kind !== 'former' ? { ...step, note } : step;
 }
 
 /** Each node to label costs a trial. */

@@ -1,6 +1,5 @@
 // What an explanation says about data: as a link of its chain, in its summary line, under `Data:` and in its forecast.
 
-import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type DataIncident, incidentsOf, isWorthKeeping } from '../../observe/data/incidents.ts';
@@ -29,11 +28,7 @@ export function withData(record: RunRecord, asked: string, draft: Draft): Draft 
       own.push(...incident.writers.flatMap((each) => [each.service, each.slot]));
     return asked === '' || names.some((name) => name !== '' && own.includes(name));
   };
-  const isInChain = (incident: DataIncident): boolean => {
-    const sentence = incident.kind === 'loss' && lossSentence(record, incident.loss);
-    return draft.chain.some((link) => equalData(link.sentence, sentence));
-  };
-  const past = incidentsOf(record.data).filter((each) => isAbout(each) && !isInChain(each));
+  const past = incidentsOf(record.data).filter(isAbout);
   // Only a subject with a forecast has a copy of the world already.
   const coming = (
     draft.next === undefined || record.data.history.homes.length === 0

@@ -137,9 +137,9 @@ export class DataObserver {
     this.#accesses.clear();
     this.#open.clear();
     for (const access of accesses) this.#index(access);
-    // Services that have shared a volume gain no writer when one of them returns to it.
+    // Slots that have shared a volume gain no writer when one of them returns to it.
     for (const all of overlaps) {
-      const { size } = new Set(all.map(({ service }) => service));
+      const { size } = new Set(all.map(({ slot }) => slot));
       for (const key of all.map(keyOf)) {
         const { copies = 0, writers = 0 } = this.#peaks.get(key) ?? {};
         this.#peaks.set(key, { copies, writers: Math.max(writers, size) });

@@ -123,7 +123,10 @@ export const credentialForms: readonly RegExp[] = [
   afterArguments('mc (?:alias set|config host add)', 3),
   /\b((?:set-initial-password|reset-admin-password) +)["']?([^\s"';-][^\s"';]*)/g,
   // Flags of NATS, Consul, Vault and other programs in Go. MongoDB's `--auth` has no value.
-  /(?<!\S)(--?(?:auth|encrypt|dev-root-token-id|password|token)[ =])["']?([^\s"';&|-][^\s"';]*)/g,
+  /(?<!\S)(--?(?:auth|encrypt|dev-root-token-id|password|pwd|token)[ =])["']?([^\s"';&|-][^\s"';]*)/g,
+  // The connection strings of ODBC and of Oracle's client.
+  /(?<=; ?)(pwd=)([^\s"';]+)/gi,
+  /\bsqlplus(?: +-\w+)* +["']?(\w+\/)([^\s"'@]+)/g,
   // A user of Redis, and the input of `chpasswd`.
   /(?<=\buser \S+ (?:\S+ ){0,8}["']?)(>)([^\s"';]+)/g,
   /(\w+:)([^\s"']+)(?=["']? *\| *chpasswd)/g,

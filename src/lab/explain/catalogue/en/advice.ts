@@ -30,6 +30,8 @@ export const advice = {
   addMachine: () => 'Add a worker',
   addMachineWith: (labels: string) => `Add a worker that has ${labels}`,
   labelMustBeTrue: (host: string) => `If that label is not true of ${host}, label or add another machine.`,
+  labelMustBeTrueAtData: (host: string, service: string) =>
+    `If that label is not true of ${host}, correct the constraint: on another machine, ${service} would lack its data.`,
   attachNetwork: (service: string, network: string) => `Attach ${service} to the network ${network}`,
   needsService: (service: string) => `it needs ${service}, which it cannot reach`,
   workAroundBug: () => 'Work around the bug',
@@ -82,6 +84,8 @@ export const advice = {
     `${service} moves to ${to}, but its data in ${source} stays on ${from}`,
   risksData: (service: string, to: string, source: string, from: string) =>
     `after a loss of ${from}, ${service} would start on ${to} without its data in ${source}`,
+  mayLeaveData: (service: string, to: string, source: string, from: string) =>
+    `${service} may start on ${to}, but its data in ${source} is on ${from}`,
   addsDatabase: (service: string) => `each further replica of ${service} is a separate database`,
   pinToData: (service: string, host: string) => `Keep ${service} on ${host}, which has its data`,
   splitsData: (service: string, source: string, isShared: boolean) =>

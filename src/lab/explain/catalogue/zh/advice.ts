@@ -33,6 +33,8 @@ export const advice: typeof english = {
   addMachine: () => '添加一个工作节点',
   addMachineWith: (labels) => zh`添加一个符合 ${labels} 的工作节点`,
   labelMustBeTrue: (host) => zh`如果 ${host} 并不符合这个标签，请给另一台机器设置标签，或添加一台机器。`,
+  labelMustBeTrueAtData: (host, service) =>
+    zh`如果 ${host} 并不符合这个标签，请修改约束：在另一台机器上，${service} 会缺少它的数据。`,
   attachNetwork: (service, network) => zh`把 ${service} 连接到网络 ${network}`,
   needsService: (service) => zh`它依赖 ${service}，但无法访问该服务`,
   workAroundBug: () => '绕过这个缺陷',
@@ -79,6 +81,8 @@ export const advice: typeof english = {
     zh`${service} 随后会在 ${to} 上启动，而它的数据留在 ${from} 的 ${source} 中`,
   risksData: (service, to, source, from) =>
     zh`一旦失去 ${from}，${service} 就会在 ${to} 上启动，而那里没有它在 ${source} 中的数据`,
+  mayLeaveData: (service, to, source, from) =>
+    zh`${service} 可能会在 ${to} 上启动，但它在 ${source} 中的数据在 ${from} 上`,
   addsDatabase: (service) => zh`${service} 每多一个副本，就多一个互不相干的数据库`,
   pinToData: (service, host) => zh`把 ${service} 固定在存有它的数据的 ${host} 上`,
   splitsData: (service, source, isShared) =>
