@@ -2,7 +2,6 @@
 // `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
 
 import { Rejection } from '../../lab/base/failure.ts';
-import { markTested } from '../../lab/bash/status-causes.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
@@ -184,7 +183,7 @@ function* stepsOf(
       checks.every(({ kind }) => kind === 'wait') &&
       options.excuses?.(ownMachine) === true
     ) {
-      markTested(checks);
+      for (const check of checks) check.isTested = true;
       [failure, lostOwnMachine] = [undefined, ownMachine];
       session.properties.withdrawUnknown();
     }

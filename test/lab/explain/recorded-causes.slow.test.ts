@@ -187,13 +187,13 @@ test('a command that fails without a reason is explained by the error that it ha
   expect(text).toMatch(/^"docker network rm back" has failed: .*is in use by service/);
 });
 
-test('a port whose service is down has its cause, and a label is for the node that has the data', async () => {
+test('a port whose service is down has its cause, and its remedy leads back to the data', async () => {
   const text = await printed(
     'docker service create -q --name db -p 5432:80 --constraint node.hostname==worker1 --mount src=rows,dst=/data nginx',
     'docker service update -d --constraint-rm node.hostname==worker1 --constraint-add node.labels.db==true db',
     'sleep 20; lab explain 5432',
   );
-  expect(text).toMatch(/waits for db.1.*--label-add db=true worker1/s);
+  expect(text).toMatch(/waits for db.1.*You can: Roll back/s);
 });
 
 test('a warning of the client is the cause for a port', async () => {
