@@ -60,7 +60,7 @@ export const operator: Signatures = { ...commands, kill: ['web.1'] };
 export const lab: Signatures = {
   ...commands,
   ...each('leader raftState configs secrets managers nodes messages status plan save story', []),
-  ...each('atLeader slowJoins repair finish faults.begin faults.outlast', []),
+  ...each('atLeader slowJoins repair finish discard faults.begin faults.outlast', []),
   ...each('at term containers removeMachine', [host]),
   ...each('crash restart pause resume wipe isolate reboot daemonRestart', [host]),
   ...each('lead timeout', ['manager2']),
