@@ -149,6 +149,26 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     /^(?!.* fix Shorten).* FAILED /,
   ],
   [
+    'a forced update starts one replica on the volume of another that is still stopping',
+    'advice',
+    {
+      ...usual,
+      seed: '20270151',
+      workers: 2,
+      image: 'late:1',
+      flags: {
+        '--replicas': '2',
+        ...onWorkers,
+        '--replicas-max-per-node': '1',
+        '--restart-condition': 'none',
+        '--update-order': 'start-first',
+        ...volume,
+      },
+      steps: [stepOf('crash worker1 at 30s')],
+    },
+    /^You can: Restart worker1\.(?!.*--force)/,
+  ],
+  [
     'a pass says that a Redis with an append-only file has started empty',
     'fix of a run',
     {

@@ -2,6 +2,7 @@
 // the lab object, and nothing of the trial that has approved the advice.
 
 import type { Lab } from '../../src/index.ts';
+import { withSubstitution } from '../support/substitution.ts';
 
 type Explanation = ReturnType<Lab['explain']>;
 type Suggestion = NonNullable<Explanation['suggestions']>[number];
@@ -71,7 +72,7 @@ function dataNodesOf(lab: Lab, service: string): readonly string[] {
 /** @returns whether the suggestion asks for an action */
 function paste(lab: Lab, { text, command, host }: Suggestion): boolean {
   if (command !== undefined) {
-    for (const part of command.split(' && ')) {
+    for (const part of withSubstitution(lab, command).split(' && ')) {
       const line = part.replace(/^docker /, '').replace(/^service \w+/, '$& -d');
       const stdin = line === 'swarm unlock' ? lab.atLeader().docker('swarm unlock-key -q') : undefined;
       if (part.startsWith('sleep ')) lab.wait('30s');

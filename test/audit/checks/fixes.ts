@@ -26,7 +26,7 @@ export async function checkFixes(findings: Findings, test: FailedTest, report: s
       await checkHarm(findings, test.incident, withRepeatRow(test.program, entry), text);
       if (!isCalledTested(fix)) continue;
       checkAgainstCause(findings, entry, fix);
-      await checkTrials(findings, test, fix);
+      await checkTrials(findings, test, withRepeatRow(test.program, entry), fix);
       await checkSafeguards(findings, test, withRepeatRow(test.program, entry), fix);
     }
 }
@@ -56,13 +56,30 @@ function checkAgainstCause(findings: Findings, entry: string, fix: string): void
   );
 }
 
-async function checkTrials(findings: Findings, test: FailedTest, fix: string): Promise<void> {
+async function doesHarm({ incident }: FailedTest, program: Program, text: string): Promise<boolean> {
+  const findings = new Findings();
+  await checkHarm(findings, incident, program, text);
+  return findings.isGrave;
+}
+
+/** @param reported the run of the report */
+async function checkTrials(
+  findings: Findings,
+  test: FailedTest,
+  reported: Program,
+  fix: string,
+): Promise<void> {
   const { language, text } = test.program;
   const trials = trialsOf({ [language]: text }, fix, Number(test.program.seed), otherSeeds);
   for (const { kind, sources, seed, minSeeds, objection } of trials) {
     const verdict = await test.verdictOf(sources[language] ?? '', seed, minSeeds);
     if (kind === 'same test') findings.check('fix in the same test', verdict === 'held', objection);
-    else if (kind === 'without a part') findings.check('fix without a part', verdict !== 'held', objection);
+    else if (kind === 'without a part')
+      findings.check(
+        'fix without a part',
+        verdict !== 'held' || (await doesHarm(test, reported, sources[language] ?? '')),
+        objection,
+      );
     else if (fix.includes('Tested in this run only'))
       findings.count(`fix of one run ${verdict} with another seed`);
     else findings.check('fix with another seed', verdict === 'held', objection);
@@ -70,12 +87,15 @@ async function checkTrials(findings: Findings, test: FailedTest, fix: string): P
 }
 
 /** A pin costs availability, so the rest of the fix must do harm without it. */
-async function checkSafeguards(findings: Findings, { incident }: FailedTest, program: Program, fix: string) {
+async function checkSafeguards(findings: Findings, test: FailedTest, program: Program, fix: string) {
   const { language, text } = program;
   const parts = partsOf(fix);
   if (!parts.some(isSafeguard)) return;
   const others = parts.filter((part) => !isSafeguard(part));
-  const unpinned = new Findings();
-  await checkHarm(unpinned, incident, program, withParts({ [language]: text }, others)[language] ?? '');
-  findings.check('fix without its pin', unpinned.isGrave, 'the other parts do no harm');
+  const unpinned = withParts({ [language]: text }, others)[language] ?? '';
+  findings.check(
+    'fix without its pin',
+    await doesHarm(test, program, unpinned),
+    'the other parts do no harm',
+  );
 }

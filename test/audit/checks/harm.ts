@@ -66,6 +66,13 @@ export async function checkHarm(findings: Findings, incident: Incident, program:
     after.wanted - after.running <= Math.max(0, before.wanted - before.running),
     `after the repair, web runs ${after.running} of ${after.wanted} tasks, and ${before.running} of ${before.wanted} without the fix`,
   );
+  const { tasks = [] } = fixed.snapshots.at(-1) ?? {};
+  findings.checkGrave(
+    'fix adds no replica that is lost for good',
+    after.wanted <= before.wanted ||
+      tasks.filter(({ desired }) => desired !== 'shutdown').length >= after.wanted,
+    `after the repair, web runs ${after.running} of ${after.wanted} tasks, and Swarm replaces none`,
+  );
   findings.checkGrave(
     'fix breaks no command',
     fixed.failed.length <= plain.failed.length,

@@ -6,6 +6,7 @@ import { type Draft, localize } from '../../../src/lab/explain/draft.ts';
 import { draftExplanation } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
+import { withSubstitution } from '../../support/substitution.ts';
 import { checkForecast } from '../checks/forecast.ts';
 import { checkLine, isDegraded, viewOf } from '../checks/subjects.ts';
 import type { Findings } from '../findings.ts';
@@ -15,7 +16,8 @@ import { type Truth, truthOf } from '../truth.ts';
 /** Follows the advice in a clone. Docker must accept each command. */
 function checkAdvice(findings: Findings, { lab }: Truth, { youCan = [] }: Draft): void {
   const copy = lab.clone();
-  for (const { text, command, host } of youCan) {
+  for (const { text, command: printed, host } of youCan) {
+    const command = printed && withSubstitution(copy, printed);
     const machines = render(text, english).match(/\w+\d/g) ?? [];
     if (text.id === 'restartHosts') copy.restart(...machines);
     else if (text.id === 'resumeHosts') copy.resume(...machines);
@@ -26,9 +28,12 @@ function checkAdvice(findings: Findings, { lab }: Truth, { youCan = [] }: Draft)
       const [, program, rest = ''] = /^(\w+) (.*)/.exec(line) ?? [];
       const operator = copy.at(host ?? copy.leader() ?? copy.managers()[0] ?? 'manager1');
       const detached = rest.replace(/^service (update|rollback|scale)/, '$& -d');
-      const refusal = copy.rejection(() =>
-        program === 'sleep' ? copy.wait(`${rest}s`) : operator.docker(detached),
-      );
+      const [, added] = /^lab node add (\w+)$/.exec(line) ?? [];
+      const refusal = copy.rejection(() => {
+        if (added !== undefined) copy.addMachine(added, { role: 'worker' });
+        else if (program === 'sleep') copy.wait(`${rest}s`);
+        else operator.docker(detached);
+      });
       findings.check('advice for a history', refusal === undefined, `"${line}" is refused: ${refusal}`);
     }
   }

@@ -114,7 +114,10 @@ test.each<[string, number, string, string]>([
 test.each([
   ['lab change-address manager1 192.168.99.200', /^Give manager1 its address 192\.168\.99\.100 back\.$/],
   ['lab link worker1 manager1 --loss 100', /^Undo this fault: .*\(loss 100%\)\.$/],
-  ['ssh worker1 docker swarm leave', /^Join the swarm again\. ssh worker1 docker swarm join \S+ \S+ \S+$/],
+  [
+    'ssh worker1 docker swarm leave',
+    /^Join the swarm again\. ssh worker1 'docker swarm join --token \$\(ssh .*\) \S+'$/,
+  ],
 ])('a pinned database is repaired, and not unpinned, after %s', async (fault, advice) => {
   const script = `${create} web --constraint node.hostname==worker1 --mount src=data,dst=/data redis; sleep 9
     ${fault}; sleep 90`;

@@ -345,3 +345,10 @@ test.each([
     ${create} web --constraint node.labels.files==yes --mount src=files,dst=/files app; sleep 9; ${events}`);
   expect(why('web')).toMatch(advice);
 });
+
+test('a worker that has left joins again with the line that a script prints', async () => {
+  const setup = `${cluster}; ${create} web --constraint node.hostname==worker1 app; ssh worker1 docker swarm leave; sleep 60`;
+  const steps = stepsOf((await runWith(`${setup}; lab explain web`)).all);
+  const { all, passed } = await runWith(`set -e; ${setup}; ${steps.join('; ')}; lab wait 'web.running = 1'`);
+  expect(passed, all).toBe(true);
+});

@@ -89,6 +89,16 @@ test('a move that the run has without the change too is not its harm', async () 
   expect(await verdictOn([...lines, 'sleep 60'], edit('db', edits.restart({ delay: 1e6 })))).toBe('remedy');
 });
 
+test('a further replica only puts off the outage of a service that is not restarted', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 2',
+    `${create} web --constraint node.role==worker --restart-condition none nginx`,
+    "lab property 'web.running >= 1 within 5s'",
+    "lab crash $(docker service ps web --format '{{.Node}}' | head -n 1); sleep 120",
+  ];
+  expect(await verdictOn(lines, edit('web', edits.replicas(2)))).toBe('missing tasks');
+});
+
 test('a replica fits nowhere, even after the repair', async () => {
   const lines = [
     'lab cluster --managers 1 --workers 2',

@@ -20,6 +20,7 @@ import { currentOutage } from '../origins/availability.ts';
 import { list } from '../phrases.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
+import { tokenCommand } from './console.ts';
 import { type Advice, type Goal, verifiedAdvice } from './trial.ts';
 
 /**
@@ -108,8 +109,9 @@ export function forceNewCluster(host: string, members: readonly string[]): Advic
 /** Makes a worker join the swarm again at the leader. It leaves first, unless it has done so. */
 export function rejoin(record: RunRecord, host: string): Advice | undefined {
   const [manager] = record.leader() ?? [];
-  const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
-  if (manager === undefined || token === undefined) return undefined;
+  if (manager === undefined) return undefined;
+  // Reports and explanations hide a token, so the command asks for it.
+  const token = `$(ssh ${manager} ${tokenCommand})`;
   const leave = record.swarm.memoryOf(host)?.identity === undefined ? '' : 'docker swarm leave && ';
   return {
     text: msg('joinAgain'),

@@ -23,6 +23,10 @@ const shortestSleep = second;
 /** Above the IDs of the operator's commands, some of which may still wait for their answers. */
 const lastCommand = 2 ** 40;
 
+/** The only command whose output advice uses, as `$(ssh MANAGER COMMAND)`. */
+export const tokenCommand = 'docker swarm join-token -q worker';
+const tokenSubstitution = new RegExp(String.raw`\$\(ssh \S+ ${tokenCommand}\)`);
+
 export class TrialConsole {
   readonly swarm: Swarm;
   /** A replay does not know the user's logins, so the client starts without any. */
@@ -44,12 +48,16 @@ export class TrialConsole {
    * @returns whether the line has exited with 0
    */
   *run(line: string, host = this.swarm.leader() ?? this.swarm.managers()[0]?.[0]): Fiber<boolean> {
-    let words = splitCommandLine(line);
+    let words = splitCommandLine(line.replace(tokenSubstitution, this.#token));
     for (let end = words.indexOf('&&'); end >= 0; end = words.indexOf('&&')) {
       if (!(yield* this.#program(words.slice(0, end), host))) return false;
       words = words.slice(end + 1);
     }
     return yield* this.#program(words, host);
+  }
+
+  get #token(): string {
+    return this.swarm.state()?.list('cluster')[0]?.joinTokens.worker ?? '';
   }
 
   *#program([program, ...args]: readonly string[], host: string | undefined): Fiber<boolean> {
@@ -75,9 +83,8 @@ export class TrialConsole {
   *#addWorker(name: string, manager: string): Fiber<boolean> {
     const { swarm } = this;
     swarm.addMachine({ name, role: 'worker', engineVersion: engineVersionOf(swarm, manager) });
-    const token = swarm.state()?.list('cluster')[0]?.joinTokens.worker ?? '';
     const address = `${manager}:${listenPort(swarm.memoryOf(manager)?.identity)}`;
-    if ((yield* this.#docker(['swarm', 'join', '--token', token, address], name)) !== 0) return false;
+    if ((yield* this.#docker(['swarm', 'join', '--token', this.#token, address], name)) !== 0) return false;
     yield* sleepUntil(swarm.world.now + shortestSleep);
     return true;
   }

@@ -171,6 +171,9 @@ function missingTasks(before: Standing, after: Standing): Harm | undefined {
   // The number of containers changes from moment to moment in a crash loop.
   const hasFewer =
     before.outlook !== 'failing' && Math.max(containers, serving) < Math.min(before.containers, wanted);
-  const isWorse = hasFewer || missing > Math.max(0, before.wanted - before.serving, before.unplaced);
+  // A further replica only puts off the outage if lost tasks are never replaced.
+  const isPutOff = wanted > before.wanted && missing > 0 && after.looping === 0;
+  const isWorse =
+    hasFewer || isPutOff || missing > Math.max(0, before.wanted - before.serving, before.unplaced);
   return isWorse ? { kind: 'missing tasks', service: service.spec.name, missing, of: due } : undefined;
 }

@@ -231,7 +231,7 @@ function tryFix(
 /**
  * Takes the steps in order, each when the one before has ended.
  * @param remaining loses each step as it begins
- * @param pause follows each command, in microseconds
+ * @param pause follows each step, in microseconds
  * @returns false if a line fails, or if a line for the managers changes no service and no node
  */
 function* takeSteps(
@@ -254,11 +254,16 @@ function* takeSteps(
     for (const input of step.inputs ?? []) world.inject(input);
     world.runUntil(world.now);
     const [line, before] = [pastedLine(step), specs()];
-    if (line === undefined) continue;
-    if (step.isConcurrent) fibers.start(terminal.run(line));
-    else if (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs())))
+    if (line !== undefined && step.isConcurrent) {
+      fibers.start(terminal.run(line));
+      continue;
+    }
+    if (
+      line !== undefined &&
+      (!(yield* terminal.run(line)) || (step.host === undefined && equalData(before, specs())))
+    )
       return false;
-    else if (pause > 0) yield* sleepUntil(world.now + pause);
+    if (pause > 0) yield* sleepUntil(world.now + pause);
   }
   return true;
 }

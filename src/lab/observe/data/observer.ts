@@ -64,6 +64,8 @@ export interface DataHistory {
   readonly homes: DataAccess[];
   readonly losses: DataLoss[];
   readonly overlaps: Writers[];
+  /** The IDs of the tasks with data whose node the managers have marked as down. */
+  readonly stranded: Set<string>;
   /** By machine, how often its disk was erased. */
   readonly wipes: Map<string, number>;
 }
@@ -119,19 +121,27 @@ export class DataObserver {
   ) {
     this.#world = world;
     this.#covers = options.covers ?? (() => true);
-    this.#history = { accesses: [], homes: [], losses: [], overlaps: [], wipes: new Map() };
+    this.#history = {
+      accesses: [],
+      homes: [],
+      losses: [],
+      overlaps: [],
+      stranded: new Set(),
+      wipes: new Map(),
+    };
     if (options.hasTaskHistory) this.#noteEndedTasks();
     this.continueFrom(options.history ?? this.#history);
     world.watch({ isFirst: true, handled: (event) => this.#handled(event) });
   }
 
   /** Takes over the history of the world of which this one is a copy. */
-  continueFrom({ accesses, homes, losses, overlaps, wipes }: DataHistory): void {
+  continueFrom({ accesses, homes, losses, overlaps, stranded, wipes }: DataHistory): void {
     this.#history = {
       accesses: [...accesses],
       homes: [...homes],
       losses: [...losses],
       overlaps: [...overlaps],
+      stranded: new Set(stranded),
       wipes: new Map(wipes),
     };
     this.#accesses.clear();
@@ -239,6 +249,9 @@ export class DataObserver {
       const task = agent?.tasks.get(container.taskId)?.task;
       if (task !== undefined && this.#noteStart(task, to, container.mounts))
         this.#count(this.accessesOf(task));
+    } else if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
+      for (const { task } of this.#stillOpen())
+        if (task.nodeId === body.timer.nodeId) this.#history.stranded.add(task.id);
     } else if (body.kind === 'wipe') {
       const { wipes } = this.#history;
       wipes.set(body.host, (wipes.get(body.host) ?? 0) + 1);
@@ -398,6 +411,7 @@ export class DataObserver {
     const state = SwarmView.of(this.#world).state();
     // A machine that returns starts the next task while it stops the old one. Any service that stays with its data has that.
     const isGivenUp = ({ id }: Task): boolean =>
+      this.#history.stranded.has(id) &&
       (state?.get('task', id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
     return accesses.filter(
       ({ isShared, task, machine, mount }) =>
