@@ -111,6 +111,13 @@ export async function checkAdvice(
     const [before, next] = [last, await pollProgram(programWith(typed))];
     last = next;
     if (isRepair) continue;
+    // A torn write waits for the next write of its machine, which may be that of the advice.
+    const faultsIn = ({ checked }: PolledRun) => checked.run.session.swarm.world.struck;
+    if (
+      occasion.schedule.faults.some(({ kind }) => kind === 'torn-write') &&
+      faultsIn(next) > faultsIn(before)
+    )
+      return '';
     const [refusal] = next.checked.failed
       .slice(before.checked.failed.length)
       .filter(({ message }) => !timeoutMessage.test(message));

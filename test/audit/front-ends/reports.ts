@@ -134,7 +134,19 @@ export async function checkLength(audit: Audit, length: OutageLength, start: num
     await checkOutage({ ...audit, incident }, { symptom, from, seconds, end, phases }, snapshots);
   };
   const unrepairedFrom = length.withRepairs ? await interruptedStart(audit, start) : start;
-  await check(withoutRepairs(audit.incident, unrepairedFrom), length, unrepairedFrom);
+  const unrepaired = withoutRepairs(audit.incident, unrepairedFrom);
+  // A fault that was repaired just before the outage is left in force too.
+  const isRepairedEarlier =
+    length.withRepairs && JSON.stringify(unrepaired) === JSON.stringify(audit.incident);
+  const starts = audit.incident.steps.flatMap((step) =>
+    'fault' in step ? stepsBegin + step.fault.start / second : [],
+  );
+  const lastStart = Math.max(...starts.filter((at) => at <= start));
+  await check(
+    isRepairedEarlier ? withoutRepairs(audit.incident, lastStart) : unrepaired,
+    length,
+    unrepairedFrom,
+  );
   if (length.withRepairs) await check(audit.incident, length.withRepairs, start);
 }
 
