@@ -116,7 +116,7 @@ test.each([
   ['lab link worker1 manager1 --loss 100', /^Undo this fault: .*\(loss 100%\)\.$/],
   [
     'ssh worker1 docker swarm leave',
-    /^Join the swarm again\. ssh worker1 'docker swarm join --token \$\(ssh .*\) \S+'$/,
+    /^Rejoin the swarm\. ssh worker1 'docker swarm join --token \$\(ssh .*\) \S+'$/,
   ],
 ])('a pinned database is repaired, and not unpinned, after %s', async (fault, advice) => {
   const script = `${create} web --constraint node.hostname==worker1 --mount src=data,dst=/data redis; sleep 9
