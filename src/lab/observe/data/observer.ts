@@ -27,7 +27,7 @@ export interface DataAccess extends DataMount {
   readonly machine: string;
   /** When its container started, in microseconds of virtual time. */
   readonly at: number;
-  /** Equal for two tasks that see the same files. A volume that is created anew is another copy. */
+  /** Equal for two tasks that see the same files. A volume that is created again is another copy. */
   readonly copy: string;
   /** The names of the files that it found. */
   readonly files: readonly string[];
