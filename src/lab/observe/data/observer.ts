@@ -95,6 +95,10 @@ export class DataObserver {
   #history: DataHistory;
   /** By task ID. */
   readonly #accesses = new Map<string, DataAccess[]>();
+  /** The homes by slot. */
+  readonly #homes = new Map<string, readonly DataAccess[]>();
+  /** The last writer of each overlap. */
+  #overlapping = new Set<DataAccess | undefined>();
   /** By service, the paths that its program named when its first task started. */
   readonly #described = new Map<string, string>();
   readonly #peaks = new Map<string, Pick<DataUse, 'copies' | 'writers'>>();
@@ -146,6 +150,9 @@ export class DataObserver {
     };
     this.#accesses.clear();
     this.#open.clear();
+    this.#homes.clear();
+    for (const all of groupsOf(homes, ({ slot }) => slot)) this.#homes.set(all[0].slot, all);
+    this.#overlapping = new Set(overlaps.map((all) => all.at(-1)));
     for (const access of accesses) this.#index(access);
     // Slots that have shared a volume gain no writer when one of them returns to it.
     for (const all of overlaps) {
@@ -314,7 +321,7 @@ export class DataObserver {
       files: this.#filesOf(machine, each.source) ?? [],
     }));
     const { accesses, homes, losses } = this.#history;
-    const inSlot = homes.filter(({ slot }) => slot === start.slot);
+    const inSlot = this.#homes.get(start.slot) ?? [];
     const isHome = ({ copy }: DataAccess): boolean => homes.some((home) => home.copy === copy);
     for (const home of inSlot.length > 0 ? inSlot : this.#homesLeft(task, mode?.kind === 'global')) {
       // An update may have moved the volume to another path.
@@ -326,6 +333,8 @@ export class DataObserver {
       );
       if (restored !== undefined) {
         homes.splice(homes.indexOf(home), 1, restored);
+        for (const slot of [home.slot, restored.slot])
+          this.#homes.set(slot, homes.filter((each) => each.slot === slot));
         continue;
       }
       const isIn = (all: readonly DataAccess[]): boolean =>
@@ -338,7 +347,10 @@ export class DataObserver {
     }
     for (const access of own) {
       const isKnown = inSlot.some(({ path, copy }) => path === access.path || copy === access.copy);
-      if (!isKnown) homes.push(access);
+      if (!isKnown) {
+        homes.push(access);
+        this.#homes.set(access.slot, [...(this.#homes.get(access.slot) ?? []), access]);
+      }
       accesses.push(access);
       this.#index(access);
     }
@@ -427,8 +439,10 @@ export class DataObserver {
       const peak = this.#peaks.get(keyOf(access)) ?? { copies: 0, writers: 0 };
       const onCopy = this.#writing(this.#open.get(copy) ?? []);
       const writers = asWriters(onCopy);
-      if (writers !== undefined && !overlaps.some((known) => known.at(-1) === writers.at(-1)))
+      if (writers !== undefined && !this.#overlapping.has(writers.at(-1))) {
         overlaps.push(writers);
+        this.#overlapping.add(writers.at(-1));
+      }
       const isNewCopy = changed.length > 1 || onCopy.length === 1;
       const own = isNewCopy
         ? this.#stillOpen().filter((each) => each.service === service && each.path === path)
@@ -455,7 +469,8 @@ export class DataObserver {
   }
 }
 
+/** A task that mounts a copy at two paths has two accesses in a row. */
 function asWriters(accesses: readonly DataAccess[]): Writers | undefined {
-  const [first, second, ...more] = distinctBy(accesses, ({ task }) => task.id);
+  const [first, second, ...more] = accesses.filter(({ task }, i) => task.id !== accesses[i - 1]?.task.id);
   return first === undefined || second === undefined ? undefined : [first, second, ...more];
 }
