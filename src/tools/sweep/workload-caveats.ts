@@ -30,7 +30,7 @@ export function workloadCaveats({
     ...sessionCaveats(session),
     ...assertionCaveats(session),
     // A property has this caveat itself.
-    ...(session.assertedAt !== undefined && session.properties.results.length === 0 ? lostData(session) : []),
+    ...(session.properties.results.length === 0 ? lostData(session) : []),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
