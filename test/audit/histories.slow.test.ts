@@ -40,6 +40,25 @@ test.each<[string, History['steps'], string]>([
   expect([falseClaims, checked.has(kind)]).toEqual([[], true]);
 });
 
+test('a machine that still runs its replaced tasks is not called empty', async () => {
+  const steps = [
+    { code: "lab.partition(['manager1', 'worker1'], ['worker2']);", wait: 2 },
+    { code: "docker('service scale -d web=5');", wait: 90 },
+    { code: 'lab.repair();', wait: 2 },
+  ];
+  const returning = {
+    ...history,
+    seed: '20270510',
+    managers: 1,
+    replicas: 3,
+    constraint: 'node.labels.disk==ssd',
+    steps,
+    asked: 'worker1',
+  };
+  const { falseClaims } = await findingsOf((each) => auditSubjects(each, returning));
+  expect(falseClaims).toEqual([]);
+});
+
 test('a request is not said to succeed now if it needs more time', async () => {
   const codes = ["lab.crash('manager1');", "lab.crash('worker1');", 'lab.repair();'];
   const steps = codes.map((code, i) => ({ code, wait: i === 0 ? 10 : 2 }));

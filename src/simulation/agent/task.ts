@@ -56,6 +56,8 @@ type Step = 'moved' | 'busy' | 'unattached' | 'draining' | 'parked' | 'retry';
 /** Starts a newly assigned task. */
 export function startTask(context: AgentContext, state: AgentState, task: Task): void {
   const local = addLocalTask(state, task);
+  // An orderly shutdown has dropped the task, and the managers still list it as running.
+  if (task.status.state === TaskState.Running) local.wasInterrupted = true;
   saveTask(context, task);
   runTask(context, state, local);
 }

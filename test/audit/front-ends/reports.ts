@@ -153,13 +153,14 @@ export async function checkLength(audit: Audit, length: OutageLength, start: num
 /** @returns the text of the report; empty if the property holds */
 export async function auditReport(audit: Audit): Promise<string> {
   const ending = { observer: 'property', until: lastSecond } as const;
-  let soFar: OutagePhases | undefined;
+  let soFar: (OutagePhases & { from: number }) | undefined;
   const { checked, snapshots } = await runIncident(audit.incident, ending, {
     onSession: (session) => {
       const { onFailure } = session.properties;
       session.properties.onFailure = (failure, probed) => {
         onFailure(failure, probed);
-        soFar = probed && outageSoFar(session, failure, probed);
+        const outage = probed && outageSoFar(session, failure, probed);
+        soFar = outage && { ...outage, from: session.swarm.world.now / second - outage.seconds };
       };
     },
   });
@@ -175,8 +176,7 @@ export async function auditReport(audit: Audit): Promise<string> {
     checkCause(findings, early, between(states, at - incident.limit - 0.25, at + 1));
   if (soFar !== undefined) {
     const symptom: Symptom = { condition: incident.condition, rules: 'verdict' };
-    const from = checked.run.session.swarm.world.now / second - soFar.seconds;
-    await checkOutage(audit, { ...soFar, symptom, from, end: 'so far' }, snapshots);
+    await checkOutage(audit, { ...soFar, symptom, end: 'so far' }, snapshots);
   }
 
   const found = await withOutage(definitionOf(audit.incident, ending), { checked, failure });

@@ -404,7 +404,8 @@ function explainEmpty(
   const running = counts.reduce((sum, each) => sum + each.running, 0);
   const wanted = counts.reduce((sum, each) => sum + each.wanted, 0);
   const waiting = counts.reduce((sum, each) => sum + each.waiting, 0);
-  if (running < wanted || waiting > 0) return undefined;
+  // A machine that has just returned still runs the tasks that the managers have replaced.
+  if (running < wanted || waiting > 0 || runningContainersOn(record.world, host).length > 0) return undefined;
   const names = counts.map(({ name }) => name);
   const [name = ''] = names;
   const [service] = services;

@@ -20,6 +20,7 @@ import { verifiedAdvice } from '../future/trial.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
 import { returnLinks } from '../nodes/node.ts';
 import { causesOf } from '../origins/causes.ts';
+import { withOrigins } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
 import { originLinks, specLinks } from '../origins/origins.ts';
 import { secondsText } from '../phase-text.ts';
@@ -41,7 +42,8 @@ export function withHindsight(
   dataLinks: readonly ChainLink[],
 ): Draft {
   const { service } = cause;
-  const chain = [...absenceLinks(record, well), ...well.chain];
+  const absence = absenceLinks(record, well);
+  const chain = [...absence, ...well.chain];
   const outage = lastOutageOf(record, service);
   const dataLine = dataLinks.length > 0 ? msg('but', summary, msg('startedWithoutData')) : undefined;
   if (outage !== undefined) {
@@ -49,6 +51,8 @@ export function withHindsight(
     const causes = outageCauses(record, outage);
     const update = updateBehind(record, outage);
     const youCan = well.youCan ?? startupAdvice(record, service, outage);
+    // The last change of a task can descend from a later fault that has not prolonged the outage.
+    const recovery = [...absence, ...well.chain.filter(({ root }) => root !== 'fault')];
     const recovered = msg('recovered', secondsText((end.at - start.at) / second));
     return {
       ...well,
@@ -56,7 +60,7 @@ export function withHindsight(
       chain: chainOf(
         [
           ...causes,
-          ...chain.filter(({ at }) => at >= (causes[0]?.at ?? 0)),
+          ...recovery.filter(({ at }) => at >= (causes[0]?.at ?? 0)),
           ...crowdingLinks(record, outage),
         ],
         update,
@@ -79,10 +83,12 @@ export function withHindsight(
   }
   const shared = sharedNameAround(record, service);
   if (shared === undefined) {
-    const hasUnplannedReplacement =
-      cause.kind === 'replaced' && cause.loss.kind !== 'update' && well.line.id === 'converged';
-    const line = hasUnplannedReplacement ? replacementLine(summary, cause) : well.line;
-    return { ...well, line, chain: chainOf(chain) };
+    const draft = { ...well, chain: chainOf(chain) };
+    if (cause.kind !== 'replaced' || cause.loss.kind === 'update' || well.line.id !== 'converged')
+      return draft;
+    // The last change of a task may descend from a later fault, which has only delayed the replacement.
+    const ended = { kind: 'task ended', task: cause.loss.task } as const;
+    return withOrigins(record, { ...draft, line: replacementLine(summary, cause) }, [ended]);
   }
   const ambiguity = explainSharedName(record, shared);
   return {

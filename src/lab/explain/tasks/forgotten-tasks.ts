@@ -2,14 +2,15 @@
 // the swarm's state was replaced.
 
 import type { Task } from '../../../simulation/model/objects.ts';
-import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
+import { runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { quantity } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
+import { isSameSlot } from './slot.ts';
 
 /** How many tasks of a slot such as `web.1` are listed. Undefined if the slot never had one. */
 export function explainHistory(record: RunRecord, slot: string): Draft | undefined {
@@ -60,7 +61,8 @@ export function explainLostTask(record: RunRecord, task: Task, seq: number): Dra
       record.isBefore(reset.seq, timer),
   );
   const cause = stop && record.eventOf(stop.cause);
-  const isRunning = record.world.hostNames().includes(host) && runsOn(record.world, host, task.id);
+  // The subject names the slot, and an earlier task of it may run on a machine that was cut off.
+  const isRunning = runningContainers(record.world).some((each) => isSameSlot(each.task, task));
   return {
     subject: name,
     line: msg('taskLost', name, isRunning),

@@ -254,7 +254,14 @@ export function eligibilityFacts(
   { constraints } = service.spec.task.placement,
 ): readonly Fact[] {
   return [
-    ...nodes.filter((node) => meetsConstraints(constraints, node)).flatMap((node) => nodeFacts(swarm, node)),
+    // A paused node takes no new task, whatever has happened to its machine.
+    ...nodes
+      .filter((node) => meetsConstraints(constraints, node))
+      .flatMap((node) =>
+        nodeFacts(swarm, node).filter(
+          ({ kind }) => kind !== 'unavailable' || node.spec.availability !== 'pause',
+        ),
+      ),
     { kind: 'nodes excluded', constraints, among: nodes.map(({ id }) => id) },
     ...constraints
       .filter((each) => nodes.some((node) => !meetsConstraints([each], node)))

@@ -160,7 +160,7 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
     ...(lacks && { lacks }),
     ...(lacks === 'resources' && { rooms }),
     allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
-    outages: outagesOf(swarm, allowed),
+    outages: outagesOf(swarm, allowed, /* isForNewTask */ true),
     isBesideOldTask:
       service.spec[rolloutOf(service)]?.order === 'start-first' && slot.filter(shouldRun).length > 1,
     ...(typo && { typo }),

@@ -28,14 +28,23 @@ export function hostOf({ world }: SwarmState, node: Node | undefined): string {
   return world.hasHost(host) ? host : '';
 }
 
-/** Returns the nodes that cannot take a task, grouped by the reason. */
-export function outagesOf(swarm: SwarmState, nodes: readonly Node[]): readonly Outage[] {
+/**
+ * Returns the nodes that cannot take a task, grouped by the reason.
+ * @param isForNewTask a paused node keeps its tasks, so its machine matters only to those
+ */
+export function outagesOf(
+  swarm: SwarmState,
+  nodes: readonly Node[],
+  isForNewTask = false,
+): readonly Outage[] {
   const unavailable = [...new Set(nodes)].flatMap((node) => {
     const host = hostOf(swarm, node);
     // A drained node takes no task, whatever has happened to its machine since.
     const isOutside = hasLeft(swarm, host, node.id) && swarm.memoryOf(host)?.identity === undefined;
     const recorded = isOutside && node.status.state === 'down' ? 'left' : recordedOutage(node);
-    const state = host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
+    const ofMachine =
+      host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
+    const state = isForNewTask && node.spec.availability === 'pause' ? 'paused' : ofMachine;
     return state === undefined ? [] : { state, machine: node.description?.hostname ?? node.id };
   });
   return groupsOf(unavailable, ({ state }) => state).map((group) => ({

@@ -180,8 +180,15 @@ export function phasesOf(
   const spans = log.spans.filter(({ wait }) => !isLoop(wait));
   // A condition on requests notices the end of a wait only with its next request.
   const hasJustEnded = (span: Span): boolean => span.to > to - requestLag && span.to <= to;
+  // Once another task serves, requests no longer wait for this slot. Its wait leaves the log, but has not ended.
+  const isDropped = ({ wait, to: end }: Span): boolean =>
+    wait.isLasting === true &&
+    wait.slot !== '' &&
+    spans.some((each) => each.wait.kind === 'routing' && each.from === end) &&
+    !spans.some((each) => each.wait.slot === wait.slot && each.from >= end);
   const isBypassed = (span: Span): boolean =>
-    goesOn(span, to) && spans.some((each) => each.wait.kind === 'program start' && hasJustEnded(each));
+    isDropped(span) ||
+    (goesOn(span, to) && spans.some((each) => each.wait.kind === 'program start' && hasJustEnded(each)));
   const candidates = spans.filter(
     (each) => !(isOver && ((isSpare(each) && each.to > to) || isBypassed(each))),
   );
