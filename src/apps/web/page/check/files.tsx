@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { Code } from '../editor/code.tsx';
 import { checkDialog } from '../state/check.ts';
 import { download } from '../state/download.ts';
-import { draft } from '../state/editor.ts';
+import { draft, leaveReplay } from '../state/editor.ts';
 import { texts } from '../texts/texts.ts';
 import { type Check, editFile, withFiles } from './run.ts';
 
@@ -41,8 +41,9 @@ export function Files({ check }: { readonly check: Check }): JSX.Element | null 
         <button
           type="button"
           class="quiet"
-          onClick={() => {
+          onClick={async () => {
             checkDialog.value = 'closed';
+            await leaveReplay();
             draft.value = { name, text: file.text };
           }}
         >
