@@ -4,16 +4,17 @@ import type { JSX } from 'preact';
 import { saveOneFile } from '../one-file/save.ts';
 import { checkDialog } from '../state/check.ts';
 import { compareWith, other } from '../state/comparison.ts';
-import { edit } from '../state/editor.ts';
+import { editNewest } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
 import { bareMachines, emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
+import { openWorld } from '../state/open-world.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
 import { present } from '../state/presentation.ts';
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { renameBranch, showKeys, showScenarios, startOver } from './dialogs.tsx';
+import { renameBranch, showKeys, showScenarios } from './dialogs.tsx';
 import { type Choice, menuOpener } from './menu.tsx';
 
 /** The site that hosts the page, relative to it. The site's build sets it. */
@@ -74,8 +75,8 @@ function Branches(): JSX.Element | null {
           choose: () => compareWith(branch.id),
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
-    { what: t.startOver, more: t.startOverMore, choose: () => startOver(emptySwarm) },
-    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => startOver(bareMachines) },
+    { what: t.startOver, more: t.startOverMore, choose: () => void openWorld(emptySwarm) },
+    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => void openWorld(bareMachines) },
   ];
   return (
     <>
@@ -127,7 +128,7 @@ function Buttons(): JSX.Element {
           {t.manual}
         </a>
       )}
-      {button(t.files, () => edit())}
+      {button(t.files, editNewest)}
       {button(t.share, () => void share())}
       <button type="button" class="quiet" {...menuOpener(t.save, saveChoices)}>
         {t.save}
@@ -159,7 +160,7 @@ function PhoneButtons(): JSX.Element {
       : [{ what: t.manual, choose: () => location.assign(`${site}docs/index.html`) }]),
     { what: t.scenarios.title, choose: showScenarios },
     { what: t.present, choose: present },
-    { what: t.files, choose: () => edit() },
+    { what: t.files, choose: editNewest },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },
     { what: t[other], choose: () => chooseTheme(other) },
