@@ -38,7 +38,7 @@ test('an election is shown vote by vote, and gives its chapter a subject', async
   const steps = await stepsOf(
     'lab cluster --managers 5 --workers 0; lab say Election; lab crash manager1; sleep 30',
   );
-  expect(kinds(steps)).toBe('opening no-leader timeout asks voted leads caption end');
+  expect(kinds(steps)).toBe('opening no-leader timeout asks voted leads chapter-end end');
   expect(steps[0]?.subjects.map(subjectLine)).toEqual(['vote']);
 });
 
@@ -134,11 +134,13 @@ test('a caption shows the services that it mentions, once they exist', async () 
   const steps = await stepsOf(`lab cluster --managers 1 --workers 0
     lab say 'web comes first.'; docker service create --name web nginx
     lab say 'db starts beside web.'; docker service create --name db -e POSTGRES_PASSWORD=example postgres; sleep 5`);
-  const captions = steps.filter(({ event }) => event.what === 'opening' || event.what === 'caption');
+  const captions = steps.filter(({ event }) => event.what === 'opening' || event.what === 'chapter-end');
   expect(captions.slice(-2).map(({ subjects }) => subjects.map(({ name }) => name))).toEqual([
     [],
     ['db', 'web'],
   ]);
+  // The wait at the chapter's end does not bring its caption back.
+  expect(sentences(captions.slice(-2))).toEqual(['db starts beside web.', 'The chapter ends.']);
 });
 
 test('tasks that fail within a moment share a step, and a promotion makes no leader its own follower', async () => {

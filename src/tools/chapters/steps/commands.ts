@@ -59,7 +59,7 @@ export function withCommands(
     const own = [...new Set(step.merged.flatMap((event) => commandOf(event, events, writes) ?? []))];
     const previous = result.at(-1);
     const isAboutEffects = step.merged.every(
-      (event) => 'service' in event || isEntryEvent(event) || event.what === 'caption',
+      (event) => 'service' in event || isEntryEvent(event) || ['caption', 'chapter-end'].includes(event.what),
     );
     const earlier =
       previous?.chapter === step.chapter && isAboutEffects ? previous.commands?.lines : undefined;

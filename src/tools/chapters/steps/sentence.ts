@@ -18,7 +18,7 @@ import {
   type TaskEvent,
 } from './step.ts';
 
-type Texts = StepTexts & { readonly chapters: Pick<ChapterTexts, 'event' | 'translated'> };
+type Texts = StepTexts & { readonly chapters: Pick<ChapterTexts, 'ends' | 'event' | 'translated'> };
 
 /** Of more topics in one step, only the first are stated. */
 const maxSentences = 4;
@@ -84,6 +84,8 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'opening':
     case 'caption':
       return t.chapters.translated(event) ?? event.text;
+    case 'chapter-end':
+      return t.chapters.ends;
     case 'note':
       return printedBy(event) === undefined ? event.text : t.longNote;
     case 'result':

@@ -154,6 +154,8 @@ type NarrationEvent =
   | ({ readonly at: number } & (
       | /** An `opening` is the caption at the start of its chapter, before what it describes has happened. */
       ({ readonly what: 'opening' | 'caption' } & Pick<Caption, 'text' | 'zh'>)
+      /** The state at the end of a chapter, a while after its last step. */
+      | { readonly what: 'chapter-end' }
       | { readonly what: 'violated'; readonly property: string }
       | { readonly what: 'start' }
       /** `failures` says why the run has failed, if it has. */

@@ -114,6 +114,8 @@ function chapterSteps(
   const last = steps.at(-1);
   if (last === undefined) return [caption('caption', to)];
   const isUnseen = named !== undefined && !steps.some((step) => step.subjects[0]?.kind === named[0]?.kind);
-  const hasEnd = isUnseen || to - last.at > quietEnd;
-  return [caption('opening', from), ...steps, ...(hasEnd ? [caption('caption', to)] : [])];
+  // The caption returns only for a picture that no step has shown.
+  const end = caption('caption', to);
+  const quiet = to - last.at > quietEnd ? [single({ what: 'chapter-end', at: to }, end.subjects)] : [];
+  return [caption('opening', from), ...steps, ...(isUnseen ? [end] : quiet)];
 }
