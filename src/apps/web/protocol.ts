@@ -34,6 +34,8 @@ export type ToWorker =
       readonly clicked: boolean;
       /** Fallback machines, in case a command is running at `machine` at the moment that is shown. */
       readonly others?: readonly string[];
+      /** The branch beside the shown one, if the line is for that. */
+      readonly beside?: number;
     }
   | { readonly kind: 'interrupt'; readonly machine: string }
   /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
@@ -50,7 +52,7 @@ export type ToWorker =
    * sent or arrives.
    */
   | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
-  /** Shows a branch, at its end. */
+  /** Shows a branch, at its end. The branch beside the shown one changes places with it, at the same moment. */
   | { readonly kind: 'branch'; readonly branch: number }
   | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
   /** Shows another branch beside this one, at the same moment; undefined ends the comparison. */
@@ -160,12 +162,8 @@ export type WorldSource =
 
 export type Question =
   | { readonly about: 'completion'; readonly machine: string; readonly line: string }
-  /**
-   * A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. In the branch and at
-   * the moment that are shown, if it says nothing else.
-   */
-  | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
-  | { readonly about: 'compare'; readonly a: number; readonly b: number }
+  /** A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. */
+  | { readonly about: 'why'; readonly subject: string; readonly branch: number; readonly at: number }
   /** The steps of the shown branch. With `entrySince`, only those of the first command's log entry from then on. */
   | { readonly about: 'steps'; readonly entrySince?: number }
   /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
@@ -191,7 +189,6 @@ export type Variation =
 export interface Answers {
   readonly completion: { readonly word: string; readonly candidates: readonly string[] };
   readonly why: PageExplanation;
-  readonly compare: Comparison;
   readonly steps: {
     readonly steps: readonly Step[];
     /** Every update up to its end, oldest first. */
@@ -268,6 +265,8 @@ export interface Frame {
   readonly marks?: Marks;
   /** The branch that is shown beside this one, at the same moment. */
   readonly beside?: {
+    readonly branch: number;
+    readonly comparison: Comparison;
     readonly picture: ViewModel;
     readonly marks: Marks;
     /** Its request legs since the last frame; absent if there were none. */
@@ -302,14 +301,20 @@ export interface Branch {
   readonly narration?: Narration;
 }
 
-/** Two branches at the same moment, at most the end of the shorter one. */
+/** The shown branch and the one beside it, at the moment that is shown. */
 export interface Comparison {
+  /** The time of the first line that was typed in only one of them. It can be later than the moment that is shown. */
   readonly parted: number;
-  /** The first line that was typed in only one of them. Both are undefined if they started differently. */
-  readonly lines: readonly [a: string | undefined, b: string | undefined];
+  /** Of the lines that only one has, the first that changes its swarm, or else the first. None if they started differently. */
+  readonly lines: readonly [a: OwnLine | undefined, b: OwnLine | undefined];
   readonly rows: readonly ComparisonRow[];
   /** The subject to explain in each branch, so that the causes show why they differ. */
   readonly subjects: readonly [a: string | undefined, b: string | undefined];
+}
+
+interface OwnLine {
+  readonly at: number;
+  readonly text: string;
 }
 
 export type ComparisonRow = { readonly same: boolean } & (
@@ -332,6 +337,8 @@ export type ComparisonRow = { readonly same: boolean } & (
   | { readonly what: 'leaderless'; readonly a: number; readonly b: number }
   /** Time from a power loss until the managers detected it, in microseconds. */
   | { readonly what: 'noticed'; readonly a: DetectionTime; readonly b: DetectionTime }
+  /** The images that run, for each service for which they differ, such as `web: nginx:1.28`. */
+  | { readonly what: 'images'; readonly a: readonly string[]; readonly b: readonly string[] }
   | { readonly what: 'moved'; readonly a: readonly string[]; readonly b: readonly string[] }
   /** Counted since branching. */
   | {

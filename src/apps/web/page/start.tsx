@@ -12,7 +12,6 @@ import { keepFocus } from './keep-focus.ts';
 import { Page } from './page.tsx';
 import { whatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
-import { followComparison } from './state/comparison.ts';
 import { keepDraft } from './state/editor.ts';
 import { openDropped, openPasted } from './state/files.ts';
 import { followFirstLoad } from './state/first-world.ts';
@@ -31,7 +30,6 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   followChoices();
   watchChanges();
   followSeeks();
-  followComparison();
   followNetwork();
   followFirstLoad();
   listenToKeys();

@@ -2,7 +2,6 @@
 
 import type {
   Answers,
-  Comparison,
   PageExplanation,
   Question,
   Refusal,
@@ -48,23 +47,18 @@ export function ask(question: Question): Promise<Answer> {
 
 const noAnswer: Refusal = { refused: 'no answer' };
 
-/** @param where default: the branch and moment that are shown */
 export async function askWhy(
   subject: string,
-  where: { readonly branch?: number; readonly at?: number } = {},
+  branch: number,
+  at: number,
 ): Promise<PageExplanation | Refusal> {
-  const answer = await ask({ about: 'why', subject, ...where });
+  const answer = await ask({ about: 'why', subject, branch, at });
   return 'en' in answer || 'refused' in answer ? answer : noAnswer;
 }
 
 export async function askCompletion(machine: string, line: string): Promise<Answers['completion']> {
   const answer = await ask({ about: 'completion', machine, line });
   return 'candidates' in answer ? answer : { word: '', candidates: [] };
-}
-
-export async function askComparison(a: number, b: number): Promise<Comparison | Refusal> {
-  const answer = await ask({ about: 'compare', a, b });
-  return 'rows' in answer || 'refused' in answer ? answer : noAnswer;
 }
 
 export async function askWhatIf(name: string, variation: Variation): Promise<Answers['what-if'] | Refusal> {

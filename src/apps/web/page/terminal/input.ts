@@ -131,9 +131,7 @@ function toNextMachine(): void {
 export function chooseMachine(): void {
   const opener = document.getElementById('another-machine');
   if (opener === null) return;
-  openMenu(
-    opener,
-    texts.value.anotherMachine,
+  openMenu(opener, texts.value.anotherMachine, () =>
     machines.value.slice(0, 300).map(({ name }) => ({ what: name, choose: () => openTerminal(name) })),
   );
 }
