@@ -37,7 +37,7 @@ export function Page(): JSX.Element {
 }
 
 function Wide(): JSX.Element {
-  const look = machines.value.length > 12 ? 'many' : beside.value === undefined ? '' : 'two';
+  const look = beside.value !== undefined ? 'two' : machines.value.length > 12 ? 'many' : '';
   return (
     <div
       class={`page ${look} ${hidden} ${isMaximised.value ? 'maximised' : ''}`}

@@ -1,18 +1,15 @@
 // A branch is named after the first command that changes the swarm. Until then it has the name of its first line.
 
-import { isMutation } from '../../../lab/session/plan/changes.ts';
+import { firstChangingLine } from './changing-line.ts';
 import type { PageBranch } from './worlds.ts';
 
 /** @returns whether the branch has received its final name */
 export function nameAfterFirstChange(branch: PageBranch): boolean {
-  const { run, unchangedUntil } = branch;
+  const { run, parted, unchangedUntil } = branch;
   if (unchangedUntil === undefined) return false;
-  const { journal } = run.swarm.world;
-  const change = journal
-    .slice(unchangedUntil)
-    .find(({ input }) => input.kind === 'fault' || isMutation(input.body));
-  branch.unchangedUntil = change === undefined ? journal.length : undefined;
-  const typed = change && run.lines.findLast(({ at }) => at <= change.given);
+  const own = run.lines.filter(({ at }) => at >= (parted?.at ?? 0));
+  const typed = firstChangingLine(run, own, unchangedUntil);
+  branch.unchangedUntil = typed === undefined ? run.swarm.world.journal.length : undefined;
   if (typed === undefined) return false;
   const [line = ''] = typed.text.split('\n');
   branch.name = line;

@@ -115,11 +115,18 @@ export class Branches {
   }
 
   /** A run of its own that ends at the moment that is shown, with the shells and files of that moment. */
-  async replayToNow(): Promise<Run> {
-    const of = this.run;
+  async replayToNow(of = this.run): Promise<Run> {
     if (this.#replay?.of !== of || this.#replay.run.now !== this.now)
-      this.#replay = { of, run: await sameUntil(of, this.now, this.swarm) };
+      this.#replay = { of, run: await sameUntil(of, this.now) };
     return this.#replay.run;
+  }
+
+  /** Adds the replay of a branch as a new branch, which starts with the typed `text`. @returns its index */
+  add(run: Run, from: number, text: string): number {
+    const [line = ''] = text.split('\n');
+    const unchangedUntil = run.swarm.world.journal.length;
+    this.#replay = undefined;
+    return this.all.push({ name: line, run, parted: { from, at: run.now }, line, unchangedUntil }) - 1;
   }
 
   /** Sends the list of branches to the page. */

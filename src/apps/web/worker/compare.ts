@@ -1,7 +1,13 @@
 // What differs between two branches at the same moment, and why.
 
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
-import { totalTasks, type ViewModel } from '../../../lab/observe/view-model/view-model.ts';
+import {
+  isRunning,
+  swarmsOf,
+  totalTasks,
+  type ViewModel,
+} from '../../../lab/observe/view-model/view-model.ts';
 import type {
   Comparison,
   ComparisonRow,
@@ -9,57 +15,76 @@ import type {
   LeadershipSummary,
   TimelineEvent,
 } from '../protocol.ts';
+import { firstChangingLine, isKey } from './changing-line.ts';
 import type { Run, TypedLine } from './run.ts';
 
 /** A branch at the moment of the comparison. */
-interface Side {
+interface BranchAtMoment {
   readonly run: Run;
   readonly picture: ViewModel;
-  /** The machine of each running task, where the branches diverge and now. */
-  readonly before: ReadonlyMap<string, string>;
-  readonly places: ReadonlyMap<string, string>;
 }
 
-export function compare(a: Run, b: Run, now: number): Comparison {
-  const at = Math.min(now, a.now, b.now);
-  const [lineA, lineB] = [ownLine(a, b), ownLine(b, a)];
+/** The machine of each running task. */
+type Places = ReadonlyMap<string, string>;
+
+interface Side extends BranchAtMoment {
+  /** The places just before the branches diverge. */
+  readonly before: Places;
+}
+
+/** The part of a comparison that is the same at every moment. */
+export interface Divergence extends Pick<Comparison, 'parted' | 'lines'> {
+  readonly before: readonly [a: Places, b: Places];
+}
+
+/** @param known an earlier result for these runs, which spares a replay if they still diverge at the same time */
+export function divergenceOf(a: Run, b: Run, known: Divergence | undefined): Divergence {
   const beganAlike =
     a.base.kind === 'session' ||
     b.base.kind === 'session' ||
     JSON.stringify(a.base) === JSON.stringify(b.base);
-  const parted = beganAlike
-    ? Math.min(at, lineA?.at ?? at, lineB?.at ?? at)
-    : Math.max(a.past.begins, b.past.begins);
-  const [sideA, sideB] = [sideOf(a, parted, at), sideOf(b, parted, at)];
-  const rows = rowsOf(sideA, sideB, parted, at);
+  const [ownA, ownB] = beganAlike ? [ownLines(a, b), ownLines(b, a)] : [[], []];
+  const firsts = [ownA[0], ownB[0]].flatMap((line) => line?.at ?? []);
+  const parted = firsts.length > 0 ? Math.min(...firsts) : Math.max(a.past.begins, b.past.begins);
+  const placesBefore = ({ past, swarm, now }: Run): Places => {
+    const world = past.at(swarm.world, Math.max(0, Math.min(now, parted - 1)));
+    return placesOf(new ViewModelBuilder().take(swarm.at(world)));
+  };
   return {
     parted,
-    lines: beganAlike ? [lineA?.text, lineB?.text] : [undefined, undefined],
-    rows,
-    subjects: subjectsOf(sideA, sideB, rows),
+    lines: [mainLine(a, ownA), mainLine(b, ownB)],
+    before: known?.parted === parted ? known.before : [placesBefore(a), placesBefore(b)],
   };
 }
 
-/** The first command that only `run` has. */
-function ownLine(run: Run, other: Run): TypedLine | undefined {
-  const others = new Set(other.lines.map((line) => JSON.stringify(line)));
-  return run.lines.find((line) => !others.has(JSON.stringify(line)));
+export function compare(
+  a: BranchAtMoment,
+  b: BranchAtMoment,
+  { parted, lines, before }: Divergence,
+): Comparison {
+  const at = Math.min(a.picture.now, b.picture.now);
+  // No task has moved before the branches diverge.
+  const [beforeA, beforeB] = at < parted ? [new Map(), new Map()] : before;
+  const [sideA, sideB] = [
+    { ...a, before: beforeA },
+    { ...b, before: beforeB },
+  ];
+  const rows = rowsOf(sideA, sideB, Math.min(parted, at), at);
+  return { parted, lines, rows, subjects: subjectsOf(sideA, sideB, rows) };
 }
 
-function sideOf(run: Run, parted: number, at: number): Side {
-  const world = run.past.at(run.swarm.world, at);
-  const picture = new ViewModelBuilder().take(run.swarm.at(world));
-  // Just before the commands that differ.
-  const before = run.past.at(run.swarm.world, Math.max(0, parted - 1));
-  return {
-    run,
-    picture,
-    before: placesOf(new ViewModelBuilder().take(run.swarm.at(before))),
-    places: placesOf(picture),
-  };
+function mainLine(run: Run, own: readonly TypedLine[]): TypedLine | undefined {
+  return firstChangingLine(run, own) ?? own.find(({ text }) => !isKey(text)) ?? own[0];
 }
 
-function placesOf({ machines }: ViewModel): ReadonlyMap<string, string> {
+/** The lines that only `run` has. */
+function ownLines(run: Run, other: Run): readonly TypedLine[] {
+  const keyOf = ({ at, machine, text }: TypedLine): string => `${at} ${machine} ${text}`;
+  const others = new Set(other.lines.map(keyOf));
+  return run.lines.filter((line) => line.hidden === undefined && !others.has(keyOf(line)));
+}
+
+function placesOf({ machines }: ViewModel): Places {
   const running = machines.flatMap(({ name, role, tasks }) =>
     // A global service has a task on each machine, and none of them moves.
     role === 'none'
@@ -76,8 +101,14 @@ function rowsOf(a: Side, b: Side, parted: number, at: number): readonly Comparis
   };
   const requests = both(({ run }) => run.tally.between(parted, at));
   const noticed = both((side) => noticedAfter(side.run.timeline.marks.timelineEvents, parted, at));
+  const [imagesA, imagesB] = [imagesOf(a), imagesOf(b)];
+  const images = {
+    a: imagesA.filter((each) => !imagesB.includes(each)),
+    b: imagesB.filter((each) => !imagesA.includes(each)),
+  };
   return [
     { what: 'tasks', ...both(tasksOf) },
+    ...(images.a.length + images.b.length === 0 ? [] : [{ what: 'images', ...images, same: false } as const]),
     ...(noticed.a === 'no loss' && noticed.b === 'no loss' ? [] : [{ what: 'noticed', ...noticed } as const]),
     { what: 'leaderless', ...both(({ run }) => leaderless(run, parted, at)) },
     { what: 'leader', ...both(leaderOf) },
@@ -92,6 +123,20 @@ function tasksOf({ picture }: Side): readonly [running: number, wanted: number] 
   return [running, wanted];
 }
 
+/** Each service that runs, with the images of its running tasks. */
+function imagesOf({ picture }: Side): readonly string[] {
+  const running = picture.machines.flatMap(({ tasks }) => tasks.filter(isRunning));
+  const byService = new Map(
+    groupsOf(running, ({ service }) => service).map((tasks) => [tasks[0].service, tasks]),
+  );
+  return swarmsOf(picture)
+    .flatMap(({ services }) => services)
+    .flatMap(({ id, name }) => {
+      const images = [...new Set(byService.get(id)?.map(({ image }) => image))].sort();
+      return images.length === 0 ? [] : `${name}: ${images.join(' + ')}`;
+    });
+}
+
 function leaderOf({ picture: { leader, managers } }: Side): LeadershipSummary | undefined {
   const manager = managers.find(({ name }) => name === leader);
   return manager && { machine: manager.name, term: manager.term };
@@ -101,8 +146,8 @@ function managersOf({ picture: { managers, quorum } }: Side): readonly [up: numb
   return [quorum.reachable, managers.length];
 }
 
-function movedOf({ before, places }: Side): readonly string[] {
-  return [...places]
+function movedOf({ before, picture }: Side): readonly string[] {
+  return [...placesOf(picture)]
     .filter(([task, machine]) => before.has(task) && before.get(task) !== machine)
     .map(([task]) => task);
 }

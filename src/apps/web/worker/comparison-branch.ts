@@ -1,18 +1,27 @@
 // A branch that is shown beside another one, at the same moment.
 
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
+import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Frame } from '../protocol.ts';
+import { compare, type Divergence, divergenceOf } from './compare.ts';
 import { replayTo } from './past.ts';
 import { type PastView, viewAt } from './past-view.ts';
 import type { Run } from './run.ts';
 
 export class ComparisonBranch {
+  /** Its index among the branches. */
+  readonly branch: number;
   readonly run: Run;
   /** Set if this branch is ahead of the moment that is shown. */
   #past: PastView | undefined;
+  /** It is found again when either run has a new line or input. `timeline` identifies the shown run and its world. */
+  #divergence:
+    | { readonly timeline: Run['timeline']; readonly sizes: string; readonly found: Divergence }
+    | undefined;
 
-  constructor(run: Run) {
+  constructor(branch: number, run: Run) {
+    this.branch = branch;
     this.run = run;
   }
 
@@ -20,16 +29,31 @@ export class ComparisonBranch {
     return this.run.now < now;
   }
 
-  /** Its part of a frame. */
-  frameAt(now: number): NonNullable<Frame['beside']> {
-    this.#seek(now);
-    const { swarm, requests } = this.#past ?? this.run;
+  /** Its part of a frame. @param view that of the shown run, at the moment that is shown */
+  frameBeside(shown: Run, view: ViewModel): NonNullable<Frame['beside']> {
+    const { branch, run } = this;
+    this.#seek(view.now);
+    const { swarm, requests } = this.#past ?? run;
     const legs = requests.take();
+    const picture = new ViewModelBuilder().take(swarm);
     return {
-      picture: new ViewModelBuilder().take(swarm),
-      marks: this.run.timeline.marks,
+      branch,
+      comparison: compare({ run: shown, picture: view }, { run, picture }, this.#divergenceFrom(shown)),
+      picture,
+      marks: run.timeline.marks,
       ...(legs.length > 0 && { requests: legs }),
     };
+  }
+
+  #divergenceFrom(shown: Run): Divergence {
+    const { timeline } = shown;
+    const sizes = [shown, this.run]
+      .map(({ lines, swarm }) => [lines.length, swarm.world.journal.length])
+      .join();
+    const known = this.#divergence?.timeline === timeline ? this.#divergence : undefined;
+    const found = known?.sizes === sizes ? known.found : divergenceOf(shown, this.run, known?.found);
+    this.#divergence = { timeline, sizes, found };
+    return found;
   }
 
   #seek(now: number): void {

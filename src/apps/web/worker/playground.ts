@@ -4,6 +4,7 @@
 // `branches.run.now` is the present of the shown branch. `branches.now` is the shown moment, and can be
 // earlier while `branches.past` is set. A run with `served` mirrors `swarmlab serve`, which sets its pace.
 
+import { interruptLine } from '../../../lab/session/plan/command-history.ts';
 import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
 import {
@@ -43,6 +44,18 @@ const defaultMaxObjects = 60_000;
 
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 type ShowTrial = Extract<ToWorker, { readonly kind: 'show-trial' }>;
+
+/** A single `lab` command without files or variables does the same at every terminal. */
+const runsAnywhere = /^\s*lab [\w ,:=%-]+$/;
+
+/**
+ * The machine at which to type a line: the first idle one of those that it names, or else the requested one.
+ * In the past, every prompt looks idle, so a line that runs anywhere also leaves a busy terminal alone.
+ */
+function machineFor(run: Run, { machine, text, others = [] }: Line, isPresent: boolean): string {
+  const rest = !isPresent && runsAnywhere.test(text) ? run.swarm.machines.map(({ name }) => name) : [];
+  return [machine, ...others, ...rest].find((name) => run.isIdle(name)) ?? machine;
+}
 
 export class Playground {
   readonly #post: (message: ToPage) => void;
@@ -132,11 +145,13 @@ export class Playground {
     if (message.kind === 'speed' || message.kind === 'step') await this.#lesson?.releaseClock();
     switch (message.kind) {
       case 'line':
-        await this.#type(message);
+        await (message.beside === undefined
+          ? this.#type(message)
+          : this.#typeBeside(message, message.beside));
         break;
       case 'interrupt':
         if (this.#branches.past === undefined)
-          this.#branches.run.type(message.machine, '^C', /* clicked */ false);
+          this.#branches.run.type(message.machine, interruptLine, /* clicked */ false);
         break;
       case 'speed':
         this.#pace.endSlowMotion();
@@ -165,7 +180,8 @@ export class Playground {
         await this.#branches.step(message.by);
         break;
       case 'branch':
-        this.#show(message.branch);
+        if (message.branch === this.#comparison?.branch) this.#swapCompared(message.branch);
+        else this.#show(message.branch);
         break;
       case 'rename': {
         const branch = this.#branches.all[message.branch];
@@ -173,12 +189,9 @@ export class Playground {
         this.#branches.send();
         break;
       }
-      case 'beside': {
-        const branch = message.branch === undefined ? undefined : this.#branches.all[message.branch];
-        this.#comparison = branch && new ComparisonBranch(branch.run);
-        this.#frames.startOver();
+      case 'beside':
+        this.#compareWith(message.branch);
         break;
-      }
       case 'show-trial':
         await this.#showTrial(message);
         break;
@@ -424,18 +437,17 @@ export class Playground {
 
   /**
    * Runs a typed line. In the past, or on a server's run, a read-only command is answered at once, and any
-   * other line starts a new branch. `others` are fallback machines, in case the requested terminal is busy.
+   * other line starts a new branch, in which it does not wait for the command that was running.
    */
-  async #type({ machine: requested, text, clicked, others = [] }: Line): Promise<void> {
+  async #type(line: Line): Promise<void> {
+    const { machine: requested, text, clicked } = line;
     if (this.#showsProof) this.#seek(this.#branches.run.now);
     const isPresent = this.#branches.past === undefined && this.#branches.run.served === undefined;
     const run = isPresent ? this.#branches.run : await this.#branches.replayToNow();
-    const machine =
-      [requested, ...others].find((name) => run.terminals.promptOf(name) !== undefined) ?? requested;
+    const machine = machineFor(run, line, isPresent);
     if (machine !== requested) this.#post({ kind: 'typed', machine });
-    const prompt = run.terminals.promptOf(machine);
     // In the present, answer at once only if time (nearly) stands still and the terminal is at a `$ ` prompt.
-    const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && prompt?.endsWith('$ ') === true);
+    const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && run.isIdle(machine));
     const output = mayQuery ? query(run, machine, text) : undefined;
     const lesson = isPresent ? this.#shownLesson : undefined;
     lesson?.onLine(machine, text, output);
@@ -443,29 +455,53 @@ export class Playground {
       // The user takes over from a scenario, whose chapters have set the speed so far.
       if (this.#chapterEnd !== undefined) this.#pace.speed = 1;
       this.#chapterEnd = undefined;
-      if (!isPresent) this.#startBranch(run, text);
+      if (!isPresent) {
+        this.#show(this.#branches.add(run, this.#branches.shown, text));
+        await run.freeTerminal(machine);
+      }
       run.type(machine, text, clicked);
       // A program that runs its own simulations continues in later turns, so the page can show and stop it.
       await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
       return;
     }
     const { formatTime, formatOutput } = this.#branches.run;
-    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${prompt ?? `${machine}:~$ `}${text}\n`;
+    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${run.shellPromptAt(machine, run.now)}${text}\n`;
     if (isPresent) run.print(machine, echo + formatOutput(output));
     else this.#terminals.showQuery(machine, echo + formatOutput(output));
   }
 
-  #startBranch(run: Run, text: string): void {
-    const [line = ''] = text.split('\n');
-    const parted = { from: this.#branches.shown, at: run.now };
-    this.#branches.all.push({
-      name: line,
-      run,
-      parted,
-      line,
-      unchangedUntil: run.swarm.world.journal.length,
-    });
-    this.#show(this.#branches.all.length - 1);
+  /** Runs a line in the comparison branch, at the moment that is shown. In its past, a new branch takes its place. */
+  async #typeBeside(line: Line, branch: number): Promise<void> {
+    const compared = this.#branches.all[branch]?.run;
+    if (compared === undefined) return;
+    const { now } = this.#branches;
+    const isPresent = compared.now <= now && compared.served === undefined;
+    const run = isPresent ? compared : await this.#branches.replayToNow(compared);
+    await run.advance(now);
+    const machine = machineFor(run, line, isPresent);
+    if (!isPresent) {
+      const added = this.#branches.add(run, branch, line.text);
+      if (this.#comparison !== undefined) this.#compareWith(added);
+      this.#branches.send();
+      await run.freeTerminal(machine);
+    }
+    run.type(machine, line.text, line.clicked);
+    await run.advance(run.now);
+  }
+
+  #compareWith(branch: number | undefined): void {
+    const run = branch === this.#branches.shown ? undefined : this.#branches.all[branch ?? -1]?.run;
+    this.#comparison =
+      branch === undefined || run === undefined ? undefined : new ComparisonBranch(branch, run);
+    this.#frames.startOver();
+  }
+
+  /** Shows the comparison branch, with the shown branch beside it. */
+  #swapCompared(branch: number): void {
+    const { shown, now } = this.#branches;
+    this.#show(branch);
+    this.#seek(now);
+    this.#compareWith(shown);
   }
 
   #show(branch: number): void {
@@ -510,7 +546,7 @@ export class Playground {
     const started = this.#clock();
     const run = this.#branches.run;
     this.#pace.detectViolation(run);
-    if (nameAfterFirstChange(this.#branches.branch)) this.#branches.send();
+    if (this.#branches.all.filter(nameAfterFirstChange).length > 0) this.#branches.send();
     this.#terminals.update(run, this.#showsProof ? run.now : this.#branches.now);
     const view = this.#frames.viewOf(this.#branches);
     if (this.#branches.past === undefined && this.#pace.speed > 0 && objectCount(view) > this.#maxObjects) {
@@ -520,7 +556,7 @@ export class Playground {
     const frame = this.#frames.next(this.#branches, view, this.#shownLesson !== undefined, {
       speed: this.#actualSpeed,
       behind: this.#isTooSlow,
-      ...(this.#comparison && { beside: this.#comparison.frameAt(this.#branches.now) }),
+      ...(this.#comparison && { beside: this.#comparison.frameBeside(run, view) }),
     });
     if (frame !== undefined) this.#post({ kind: 'frame', frame });
     const end = this.#clock();

@@ -1,11 +1,9 @@
-// Answers the page's questions: completions, explanations, comparisons, what-if branches and files to save.
+// Answers the page's questions: completions, explanations, what-if branches and files to save.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { complete } from '../../../lab/shell/completion.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Answers, Question, Refusal, ToPage } from '../protocol.ts';
 import type { Branches } from './branches.ts';
-import { compare } from './compare.ts';
 import type { Run } from './run.ts';
 import { canVary, type PreparedRun, prepareVariation } from './what-if.ts';
 import type { Why } from './why.ts';
@@ -74,19 +72,17 @@ export class Questions {
     try {
       switch (question.about) {
         case 'completion': {
-          const [candidates, word] = complete(question.line, run.session);
+          const { session } = this.#branches.past === undefined ? run : await this.#branches.replayToNow();
+          const [candidates, word] = complete(question.line, session);
           return { word, candidates };
         }
         case 'why': {
-          const { explanations } = (this.#branches.all[question.branch ?? this.#branches.shown]?.run ?? run)
-            .session;
-          if (explanations.refusal !== undefined) return { refused: explanations.refusal };
-          return await this.#why(this.#worldOf(question), question.subject);
-        }
-        case 'compare': {
-          const [a, b] = [this.#branches.all[question.a], this.#branches.all[question.b]];
-          if (a === undefined || b === undefined) return { refused: { id: 'branch gone' } };
-          return compare(a.run, b.run, this.#branches.now);
+          const { branch, at, subject } = question;
+          const asked = this.#branches.all[branch]?.run;
+          if (asked === undefined) return { refused: { id: 'branch gone' } };
+          const { session, swarm, past, now } = asked;
+          if (session.explanations.refusal !== undefined) return { refused: session.explanations.refusal };
+          return await this.#why(at < now ? past.at(swarm.world, at) : swarm.world, subject);
         }
         case 'steps': {
           const { refusal } = run.session.explanations;
@@ -98,7 +94,7 @@ export class Questions {
           this.cancelWhatIf();
           if (!canVary(run, question.variation)) return { refused: { id: 'begun elsewhere' } };
           const until = this.#branches.now;
-          const other = prepareVariation(run, until, this.#branches.swarm, question.variation);
+          const other = prepareVariation(run, until, question.variation);
           const slices = other.run.play(other.lines, until, () => this.#clock() < this.#sliceEnd);
           return await new Promise((answer) => {
             this.#whatIf = { name: question.name, from: this.#branches.shown, other, until, slices, answer };
@@ -111,11 +107,5 @@ export class Questions {
       if (error instanceof ScenarioFailure) return { refused: error.message };
       throw error;
     }
-  }
-
-  #worldOf({ branch = this.#branches.shown, at }: Extract<Question, { readonly about: 'why' }>): SwarmWorld {
-    const run = this.#branches.all[branch]?.run ?? this.#branches.run;
-    if (at === undefined && run === this.#branches.run) return this.#branches.swarm.world;
-    return run.past.at(run.swarm.world, Math.min(at ?? this.#branches.now, run.now));
   }
 }

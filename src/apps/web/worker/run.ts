@@ -9,12 +9,15 @@ import type { Translation } from '../../../lab/base/translation.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
+import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { Session } from '../../../lab/session/session.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
+import { promptAt } from '../../../lab/shell/system.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import type { Replay } from '../../../tools/lessons/campaign-program.ts';
 import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
@@ -108,6 +111,8 @@ export class Run {
   #journalOffset: number | undefined;
   /** The last line was a hidden one. */
   #isMuted = false;
+  /** The prompt of the shell at which each line was typed. */
+  readonly #prompts = new WeakMap<TypedLine, string>();
   timeline: Timeline;
   updates: UpdateHistory;
   requests: Requests;
@@ -200,8 +205,18 @@ export class Run {
     return this.session.swarm.world.now;
   }
 
+  /** The prompt of a machine's shell at a moment, even if a command runs there. Only a line changes it. */
+  shellPromptAt(machine: string, time: number): string {
+    const next = this.lines.find((line) => line.machine === machine && line.at > time);
+    const prompt = (next && this.#prompts.get(next)) ?? this.terminals.promptOf(machine);
+    if (prompt?.endsWith('$ ')) return prompt;
+    return promptAt(this.terminals.shellAt(machine) ?? { host: machine, cwd: scriptFolder });
+  }
+
   type(machine: string, text: string, clicked: boolean, hidden?: TypedLine['hidden']): void {
-    this.lines.push({ at: this.now, machine, text, clicked, ...(hidden && { hidden }) });
+    const line = { at: this.now, machine, text, clicked, ...(hidden && { hidden }) };
+    this.#prompts.set(line, this.shellPromptAt(machine, this.now));
+    this.lines.push(line);
     this.#isMuted = hidden !== undefined;
     if (hidden === undefined) {
       this.timeline.typed(machine, text, clicked);
@@ -209,6 +224,23 @@ export class Run {
     }
     if (hidden === 'end') this.#concealPast();
     else this.terminals.type(machine, text);
+  }
+
+  /** Whether a terminal waits for a new command, and not for a running one, its input or the rest of a line. */
+  isIdle(machine: string): boolean {
+    return this.terminals.promptOf(machine)?.endsWith('$ ') === true;
+  }
+
+  /**
+   * Stops the command at a terminal, and advances until it has exited. `docker run` gives up only at the third
+   * Ctrl-C, and a container's shell needs Ctrl-D.
+   */
+  async freeTerminal(machine: string): Promise<void> {
+    for (let presses = 1; presses <= 4 && !this.isIdle(machine); presses++) {
+      const isReading = presses > 1 && this.terminals.promptOf(machine) !== undefined;
+      this.type(machine, isReading ? endLine : interruptLine, false);
+      await this.advance(this.now + second / 4, () => !this.isIdle(machine));
+    }
   }
 
   /** The story, the timeline and the past start here. */

@@ -70,8 +70,14 @@ export class SentState {
     network,
     beside,
   }: Frame): boolean {
-    const text = [now, end, speed, behind].join();
-    const isSame = text === this.#frame && flights.length === 0 && (beside ?? network) === undefined;
+    const ofBeside = beside && [
+      beside.picture.now,
+      beside.picture.events,
+      beside.marks.timelineEvents.length,
+    ];
+    const text = [now, end, speed, behind, ofBeside].join();
+    const isSame =
+      text === this.#frame && flights.length === 0 && (beside?.requests ?? network) === undefined;
     this.#frame = text;
     return !isSame || [picture, machines, marks, links, updates, requests].some((part) => part !== undefined);
   }

@@ -1,7 +1,5 @@
 // Keeps the page's terminals and file list in step with the run and the moment that are shown.
 
-import { scriptFolder } from '../../../lab/base/script-folder.ts';
-import { promptAt } from '../../../lab/shell/system.ts';
 import type { ToPage, UserFile } from '../protocol.ts';
 import type { Run } from './run.ts';
 
@@ -33,8 +31,7 @@ export class TerminalFeed {
     }
     for (const { name: machine } of run.swarm.machines) {
       // The past always accepts a command.
-      const prompt =
-        now < run.now ? promptAt({ host: machine, cwd: scriptFolder }) : run.terminals.promptOf(machine);
+      const prompt = now < run.now ? run.shellPromptAt(machine, now) : run.terminals.promptOf(machine);
       if (this.#prompts.has(machine) && this.#prompts.get(machine) === prompt) continue;
       this.#prompts.set(machine, prompt);
       this.#post({ kind: 'prompt', machine, prompt });

@@ -1,23 +1,23 @@
 // Derives a run from an existing one: the same up to a moment, or with a variation.
 
 import { resized } from '../../../lab/setup/cluster.ts';
-import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Variation } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
-/**
- * Replays a run up to a moment. @param swarm the swarm at that moment. A served run starts from it, because other
- * clients' commands cannot be typed again.
- */
-export async function sameUntil(run: Run, at: number, swarm: Swarm): Promise<Run> {
-  const same = beginSame(run, at, swarm);
+/** Replays a run up to a moment. */
+export async function sameUntil(run: Run, at: number): Promise<Run> {
+  const same = beginSame(run, at);
   await same.repeat(run.lines, at);
   return same;
 }
 
-function beginSame(run: Run, at: number, swarm: Swarm): Run {
+/** The copy of a served run starts from its state at `at`, because other clients' commands cannot be typed again. */
+function beginSame(run: Run, at: number): Run {
+  const { served, session, swarm, past } = run;
   const base: Base =
-    run.served === undefined ? run.base : { kind: 'session', text: run.session.saveAt(swarm) };
+    served === undefined
+      ? run.base
+      : { kind: 'session', text: session.saveAt(at < run.now ? swarm.at(past.at(swarm.world, at)) : swarm) };
   const same = new Run(base);
   same.session.explanations = run.session.explanations;
   if (run.served !== undefined) same.timeline.recall(run.timeline.marks, at);
@@ -36,12 +36,12 @@ export interface PreparedRun {
 }
 
 /** Prepares a variation of a run, to be replayed up to `now`. @throws ScenarioFailure if the run's start is unknown */
-export function prepareVariation(run: Run, now: number, swarm: Swarm, variation: Variation): PreparedRun {
+export function prepareVariation(run: Run, now: number, variation: Variation): PreparedRun {
   if (variation.kind === 'line') {
     const { machine, text } = variation;
     const lines = run.lines.filter(({ at }) => at <= now);
     const own = { at: now, machine, text, clicked: true };
-    return { run: beginSame(run, now, swarm), lines: [...lines, own], at: now, line: text };
+    return { run: beginSame(run, now), lines: [...lines, own], at: now, line: text };
   }
   if (variation.kind === 'managers') {
     return { run: new Run(withManagers(run.base, variation.managers)), lines: [...run.lines], at: 0 };

@@ -23,8 +23,6 @@ function answer(message: Extract<ToWorker, { kind: 'ask' }>) {
       return scene.why ?? none;
     case 'steps':
       return none;
-    case 'compare':
-      return scene.comparison ?? none;
     case 'completion':
       return { word: 'ser', candidates: ['service'] };
     case 'what-if':
@@ -56,5 +54,5 @@ else if (root !== null) {
   take({ kind: 'output', machine, text: scene.terminal, all: true });
   for (const [, { name: at }] of frame.machines ?? [])
     take({ kind: 'prompt', machine: at, prompt: `${at}:~$ ` });
-  if (scene.comparison !== undefined) compareWith(1);
+  if (frame.beside !== undefined) compareWith(1);
 }

@@ -120,22 +120,17 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     },
   );
 
-  test('two branches are compared again when something has happened in either', inFullRun, async () => {
+  test('the table of a comparison is that of the latest frame', inFullRun, async () => {
     const page = await open('compare');
-    const compared = () =>
-      page.evaluate(
-        () => window.said.filter((said) => said.kind === 'ask' && said.question.about === 'compare').length,
-      );
-    await page.waitForFunction(() => window.said.some(({ kind }) => kind === 'ask'));
-    const before = await compared();
+    await page.getByRole('row', { name: 'Running tasks 7 of 8 8 of 8' }).waitFor();
     await page.evaluate(() => {
       const { frame, take } = window;
       if (frame.beside === undefined) return;
-      const { picture, marks } = frame.beside;
-      const timelineEvents = [...marks.timelineEvents, { at: frame.now, what: 'healed' as const }];
-      take({ kind: 'frame', frame: { ...frame, beside: { picture, marks: { ...marks, timelineEvents } } } });
+      const rows = [{ what: 'tasks', same: false, a: [6, 8], b: [8, 8] } as const];
+      const comparison = { ...frame.beside.comparison, rows };
+      take({ kind: 'frame', frame: { ...frame, beside: { ...frame.beside, comparison } } });
     });
-    await expect.poll(compared).toBe(before + 1);
+    await page.getByRole('row', { name: 'Running tasks 6 of 8 8 of 8' }).waitFor();
   });
 
   test('a message is asked about by a click on it, or from a list', inFullRun, async () => {

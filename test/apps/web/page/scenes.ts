@@ -2,7 +2,6 @@
 
 import type {
   Branch,
-  Comparison,
   Frame,
   LinkViewModel,
   Marks,
@@ -33,7 +32,6 @@ export interface Scene {
   readonly terminal: string;
   readonly branches?: readonly Branch[];
   readonly why?: PageExplanation;
-  readonly comparison?: Comparison;
 }
 
 const services: Record<string, ServiceViewModel> = {
@@ -589,6 +587,28 @@ export const compare: Scene = {
       missing: [{ from: 26.45 * s }],
     },
     beside: {
+      branch: 1,
+      comparison: {
+        parted: 26.45 * s,
+        lines: [
+          { at: 26.45 * s, text: 'lab crash manager1' },
+          { at: 26.45 * s, text: 'lab crash worker2' },
+        ],
+        rows: [
+          { what: 'tasks', same: false, a: [7, 8], b: [8, 8] },
+          { what: 'noticed', same: false, a: 'not yet', b: 10.9 * s },
+          { what: 'leaderless', same: false, a: 16.6 * s, b: 0 },
+          {
+            what: 'leader',
+            same: false,
+            a: { machine: 'manager3', term: 3 },
+            b: { machine: 'manager1', term: 2 },
+          },
+          { what: 'moved', same: false, a: [], b: ['web.5', 'api.2'] },
+          { what: 'requests', same: true, a: [0, 401], b: [0, 401] },
+        ],
+        subjects: [undefined, undefined],
+      },
       picture: view({
         now: 66 * s,
         events: 6_000,
@@ -626,24 +646,6 @@ export const compare: Scene = {
     },
   }),
   terminal: '01:06 manager2 $ docker service ps web --filter name=web.1\n',
-  comparison: {
-    parted: 26.45 * s,
-    lines: ['lab crash manager1', 'lab crash worker2'],
-    rows: [
-      { what: 'tasks', same: false, a: [7, 8], b: [8, 8] },
-      { what: 'noticed', same: false, a: 'not yet', b: 10.9 * s },
-      { what: 'leaderless', same: false, a: 16.6 * s, b: 0 },
-      {
-        what: 'leader',
-        same: false,
-        a: { machine: 'manager3', term: 3 },
-        b: { machine: 'manager1', term: 2 },
-      },
-      { what: 'moved', same: false, a: [], b: ['web.5', 'api.2'] },
-      { what: 'requests', same: true, a: [0, 401], b: [0, 401] },
-    ],
-    subjects: [undefined, undefined],
-  },
 };
 
 /** A swarm of many machines: the same each time, without chance. */

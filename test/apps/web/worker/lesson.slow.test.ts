@@ -121,11 +121,11 @@ test('nothing shows the setup of an exercise: not the past, a branch, an export 
   await send({ kind: 'speed', speed: 1 });
   await type('lab explain web');
   for (const question of [
-    { about: 'why', subject: 'web' },
+    { about: 'why', subject: 'web', branch: 2, at: start ?? 0 },
     { about: 'file', as: 'script' },
   ] as const) {
     await send({ kind: 'ask', id: 1, question });
-    expect(answer()).toHaveProperty('refused');
+    expect(answer()).toEqual({ refused: expect.any(String) });
   }
   await send({ kind: 'ask', id: 2, question: { about: 'file', as: 'page' } });
   const page = answer();

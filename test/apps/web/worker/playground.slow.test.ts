@@ -103,6 +103,12 @@ class Visitor {
     return answer;
   }
 
+  async compareWith(branch: number): Promise<Comparison> {
+    await this.tell({ kind: 'beside', branch });
+    assert(this.frame.beside?.branch === branch);
+    return this.frame.beside.comparison;
+  }
+
   /** Runs short turns on a slow machine until a condition is true. */
   async turnUntil(isDone: () => boolean): Promise<void> {
     this.#tick = 1;
@@ -187,14 +193,17 @@ test(
       branches: [{ name: 'main' }, { parted: { from: 0, at } }],
     });
     await visitor.wait(40);
-    const comparison: Comparison = await visitor.ask({ about: 'compare', a: 0, b: 1 });
-    expect(comparison).toMatchObject({ parted: at, lines: ['lab crash worker1', 'lab crash worker2'] });
+    await visitor.tell({ kind: 'branch', branch: 0 });
+    expect(visitor.tasks()).toEqual(after);
+    const comparison = await visitor.compareWith(1);
+    expect(comparison).toMatchObject({
+      parted: at,
+      lines: [{ text: 'lab crash worker1' }, { text: 'lab crash worker2' }],
+    });
     const moved = comparison.rows.find(({ what }) => what === 'moved');
     const lost = (machine: string): readonly string[] =>
       before.flatMap((task) => (task.endsWith(` on ${machine}`) ? [task.split(' ')[0] ?? ''] : []));
     expect(moved).toMatchObject({ a: lost('worker1'), b: lost('worker2') });
-    await visitor.tell({ kind: 'branch', branch: 0 });
-    expect(visitor.tasks()).toEqual(after);
   },
 );
 
@@ -237,7 +246,7 @@ test(
       new Set(legs.filter(({ due }) => due === undefined).map(({ to }) => to.machine));
     expect(lostAt(visitor.requests)).toEqual(new Set());
     expect(lostAt(visitor.requestsBeside)).toEqual(new Set([home]));
-    const { rows } = await visitor.ask({ about: 'compare', a: 1, b: 0 });
+    const { rows } = await visitor.compareWith(0);
     const requests = rows.find(({ what }) => what === 'requests');
     assert(requests?.what === 'requests');
     expect(requests.a[0]).toBe(0);
@@ -254,14 +263,14 @@ test('what-if branches are compared with the shown branch', inFullRun, async () 
   const imagine = async (variation: Variation) => {
     const { branch } = await visitor.ask({ about: 'what-if', name: 'variation', variation });
     expect(visitor.branches).toMatchObject({ shown: 0 });
-    return visitor.ask({ about: 'compare', a: 0, b: branch });
+    return visitor.compareWith(branch);
   };
   const typed = { at, machine: 'manager1', line: 'lab crash worker1' };
   const undone = await imagine({ kind: 'instead', ...typed });
-  expect(undone).toMatchObject({ parted: at, lines: ['lab crash worker1', undefined] });
+  expect(undone).toMatchObject({ parted: at, lines: [{ text: 'lab crash worker1' }, undefined] });
   expect(undone.rows.find(({ what }) => what === 'moved')).toMatchObject({ b: [] });
   const other = await imagine({ kind: 'instead', ...typed, text: 'lab crash worker2' });
-  expect(other.lines).toEqual(['lab crash worker1', 'lab crash worker2']);
+  expect(other.lines).toMatchObject([{ text: 'lab crash worker1' }, { text: 'lab crash worker2' }]);
   const larger = await imagine({ kind: 'managers', managers: 5 });
   expect(larger.lines).toEqual([undefined, undefined]);
   expect(larger.rows).toContainEqual({ what: 'managers', same: false, a: [3, 3], b: [5, 5] });
@@ -269,7 +278,10 @@ test('what-if branches are compared with the shown branch', inFullRun, async () 
   await visitor.tell({ kind: 'seek', to: at - 1 });
   expect(visitor.tasks()).toEqual(before);
   const later = await imagine({ kind: 'line', machine: 'manager2', text: 'lab crash manager1' });
-  expect(later).toMatchObject({ parted: at - 1, lines: ['lab crash worker1', 'lab crash manager1'] });
+  expect(later).toMatchObject({
+    parted: at - 1,
+    lines: [{ text: 'lab crash worker1' }, { text: 'lab crash manager1' }],
+  });
 });
 
 test('a what-if branch is computed while time continues and lines are typed, and can be cancelled', async () => {

@@ -19,6 +19,9 @@ export class Visit {
   /** That of the branch that is shown. */
   trial: TrialFocus | undefined;
   files: readonly string[] = [];
+  readonly prompts = new Map<string, string | undefined>();
+  /** The latest one. */
+  answer: unknown;
   readonly notices: unknown[] = [];
 
   /** Opens a world in a page whose time runs. */
@@ -31,13 +34,16 @@ export class Visit {
 
   #receive(message: ToPage): void {
     if (message.kind === 'frame') {
-      this.frame = { ...this.frame, ...message.frame };
+      const { beside, ...kept } = this.frame;
+      this.frame = { ...kept, ...message.frame };
       for (const [place, machine] of message.frame.machines ?? []) this.machines[place] = machine;
     } else if (message.kind === 'output') this.output += message.text;
     else if (message.kind === 'branches') {
       this.branches = message.branches.map(({ name }) => name);
       this.trial = message.branches[message.shown]?.trial;
     } else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
+    else if (message.kind === 'prompt') this.prompts.set(message.machine, message.prompt);
+    else if (message.kind === 'answer') this.answer = message.answer;
     else if (message.kind === 'notice') this.notices.push(message.notice);
   }
 

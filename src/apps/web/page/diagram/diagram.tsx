@@ -4,7 +4,6 @@ import { computed, effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { subjectLine } from '../../../../lab/observe/view-model/subject.ts';
-import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
@@ -101,8 +100,7 @@ export function Diagram(): JSX.Element {
       </Root>
     );
   }
-  const isComparingBranches = beside.value !== undefined;
-  if (isComparingBranches && count <= maxDetailedMachines) {
+  if (beside.value !== undefined) {
     return (
       <Root class="stage" id="stage">
         <CompareHeadline />

@@ -2,7 +2,7 @@
 // A machine's `truth` is its real state, and its `belief` is the node status that the managers have stored.
 
 import type { ComponentChildren, JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useContext, useState } from 'preact/hooks';
 import type {
   MachineViewModel,
   OldNodeViewModel,
@@ -13,6 +13,7 @@ import type {
 import { machineOpener } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
 import { stepSubjects } from '../state/chapters.ts';
+import { BranchBeside } from '../state/explanation.ts';
 import { namedClass } from '../state/lesson.ts';
 import { isCaptioned, subjects } from '../state/subject.ts';
 import { now } from '../state/world.ts';
@@ -148,6 +149,7 @@ export function Machine({
   const t = texts.value;
   const { name, truth, belief, availability, role, leads, tasks, ports, cutFrom } = machine;
   const [showsEnded, setShowsEnded] = useState(false);
+  const opener = machineOpener(name, useContext(BranchBeside));
   const isBelievedNotReady = belief !== undefined && belief !== 'ready';
   const stateClass =
     truth !== 'on'
@@ -184,7 +186,7 @@ export function Machine({
     >
       <header>
         <h3>
-          <button type="button" class="of-machine" {...machineOpener(name)}>
+          <button type="button" class="of-machine" {...opener}>
             <Name text={name} />
           </button>
         </h3>

@@ -87,7 +87,7 @@ export function ServiceButton({ service, showsMode, showsImage }: ServiceProps):
       type="button"
       class={`svc ${colourOf(mark)} ${namedClass(service.name)}`}
       title={`${service.name}, ${imagesOf(service)}`}
-      {...menuOpener(service.name, () => serviceActions(service))}
+      {...menuOpener(service.name, () => serviceActions(service.id))}
     >
       <b class="tile" aria-hidden="true">
         {mark?.letter}
@@ -184,7 +184,7 @@ function ServiceRow({ service }: { readonly service: ServiceViewModel }): JSX.El
           <button
             type="button"
             class="of-machine"
-            {...menuOpener(service.name, () => serviceActions(service))}
+            {...menuOpener(service.name, () => serviceActions(service.id))}
           >
             <Name text={service.name} />
           </button>

@@ -83,9 +83,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
       data-wanted={task.wanted}
       data-reported={reported}
       style={stage === undefined ? undefined : { '--stage': stage }}
-      onClick={() =>
-        void explain({ name: task.name, task: task.id, ...(branch !== undefined && { branch }) })
-      }
+      onClick={() => explain({ name: task.name, task: task.id, ...(branch !== undefined && { branch }) })}
     >
       <b class="tile" aria-hidden="true">
         {mark?.letter}

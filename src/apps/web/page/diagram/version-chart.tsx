@@ -7,6 +7,7 @@ import { taskVersions } from '../state/presentation.ts';
 import { now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
+import { Name } from './name.tsx';
 import { versionLook } from './service-colours.ts';
 
 /** The seconds between two ticks of the axis. */
@@ -55,13 +56,13 @@ export function VersionChart({ update }: { readonly update: UpdateViewModel }): 
       <span>{now.value - present > second ? t.chart.ranLast : t.chart.runsNow}</span>
       {rows.map(({ title, slots, running }, i) => (
         <div key={i} class="slots">
-          <b>{typeof title === 'string' ? title : t.chart.batches(...title)}</b>
+          <b>{typeof title === 'string' ? <Name text={title} /> : t.chart.batches(...title)}</b>
           <div>
             {slots.map((bars, j) => (
               <p key={j}>{bars.map(bar)}</p>
             ))}
           </div>
-          <span class={running.length === 0 ? 'alarm' : ''}>{running.join(' + ') || t.none}</span>
+          {running.length === 0 ? <span class="alarm">{t.none}</span> : <Versions names={running} />}
         </div>
       ))}
       {requests.length > 0 && <Requests requests={requests} place={place} />}
@@ -76,6 +77,22 @@ export function VersionChart({ update }: { readonly update: UpdateViewModel }): 
         ))}
       </ul>
     </figure>
+  );
+}
+
+/** A name that is too long for its row loses its middle, because versions differ in these last characters. */
+const keptEnd = 5;
+
+function Versions({ names }: { readonly names: readonly string[] }): JSX.Element {
+  return (
+    <span class="versions">
+      {names.map((name, i) => (
+        <bdi key={name} class="middle" title={name}>
+          <bdi>{name.slice(0, -keptEnd)}</bdi>
+          <bdi>{`${name.slice(-keptEnd)}${i + 1 < names.length ? ' + ' : ''}`}</bdi>
+        </bdi>
+      ))}
+    </span>
   );
 }
 

@@ -5,9 +5,12 @@ import {
   type MachineViewModel,
   type ServiceViewModel,
   type SwarmView,
+  swarmsOf,
+  type ViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { networkChoices } from '../diagram/network/open.tsx';
 import { servicesById, swarms } from '../diagram/swarms.ts';
+import { pictureOf } from '../state/comparison.ts';
 import { explain } from '../state/explanation.ts';
 import { showsRaft } from '../state/lesson.ts';
 import { raftStage, updateChoice } from '../state/views.ts';
@@ -24,46 +27,65 @@ export interface Action {
   readonly at?: string;
   /** Whether it is destructive. */
   readonly breaks?: boolean;
+  /** Whether it is for the comparison branch. */
+  readonly isBeside?: boolean;
 }
 
 /** With several swarms, a docker command must go to a manager of the right one. */
-export function inSwarm(swarm: SwarmView | undefined, action: Action): Action {
+export function inSwarm(swarm: SwarmView | undefined, action: Action, all = swarms.value): Action {
   const at =
     swarm?.leader ?? swarm?.managers.find(({ state }) => state === 'follows' || state === 'asks')?.name;
-  return swarms.value.length > 1 && at !== undefined && action.line.includes('docker ')
-    ? { ...action, at }
-    : action;
+  return all.length > 1 && at !== undefined && action.line.includes('docker ') ? { ...action, at } : action;
 }
 
 export function swarmOfService(service: ServiceViewModel): SwarmView | undefined {
   return swarms.value.find(({ services }) => services.includes(service));
 }
 
-function whyChoice(name: string): Choice {
-  return { what: texts.value.actions.why(name), choose: () => void explain({ name }) };
+function whyChoice(name: string, branch?: number): Choice {
+  return {
+    what: texts.value.actions.why(name),
+    choose: () => explain({ name, ...(branch !== undefined && { branch }) }),
+  };
 }
 
-export function machineActions(name: string): readonly (Action | Choice)[] {
+/** @param branch the comparison branch, if the machine belongs to it */
+export function machineActions(name: string, branch: number | undefined): readonly (Action | Choice)[] {
+  const isBeside = branch !== undefined;
+  const picture = pictureOf(isBeside);
+  const machine = picture?.machines.find((each) => each.name === name);
+  if (picture === undefined || machine === undefined) return [];
+  const isDown = isDaemonDown(machine.truth);
+  const commands = isDown ? recoveryAction(machine) : commandsFor(machine, picture);
+  return [
+    ...commands.map((action) => ({ ...action, isBeside })),
+    ...(isDown || machine.swarm === undefined ? [] : [addChoice(isBeside)]),
+    whyChoice(name, branch),
+  ];
+}
+
+/** The commands for a machine whose daemon runs. */
+function commandsFor(machine: MachineViewModel, picture: ViewModel): readonly Action[] {
   const { actions } = texts.value;
-  const machine = machines.value.find((each) => each.name === name);
-  if (machine === undefined) return [];
-  const { truth, role } = machine;
-  if (isDaemonDown(truth)) return [...recoveryAction(machine), whyChoice(name)];
-  const swarm = swarms.value[machine.swarm ?? -1];
+  const { name, truth, role } = machine;
+  const all = swarmsOf(picture);
+  const swarm = all[machine.swarm ?? -1];
   return [
     ...(role === 'none'
-      ? [...joinActions(machine), { what: actions.initSwarm, line: 'docker swarm init', at: name }]
+      ? [...joinActions(machine, all), { what: actions.initSwarm, line: 'docker swarm init', at: name }]
       : []),
     ...(swarm === undefined ? [] : raftActions(swarm, name)),
     { what: actions.crash, line: `lab crash ${name}`, breaks: true },
     ...(truth === 'cut'
       ? recoveryAction(machine)
-      : [{ what: actions.isolate, line: `lab isolate ${name}`, breaks: true }, ...partitionActions(machine)]),
+      : [
+          { what: actions.isolate, line: `lab isolate ${name}`, breaks: true },
+          ...partitionActions(machine, picture.machines),
+        ]),
     { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
     ...(swarm === undefined
       ? []
-      : [inSwarm(swarm, availabilityAction(machine)), inSwarm(swarm, labelAction(machine)), addChoice()]),
-    whyChoice(name),
+      : [availabilityAction(machine), labelAction(machine)].map((action) => inSwarm(swarm, action, all))),
   ];
 }
 
@@ -106,8 +128,8 @@ export function recoveryAction(machine: MachineViewModel | undefined): readonly 
 }
 
 /** Joining the largest swarm in either role, first in the one that the machine's name suggests. */
-export function joinActions({ name }: MachineViewModel): readonly Action[] {
-  const join = swarms.value[0]?.join;
+export function joinActions({ name }: MachineViewModel, all = swarms.value): readonly Action[] {
+  const join = all[0]?.join;
   if (join === undefined) return [];
   const roles = name.startsWith('manager')
     ? (['manager', 'worker'] as const)
@@ -125,9 +147,10 @@ export function taskActions(id: string): readonly Action[] {
   for (const { name: at, swarm, tasks, truth } of machines.value) {
     const task = tasks.find((each) => each.id === id);
     if (task === undefined) continue;
+    // A container's name ends with the ID of its task. The filter `name=web.1` would also match `web.15`.
     return [
       ...(task.state === 'running' && truth === 'on'
-        ? [{ what: actions.kill, line: `docker kill $(docker ps -q -f name=${task.name})`, at, breaks: true }]
+        ? [{ what: actions.kill, line: `docker kill $(docker ps -q -f name=${id})`, at, breaks: true }]
         : []),
       inSwarm(swarms.value[swarm ?? -1], {
         what: actions.logs,
@@ -145,8 +168,11 @@ export function availabilityAction({ name, availability }: MachineViewModel): Ac
     : { what: actions.activate(name), line: `docker node update --availability active ${name}` };
 }
 
-export function serviceActions(service: ServiceViewModel): readonly (Action | Choice)[] {
+/** @param id the ID of a service */
+export function serviceActions(id: string): readonly (Action | Choice)[] {
   const { actions } = texts.value;
+  const service = servicesById.value.get(id);
+  if (service === undefined) return [];
   const { name, mode, wanted, image, update } = service;
   const more = wanted < 5 ? wanted + 2 : wanted + 5;
   const commands = [

@@ -1,8 +1,8 @@
 // The menu entries that extend or divide a swarm: a label, a new machine, a new service and a partition.
 
-import type { MachineViewModel } from '../../../../lab/observe/view-model/view-model.ts';
-import { services } from '../diagram/swarms.ts';
-import { machines } from '../state/world.ts';
+import type { MachineViewModel, ViewModel } from '../../../../lab/observe/view-model/view-model.ts';
+import { servicesOf } from '../diagram/swarms.ts';
+import { pictureOf } from '../state/comparison.ts';
 import { texts } from '../texts/texts.ts';
 import type { Action } from './actions.ts';
 import { type Choice, openMenu } from './menu.tsx';
@@ -24,8 +24,11 @@ export function labelAction({ name, labels }: MachineViewModel): Action {
 }
 
 /** Puts the machine on one side with a machine of the other role. Empty if the other side would have no pair. */
-export function partitionActions({ name, role, swarm }: MachineViewModel): readonly Action[] {
-  const others = machines.value.filter((each) => each.swarm === swarm && each.name !== name);
+export function partitionActions(
+  { name, role, swarm }: MachineViewModel,
+  machines: readonly MachineViewModel[],
+): readonly Action[] {
+  const others = machines.filter((each) => each.swarm === swarm && each.name !== name);
   const partner = others.find((each) => each.role !== role) ?? others[0];
   if (partner === undefined || others.length < 3) return [];
   const rest = others.filter((each) => each !== partner).map((each) => each.name);
@@ -38,14 +41,23 @@ export function partitionActions({ name, role, swarm }: MachineViewModel): reado
   ];
 }
 
-/** Opens a second menu in the place of the first. */
-export function addChoice(): Choice {
+/** Opens a second menu in the place of the first. @param isBeside it is for the comparison branch */
+export function addChoice(isBeside = false): Choice {
+  const what = texts.value.actions.add;
+  const entries = () => addActions(pictureOf(isBeside)).map((action) => ({ ...action, isBeside }));
+  // Closing the first menu has moved the focus back to its opener.
+  const choose = () =>
+    document.activeElement instanceof HTMLElement && openMenu(document.activeElement, what, entries);
+  return { what, choose };
+}
+
+function addActions(picture: ViewModel | undefined): readonly Action[] {
   const { actions } = texts.value;
-  const create = `docker service create -d --name ${unusedName('app', services.value)}`;
-  const entries = [
+  const create = `docker service create -d --name ${unusedName('app', servicesOf(picture))}`;
+  return [
     ...(['worker', 'manager'] as const).map((role) => ({
       what: actions.addMachine[role],
-      line: `lab node add ${unusedName(role, machines.value)} --role ${role}`,
+      line: `lab node add ${unusedName(role, picture?.machines ?? [])} --role ${role}`,
     })),
     { what: actions.addService, line: `${create} --replicas 3 nginx:1.28` },
     { what: actions.addGlobalService, line: `${create} --mode global nginx:1.28` },
@@ -54,8 +66,4 @@ export function addChoice(): Choice {
       line: `${create} --constraint node.labels.disk==ssd nginx:1.28`,
     },
   ];
-  // Closing the first menu has moved the focus back to its opener.
-  const choose = () =>
-    document.activeElement instanceof HTMLElement && openMenu(document.activeElement, actions.add, entries);
-  return { what: actions.add, choose };
 }

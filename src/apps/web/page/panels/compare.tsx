@@ -1,23 +1,31 @@
 // Two branches at the same moment, side by side. Machines that differ are highlighted.
 
 import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { plain } from '../../../../lab/base/sentence.ts';
 import {
   type MachineViewModel,
-  swarmsOf,
+  maxDetailedMachines,
+  type ServiceViewModel,
   totalTasks,
   type ViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
-import type { ComparisonRow, Marks } from '../../protocol.ts';
+import type { Comparison, ComparisonRow, Marks } from '../../protocol.ts';
 import { Machine } from '../diagram/machines.tsx';
 import { Pending } from '../diagram/pending.tsx';
 import { Requests } from '../diagram/requests.tsx';
-import { other as compared, comparison, reasons } from '../state/comparison.ts';
-import { BranchBeside } from '../state/explanation.ts';
+import { maxPlates } from '../diagram/subject/scene.tsx';
+import { servicesOf } from '../diagram/swarms.ts';
+import { Plates } from '../diagram/tiles.tsx';
+import { pictureOf } from '../state/comparison.ts';
+import { BranchBeside, explain } from '../state/explanation.ts';
 import { language } from '../state/preferences.ts';
+import { seek } from '../state/seek.ts';
 import { typeLine } from '../state/typing.ts';
-import { beside, branches, machines, marks, now, shown, swarm } from '../state/world.ts';
+import { useExplanation } from '../state/use-explanation.ts';
+import { beside, branches, marks, now, shown, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { moment } from '../timeline/format-time.ts';
 import { notableEvents } from '../timeline/notable-events.ts';
 import { ExplanationView } from './why.tsx';
 
@@ -28,17 +36,11 @@ function Disc({ letter }: { readonly letter: Letter }): JSX.Element {
   return <span class={`ab ${letter === 'B' ? 'b' : ''}`}>{letter}</span>;
 }
 
-/** The current comparison, if there is one. */
-function result() {
-  const found = comparison.value;
-  return found === undefined || 'refused' in found ? undefined : found;
-}
-
 export function CompareHeadline(): JSX.Element | null {
   const t = texts.value;
-  const [a, b] = [swarm.value, beside.value?.picture];
+  const [a, b] = [swarm.value, beside.value];
   if (a === undefined || b === undefined) return null;
-  const missing = [totalTasks(a), totalTasks(b)].map(({ running, wanted }) => wanted - running);
+  const missing = [totalTasks(a), totalTasks(b.picture)].map(({ running, wanted }) => wanted - running);
   const [ofA = 0, ofB = 0] = missing.map((each) => Math.max(0, each));
   const head =
     ofA === 0 && ofB === 0
@@ -48,27 +50,35 @@ export function CompareHeadline(): JSX.Element | null {
         : ofB === 0
           ? t.oneWhole('B', 'A', ofA)
           : t.neitherWhole;
-  const parted = result()?.parted;
+  const since = now.value - b.comparison.parted;
+  const distance = since < 0 ? t.beforeParting(-since) : t.afterParting(since);
   return (
     <div class="headline" role="status">
       <h1>{head}</h1>
-      {parted !== undefined && <p>{t.afterParting(now.value - parted)}</p>}
+      <p>{b.picture.now < now.value ? t.catchesUp(b.picture.now) : distance}</p>
     </div>
   );
 }
 
 export function ComparedBranches(): JSX.Element | null {
-  const other = beside.value;
-  const picture = swarm.value;
-  if (other === undefined || picture === undefined) return null;
-  const here: ViewModel = { ...picture, machines: machines.value };
+  const [here, other] = [pictureOf(false), beside.value];
+  if (other === undefined || here === undefined) return null;
+  const { branch, comparison, picture } = other;
+  const hasPaths = here.machines.length <= maxPlates;
   return (
     <div class="compare">
-      <Future letter="A" picture={here} other={other.picture} told={marks.value} />
-      <Requests picture='[data-future="A"]' />
-      <BranchBeside.Provider value={compared.value}>
-        <Future letter="B" picture={other.picture} other={here} told={other.marks} />
-        <Requests of="beside" picture='[data-future="B"]' />
+      <Future
+        letter="A"
+        id={shown.value}
+        picture={here}
+        other={picture}
+        told={marks.value}
+        found={comparison}
+      />
+      {hasPaths && <Requests picture='[data-future="A"]' />}
+      <BranchBeside.Provider value={branch}>
+        <Future letter="B" id={branch} picture={picture} other={here} told={other.marks} found={comparison} />
+        {hasPaths && <Requests of="beside" picture='[data-future="B"]' />}
       </BranchBeside.Provider>
     </div>
   );
@@ -76,27 +86,25 @@ export function ComparedBranches(): JSX.Element | null {
 
 interface FutureProps {
   readonly letter: Letter;
+  /** That of its branch. */
+  readonly id: number;
   readonly picture: ViewModel;
   readonly other: ViewModel;
   readonly told: Marks;
+  readonly found: Comparison;
 }
 
-function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
+function Future({ letter, id, picture, other, told: { timelineEvents }, found }: FutureProps): JSX.Element {
   const t = texts.value;
-  const services = new Map(
-    swarmsOf(picture).flatMap((each) => each.services.map((service) => [service.id, service])),
-  );
-  const others = new Map(other.machines.map((machine) => [machine.name, machine]));
-  const found = result();
   // A branch without a command of its own has continued unchanged.
-  const isOwn = found?.lines[letters.indexOf(letter)] !== undefined;
-  const first = isOwn ? notableEvents(told.timelineEvents).find(({ at }) => at >= found.parted) : undefined;
-  const branch = branches.value.find(({ id }) => id === (letter === 'A' ? shown.value : compared.value));
+  const own = found.lines[letters.indexOf(letter)];
+  const first = own && notableEvents(timelineEvents).find(({ at }) => at >= own.at && at <= now.value);
+  const branch = branches.value[id];
   const goesOn = branch?.parted === undefined ? t.wentOn : branch.name;
   // A what-if branch is named after its question.
   const isAnswer = branch?.parted !== undefined && branch.line === undefined;
   const { running, wanted } = totalTasks(picture);
-  const row = found?.rows.find((each) => each.what === 'moved');
+  const row = found.rows.find((each) => each.what === 'moved');
   const moved = new Set(row?.what === 'moved' ? (letter === 'A' ? row.a : row.b) : []);
   return (
     <section class="future" aria-label={letter} data-future={letter}>
@@ -108,45 +116,72 @@ function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
         <p>{t.tasksRun(running, wanted)}</p>
       </header>
       <Pending swarm={picture} />
-      <div class="nodes">
-        {picture.machines.map((machine) => (
-          <Machine
-            key={machine.name}
-            machine={machine}
-            services={services}
-            same={isSame(machine, others.get(machine.name))}
-            fresh={
-              new Set(
-                machine.tasks
-                  .filter(({ name, wanted: want }) => want === 'run' && moved.has(name))
-                  .map(({ id }) => id),
-              )
-            }
-          />
-        ))}
-      </div>
+      <Machines picture={picture} other={other} moved={moved} />
     </section>
   );
 }
 
-function isSame(a: MachineViewModel, b: MachineViewModel | undefined): boolean {
-  const essence = (machine: MachineViewModel) =>
-    JSON.stringify([
-      machine.truth,
-      machine.belief,
-      machine.leads,
-      machine.availability,
-      machine.tasks.map(({ name, wanted, state }) => [name, wanted, state]),
-    ]);
-  return b !== undefined && essence(a) === essence(b);
+interface MachinesProps extends Pick<FutureProps, 'picture' | 'other'> {
+  /** The names of the tasks that have moved. */
+  readonly moved: ReadonlySet<string>;
+}
+
+function Machines({ picture, other, moved }: MachinesProps): JSX.Element {
+  const { machines } = picture;
+  const others = new Map(other.machines.map((machine) => [machine.name, essenceOf(machine)]));
+  const isSame = (machine: MachineViewModel): boolean => essenceOf(machine) === others.get(machine.name);
+  const count = Math.max(machines.length, other.machines.length);
+  if (count > maxDetailedMachines) {
+    const drawn = count > maxPlates ? machines.filter((each) => !isSame(each)).slice(0, maxPlates) : machines;
+    return (
+      <>
+        <Plates machines={drawn} isSame={isSame} />
+        {drawn.length < machines.length && (
+          <p class="soft">{texts.value.otherMachines(machines.length - drawn.length)}</p>
+        )}
+      </>
+    );
+  }
+  const services = new Map(servicesOf(picture).map((each) => [each.id, withOtherImage(each, other)]));
+  return (
+    <div class="nodes">
+      {machines.map((machine) => (
+        <Machine
+          key={machine.name}
+          machine={machine}
+          services={services}
+          same={isSame(machine)}
+          fresh={
+            new Set(
+              machine.tasks
+                .filter(({ name, wanted }) => wanted === 'run' && moved.has(name))
+                .map(({ id }) => id),
+            )
+          }
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The cards of a service with a `formerImage` show their versions. So must those whose image differs in the other branch. */
+function withOtherImage(service: ServiceViewModel, other: ViewModel): ServiceViewModel {
+  const { image = service.image } = servicesOf(other).find(({ name }) => name === service.name) ?? {};
+  return image === service.image ? service : { ...service, formerImage: image };
+}
+
+/** What a machine's card says, apart from IDs and times. */
+function essenceOf({ truth, belief, role, leads, availability, labels, tasks }: MachineViewModel): string {
+  const ofTasks = tasks.map(({ name, wanted, state, image, digest }) => [name, wanted, state, image, digest]);
+  return JSON.stringify([truth, belief, role, leads, availability, labels, ofTasks]);
 }
 
 /** The comparison as a table, in the side panel. */
-export function ComparisonPanel(): JSX.Element {
+export function ComparisonPanel(): JSX.Element | null {
   const t = texts.value;
-  const found = comparison.value;
-  if (found === undefined) return <p class="soft">{t.thinking}</p>;
-  if ('refused' in found) return <p class="soft">{t.refusal(found.refused)}</p>;
+  if (beside.value === undefined) return null;
+  const { branch, comparison: found } = beside.value;
+  const [ofA, ofB] = found.subjects;
   const differ = found.rows.filter(({ same }) => !same);
   const same = found.rows.filter((row) => row.same);
   return (
@@ -159,15 +194,16 @@ export function ComparisonPanel(): JSX.Element {
             return line === undefined ? null : (
               <div key={letter} class="row">
                 <Disc letter={letter} />
-                <button type="button" class="line" onClick={() => typeLine(line)}>
-                  {line}
+                <button type="button" class="line" onClick={() => typeLine(line.text)}>
+                  {line.text}
                 </button>
+                {line.at > found.parted && <time class="soft">{moment(line.at, 1)}</time>}
               </div>
             );
           })}
         </div>
       </div>
-      <table class="diff">
+      <table class="diff" hidden={differ.length === 0}>
         <thead>
           <tr>
             <th scope="col">
@@ -191,23 +227,42 @@ export function ComparisonPanel(): JSX.Element {
           {t.sameInBoth}: {same.map((row) => `${t.rows[row.what]} (${cellsOf(row)[0].text})`).join(t.comma)}
         </p>
       )}
-      {reasons.value.length > 0 && (
+      {(ofA ?? ofB) !== undefined && (
         <div class="stack">
           <h3 class="label">{t.whyTheyDiffer}</h3>
-          {reasons.value.map(({ branch, explanation }) => (
-            <BranchBeside.Provider key={`${branch} ${explanation.en.subject}`} value={branch}>
-              <details>
-                <summary>
-                  <Disc letter={branch === undefined ? 'A' : 'B'} />
-                  <span>{explanation[language.value].line}</span>
-                </summary>
-                <ExplanationView explanation={explanation} isHeaded={false} />
-              </details>
-            </BranchBeside.Provider>
-          ))}
+          {ofA !== undefined && <Reason name={ofA} />}
+          <BranchBeside.Provider value={branch}>
+            {ofB !== undefined && <Reason name={ofB} />}
+          </BranchBeside.Provider>
         </div>
       )}
     </>
+  );
+}
+
+/** The explanation of a subject that differs. A click on one of its causes continues in the Why panel. */
+function Reason({ name }: { readonly name: string }): JSX.Element | null {
+  const t = texts.value;
+  const branch = useContext(BranchBeside);
+  const dated = useExplanation(name, branch ?? shown.value);
+  if (dated === undefined) return <p class="soft">{t.thinking}</p>;
+  const { at, answer } = dated;
+  if ('refused' in answer) return null;
+  const subject = { name, ...(branch !== undefined && { branch }) };
+  const goTo = (cause: number): void => {
+    explain({ ...subject, at });
+    seek(cause);
+  };
+  return (
+    <details>
+      <summary>
+        <Disc letter={branch === undefined ? 'A' : 'B'} />
+        <span>
+          {answer[language.value].line} {at !== now.value && <span class="soft as-of">{t.asOf(at)}</span>}
+        </span>
+      </summary>
+      <ExplanationView subject={subject} explanation={answer} onCause={goTo} isHeaded={false} />
+    </details>
   );
 }
 
@@ -259,6 +314,7 @@ function cellsOf(row: ComparisonRow): readonly [a: Cell, b: Cell] {
         (time) => (typeof time === 'number' ? t.after(time) : t.noticed[time]),
         (time) => time === 'not yet',
       );
+    case 'images':
     case 'moved':
       return both(row, (names) => (names.length === 0 ? t.none : names.join(t.comma)));
   }

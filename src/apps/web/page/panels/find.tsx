@@ -29,7 +29,7 @@ function found(): readonly Found[] {
       all.push({
         name: service.name,
         where: service.image,
-        open: (at) => openMenu(at, service.name, serviceActions(service)),
+        open: (at) => openMenu(at, service.name, () => serviceActions(service.id)),
       });
   }
   for (const { name, tasks } of machines.value) {
@@ -38,14 +38,14 @@ function found(): readonly Found[] {
       all.push({
         name,
         where: texts.value.tasksOf('', tasks.length),
-        open: (at) => openMenu(at, name, machineEntries(name)),
+        open: (at) => openMenu(at, name, () => machineEntries(name)),
       });
     for (const task of tasks)
       if (fits(task.name))
         all.push({
           name: task.name,
           where: name,
-          open: () => void explain({ name: task.name, task: task.id }),
+          open: () => explain({ name: task.name, task: task.id }),
         });
   }
   // The exact name first, then those that begin with it.

@@ -1,9 +1,11 @@
 // A popup menu beside the clicked element. An entry types a command or runs a callback.
 
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { other } from '../state/comparison.ts';
 import { previewedLine, typeLine } from '../state/typing.ts';
+import { shown } from '../state/world.ts';
 import type { Action } from './actions.ts';
 
 export interface Choice {
@@ -16,12 +18,13 @@ export interface Choice {
 interface Menu {
   readonly opener: HTMLElement;
   readonly title: string;
-  readonly entries: readonly (Action | Choice)[];
+  /** Is called again when a signal that it reads has changed, so that the entries follow the moment that is shown. */
+  readonly entries: () => readonly (Action | Choice)[];
 }
 
 const menu = signal<Menu | undefined>(undefined);
 
-export function openMenu(opener: HTMLElement, title: string, entries: readonly (Action | Choice)[]): void {
+export function openMenu(opener: HTMLElement, title: string, entries: Menu['entries']): void {
   menu.value = menu.value?.opener === opener ? undefined : { opener, title, entries };
 }
 
@@ -31,8 +34,8 @@ export interface MenuOpener {
 }
 
 /** The attributes of a button that opens a menu. */
-export function menuOpener(title: string, entries: () => Menu['entries']): MenuOpener {
-  return { 'aria-haspopup': 'menu', onClick: (event) => openMenu(event.currentTarget, title, entries()) };
+export function menuOpener(title: string, entries: Menu['entries']): MenuOpener {
+  return { 'aria-haspopup': 'menu', onClick: (event) => openMenu(event.currentTarget, title, entries) };
 }
 
 function closeMenu(): void {
@@ -42,11 +45,15 @@ function closeMenu(): void {
   opener?.focus();
 }
 
+// A menu belongs to the branches for which it was opened.
+computed(() => `${shown.value} ${other.value}`).subscribe(closeMenu);
+
 export function MenuLayer(): JSX.Element | null {
   return menu.value === undefined ? null : <OpenMenu key={menu.value.title} menu={menu.value} />;
 }
 
-function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu }): JSX.Element {
+function OpenMenu({ menu: { opener, title, entries: entriesNow } }: { readonly menu: Menu }): JSX.Element {
+  const entries = entriesNow();
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = box.current;
@@ -55,8 +62,12 @@ function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu })
     const { width, height } = element.getBoundingClientRect();
     element.style.left = `${Math.max(8, Math.min(at.left, innerWidth - width - 8))}px`;
     element.style.top = `${at.bottom + 6 + height > innerHeight ? Math.max(8, at.top - height - 6) : at.bottom + 6}px`;
-    element.querySelector('button')?.focus();
-  }, [opener]);
+  }, [opener, entries.length]);
+  useLayoutEffect(() => {
+    if (entries.length === 0) closeMenu();
+    // The entry that had the focus can be gone.
+    else if (!box.current?.contains(document.activeElement)) box.current?.querySelector('button')?.focus();
+  });
   useEffect(() => {
     const outside = (event: PointerEvent) => {
       const { target } = event;
@@ -109,7 +120,7 @@ export function ActionButton({
   readonly role?: 'menuitem';
 }): JSX.Element {
   const point = () => {
-    previewedLine.value = action.line;
+    previewedLine.value = action.isBeside ? '' : action.line;
   };
   const leave = () => {
     previewedLine.value = '';
@@ -126,7 +137,7 @@ export function ActionButton({
       onBlur={leave}
       onClick={() => {
         if (role !== undefined) closeMenu();
-        typeLine(action.line, action.at);
+        typeLine(action.line, action.at, action.isBeside);
       }}
     >
       <b>{action.what}</b>

@@ -95,7 +95,7 @@ function Entry({ timelineEvent }: { readonly timelineEvent: TimelineEvent }): JS
   const words = <SentenceText sentence={texts.value.timelineEvent(timelineEvent)} />;
   if (subject === undefined) return <span>{words}</span>;
   return (
-    <button type="button" class="told" onClick={() => void explain({ name: subject, at: timelineEvent.at })}>
+    <button type="button" class="told" onClick={() => explain({ name: subject, at: timelineEvent.at })}>
       {words}
     </button>
   );

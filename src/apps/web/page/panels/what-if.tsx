@@ -8,7 +8,7 @@ import { compareWith } from '../state/comparison.ts';
 import { notify } from '../state/notices.ts';
 import { pace, prefersReducedMotion } from '../state/preferences.ts';
 import { askWhatIf, tell } from '../state/worker-link.ts';
-import { machines, marks, speed, swarm } from '../state/world.ts';
+import { machines, marks, now, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import type { Choice } from './menu.tsx';
@@ -115,7 +115,10 @@ export function whatIfsOfMachine(name: string): readonly WhatIf[] {
   if (machine === undefined) return [];
   const { truth, role } = machine;
   const lastFault = marks.value.timelineEvents.findLast(
-    (each) => (each.what === 'power-lost' || each.what === 'cut-off') && each.machine === name,
+    (each) =>
+      (each.what === 'power-lost' || each.what === 'cut-off') &&
+      each.machine === name &&
+      each.at <= now.value,
   );
   const terminal = machines.value.find((each) => each.truth === 'on' && each.name !== name)?.name ?? name;
   return [

@@ -5,10 +5,11 @@ import { useContext } from 'preact/hooks';
 import type { ExplanationLink, NodeRow, Suggestion } from '../../../../lab/explain/explanation.ts';
 import type { PageExplanation } from '../../protocol.ts';
 import { MessagesInFlight } from '../diagram/messages.tsx';
-import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
+import { BranchBeside, chosen, type ExplainedItem, explain } from '../state/explanation.ts';
 import { language } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
-import { branches, now } from '../state/world.ts';
+import { useExplanation } from '../state/use-explanation.ts';
+import { branches, now, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from '../timeline/format-time.ts';
 import { taskActions } from './actions.ts';
@@ -17,21 +18,34 @@ import { RuleLink } from './rule-link.tsx';
 import { WhatIfs, whatIfsOf } from './what-if.tsx';
 
 export function Why(): JSX.Element {
+  const subject = chosen.value;
+  if (subject !== undefined) return <Answer subject={subject} />;
+  return (
+    <>
+      <p class="soft">{texts.value.nothingChosen}</p>
+      <MessagesInFlight />
+    </>
+  );
+}
+
+function Answer({ subject }: { readonly subject: NonNullable<typeof chosen.value> }): JSX.Element {
   const t = texts.value;
-  const answer = explanation.value;
-  if (chosen.value === undefined) {
-    return (
-      <>
-        <p class="soft">{t.nothingChosen}</p>
-        <MessagesInFlight />
-      </>
-    );
-  }
-  if (answer === undefined) return <p class="soft">{t.thinking}</p>;
+  const { name, question, task, branch } = subject;
+  const dated = useExplanation(question, branch ?? shown.value, subject.at);
+  if (dated === undefined) return <p class="soft">{t.thinking}</p>;
+  const { at, answer } = dated;
+  const asOf = (subject.at !== undefined || at !== now.value) && (
+    <p class="soft as-of">
+      <button type="button" class="go" onClick={() => seek(at)}>
+        {t.asOf(at)}
+      </button>
+    </p>
+  );
   if ('refused' in answer) {
     return (
       <div class="stack">
-        <h2>{chosen.value.name}</h2>
+        {asOf}
+        <h2>{name}</h2>
         <p>{t.cannotExplain}</p>
         <p class="soft" lang="en">
           {t.refusal(answer.refused)}
@@ -39,8 +53,11 @@ export function Why(): JSX.Element {
       </div>
     );
   }
-  const subject = chosen.value;
-  const { task, at, branch } = subject;
+  // The chain must stay while the user goes through its causes.
+  const goTo = (cause: number): void => {
+    explain({ ...subject, at }, question);
+    seek(cause);
+  };
   return (
     <BranchBeside.Provider value={branch}>
       {branch !== undefined && (
@@ -48,16 +65,10 @@ export function Why(): JSX.Element {
           <span class="ab b">B</span> {branches.value[branch]?.name}
         </p>
       )}
-      {at !== undefined && (
-        <p class="soft as-of">
-          <button type="button" class="go" onClick={() => seek(at)}>
-            {t.asOf(at)}
-          </button>
-        </p>
-      )}
-      <ExplanationView explanation={answer} />
+      {asOf}
+      <ExplanationView subject={subject} explanation={answer} onCause={goTo} />
       {task !== undefined && answer.en.nodes === undefined && (
-        <button type="button" class="quiet" onClick={() => void explain(subject, `placement ${task}`)}>
+        <button type="button" class="quiet" onClick={() => explain(subject, `placement ${task}`)}>
           {t.whereElse}
         </button>
       )}
@@ -74,10 +85,15 @@ export function Why(): JSX.Element {
 }
 
 export function ExplanationView({
+  subject,
   explanation: explained,
+  onCause,
   isHeaded = true,
 }: {
+  readonly subject: ExplainedItem;
   readonly explanation: PageExplanation;
+  /** Is called with the time of a cause that is clicked. */
+  readonly onCause: (at: number) => void;
   /** Whether to show the summary line as a heading; default: true. */
   readonly isHeaded?: boolean;
 }): JSX.Element {
@@ -86,11 +102,11 @@ export function ExplanationView({
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
-      <Chain chain={chain} />
+      <Chain chain={chain} onCause={onCause} />
       {faults !== undefined && (
         <>
           <h3 class="label">{t.faultsInForce}</h3>
-          <Chain chain={faults} />
+          <Chain chain={faults} onCause={onCause} />
         </>
       )}
       {suggestions !== undefined && <Advice suggestions={suggestions} />}
@@ -122,15 +138,20 @@ export function ExplanationView({
           </>
         )}
       </dl>
-      {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} />}
+      {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} subject={subject} />}
     </div>
   );
 }
 
 /** The scheduler's verdict on each node. Clicking a node explains why it was not chosen. */
-function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
+function Nodes({
+  nodes,
+  subject,
+}: {
+  readonly nodes: readonly NodeRow[];
+  readonly subject: ExplainedItem;
+}): JSX.Element {
   const t = texts.value;
-  const subject = chosen.value;
   return (
     <table class="diff places">
       <caption class="label">{t.whereElse}</caption>
@@ -138,13 +159,13 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
         {nodes.map(({ node, chosen: isHere, rejected, reasons = rejected, ifOnly }) => (
           <tr key={node}>
             <th scope="row">
-              {subject === undefined || isHere ? (
+              {isHere ? (
                 node
               ) : (
                 <button
                   type="button"
                   class="go"
-                  onClick={() => void explain(subject, `why-not ${node} for ${subject.task ?? subject.name}`)}
+                  onClick={() => explain(subject, `why-not ${node} for ${subject.task ?? subject.name}`)}
                 >
                   {node}
                 </button>
@@ -161,8 +182,13 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
   );
 }
 
-/** The chain of causes, root first. Clicking a link seeks to its time. */
-function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.Element {
+interface ChainProps {
+  readonly chain: readonly ExplanationLink[];
+  readonly onCause: (at: number) => void;
+}
+
+/** The chain of causes, root first. */
+function Chain({ chain, onCause }: ChainProps): JSX.Element {
   const t = texts.value;
   const here = chain.findLastIndex(({ at }) => at <= now.value);
   // Links that are less than 0.1 s apart need times with more digits.
@@ -178,7 +204,7 @@ function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.E
             <span>{root === undefined ? actor : t.roots[root]}</span>
             <time>{moment(at, isQuick ? 3 : 1)}</time>
           </span>
-          <button type="button" class="go" onClick={() => seek(at)}>
+          <button type="button" class="go" onClick={() => onCause(at)}>
             {i === here ? <b>{sentence}</b> : sentence}
           </button>
         </li>

@@ -1,17 +1,18 @@
-// The subject that the user selected in the Why panel, and its explanation.
+// The subject that the user selected in the Why panel.
 
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import { createContext } from 'preact';
 import type { Flight, RequestLeg } from '../../../../lab/observe/view-model/view-model.ts';
-import type { PageExplanation, Refusal, TimelineEvent } from '../../protocol.ts';
+import type { TimelineEvent } from '../../protocol.ts';
+import { other } from './comparison.ts';
 import { part, phone, tab } from './preferences.ts';
-import { askWhy } from './worker-link.ts';
+import { end, now, shown } from './world.ts';
 
 /** The subject of an explanation: its display name and, for a task card, the task's ID. */
 export interface ExplainedItem {
   readonly name: string;
   readonly task?: string;
-  /** The virtual time to explain, in microseconds; default: the time that is shown. */
+  /** The virtual time of the event to explain, in microseconds. Without it, the explanation follows the time that is shown. */
   readonly at?: number;
   /** The comparison branch, if the subject belongs to it. */
   readonly branch?: number;
@@ -20,27 +21,25 @@ export interface ExplainedItem {
 /** The ID of the comparison branch, for components that are rendered inside it. */
 export const BranchBeside = createContext<number | undefined>(undefined);
 
-export const chosen = signal<ExplainedItem | undefined>(undefined);
-export const explanation = signal<PageExplanation | Refusal | undefined>(undefined);
-
-/** The latest question. Answers to earlier ones are dropped. */
-let asked = '';
+export const chosen = signal<(ExplainedItem & { readonly question: string }) | undefined>(undefined);
 
 /** Opens the Why panel for a subject. @param question default: the subject's task ID or name */
-export async function explain(
-  subject: ExplainedItem,
-  question = subject.task ?? subject.name,
-): Promise<void> {
-  asked = question;
-  chosen.value = subject;
-  explanation.value = undefined;
+export function explain(subject: ExplainedItem, question = subject.task ?? subject.name): void {
+  chosen.value = { ...subject, question };
   tab.value = 'why';
   if (phone.value && part.value !== 'picture') part.value = 'story';
-  const { at, branch } = subject;
-  const where = { ...(at !== undefined && { at }), ...(branch !== undefined && { branch }) };
-  const answer = await askWhy(question, where);
-  if (asked === question) explanation.value = answer;
 }
+
+/** An event belongs to one branch and one world, and a subject of the comparison branch to that comparison. */
+let before = { branch: 0, length: 0 };
+effect(() => {
+  const [branch, length, compared] = [shown.value, end.value, other.value];
+  const subject = chosen.peek();
+  const isOtherRun = branch !== before.branch || length < before.length;
+  before = { branch, length };
+  if (subject?.branch === undefined ? subject?.at !== undefined && isOtherRun : subject.branch !== compared)
+    forget();
+});
 
 /** Explains a message between two machines. */
 export function explainFlight({
@@ -49,22 +48,20 @@ export function explainFlight({
   from,
   to,
 }: Pick<Flight, 'kind' | 'event' | 'from' | 'to'>): void {
-  void explain({ name: `${from} → ${to}` }, `message ${kind} ${event} ${to}`);
+  explain({ name: `${from} → ${to}`, at: now.peek() }, `message ${kind} ${event} ${to}`);
 }
 
 /** Explains a request's route, or why it was lost. */
 export function explainLeg(leg: RequestLeg, branch: number | undefined): void {
   const isLost = leg.due === undefined || leg.kind === 'failure' || leg.kind === 'silence';
-  void explain(
-    { name: 'request', ...(branch !== undefined && { branch }) },
+  explain(
+    { name: 'request', at: now.peek(), ...(branch !== undefined && { branch }) },
     isLost ? 'request' : `request ${leg.request}`,
   );
 }
 
 export function forget(): void {
-  asked = '';
   chosen.value = undefined;
-  explanation.value = undefined;
 }
 
 /** The subject of a story event; undefined if the event has no explanation. */

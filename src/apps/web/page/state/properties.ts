@@ -24,5 +24,5 @@ export const recentViolation = computed(() => {
 export function showFailure({ at, subject }: PropertyEvent): void {
   tell({ kind: 'speed', speed: 0 });
   tell({ kind: 'seek', to: at });
-  void explain({ name: subject, at });
+  explain({ name: subject, at });
 }

@@ -1,7 +1,7 @@
 // The view (machines, update, Raft, log or network) that the user, the lesson step or the page's URL has
 // selected. subject.ts turns it into subjects, the things that the diagram focuses on.
 
-import { batch, computed, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import { viewOf } from '../../../../lab/observe/view-model/subject.ts';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { type ViewName, viewNamed } from '../../../../lab/observe/view-model/view-names.ts';
@@ -9,10 +9,10 @@ import { sectionAt } from '../../../../tools/lessons/lesson.ts';
 import { isUpdateInFocus } from '../../trial-focus.ts';
 import { second } from '../timeline/format-time.ts';
 import { toldSubjects } from './chapters.ts';
-import { lastChangedServices } from './last-change.ts';
+import { lastAction, lastChangedServices } from './last-change.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
-import { branches, marks, now, shown, speed, updates } from './world.ts';
+import { branches, marks, now, shown, swarm, updates } from './world.ts';
 
 /** The index of the swarm whose Raft view fills the stage, the page's main area. */
 export const raftStage = signal<number | undefined>(undefined);
@@ -23,10 +23,9 @@ export const updateChoice = signal<{ readonly serviceId: string | undefined } | 
 /** How long a completed update or rollback stays in view. A paused one has no such limit. */
 const shownAfterEnd = 30 * second;
 
-const query = new URLSearchParams(globalThis.location?.search);
-const urlView = viewNamed(query.get('view'));
-/** The URL's view applies to the moment at which the page opens. A later update is shown as usual. */
-const hasLaterUpdate = signal(false);
+const urlView = signal(viewNamed(new URLSearchParams(globalThis.location?.search).get('view')));
+/** The moment at which the URL's view was opened. Later updates are shown as usual. */
+const openedAt = signal<number | undefined>(undefined);
 
 /** The view that the lesson step or the chapter names, if any. */
 export const stepView = computed(() => {
@@ -39,7 +38,7 @@ export const stepView = computed(() => {
 const stepKey = computed(() =>
   JSON.stringify([lessonView.value?.name, lessonView.value?.state.position, toldSubjects.value]),
 );
-const namedView = computed(() => stepView.value ?? urlView);
+const namedView = computed(() => stepView.value ?? urlView.value);
 const newestUpdateStart = computed(() => updates.value[0]?.from);
 
 /** Opens the view that the lesson step or the URL names, and discards the user's own selection. */
@@ -49,14 +48,29 @@ export function openNamedView(): void {
     raftStage.value = name === 'raft' || name === 'log' ? 0 : undefined;
     networkStage.value = name === 'network';
     updateChoice.value = undefined;
-    hasLaterUpdate.value = false;
+    openedAt.value = swarm.peek() && now.peek();
   });
 }
 
 stepKey.subscribe(openNamedView);
 newestUpdateStart.subscribe(() => {
   updateChoice.value = undefined;
-  if (speed.peek() > 0) hasLaterUpdate.value = true;
+});
+swarm.subscribe((picture) => {
+  if (picture !== undefined) openedAt.value ??= now.peek();
+});
+
+// The update view of a URL closes like any other: after a while, or at the next change. It then leaves the address,
+// so that a reload does not bring it back.
+effect(() => {
+  const from = openedAt.value;
+  if (urlView.value !== 'update' || from === undefined || updates.value.length === 0) return;
+  const changedAt = lastAction(marks.value.timelineEvents, now.value)?.at ?? -1;
+  if (changedAt < from && now.value - from < shownAfterEnd) return;
+  urlView.value = undefined;
+  const address = new URL(location.href);
+  address.searchParams.delete('view');
+  history.replaceState(history.state, '', address);
 });
 
 /** The failure test that the shown branch replays, for a finding or a cell of the failure grid, if any. */
@@ -73,7 +87,8 @@ export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const candidates = updates.value.filter(({ service, from }) => isUpdateInFocus(trial, service, from));
   if (namedView.value === 'update') return candidates[0];
   // Another view that the step or the URL names keeps updates closed, except in the replay of a trial.
-  const isOtherViewNamed = stepView.value !== undefined || (urlView !== undefined && !hasLaterUpdate.value);
+  const hasLaterUpdate = (newestUpdateStart.value ?? 0) > (openedAt.value ?? now.value);
+  const isOtherViewNamed = stepView.value !== undefined || (urlView.value !== undefined && !hasLaterUpdate);
   if (isOtherViewNamed && trial === undefined) return undefined;
   const changed = lastChangedServices(marks.value.timelineEvents, now.value);
   return candidates.find(({ service, transitions, to }) => {

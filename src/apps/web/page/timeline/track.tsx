@@ -6,7 +6,6 @@ import { useEffect, useRef } from 'preact/hooks';
 import { plain } from '../../../../lab/base/sentence.ts';
 import type { Marks } from '../../protocol.ts';
 import { isUpdateInFocus } from '../../trial-focus.ts';
-import { comparison } from '../state/comparison.ts';
 import { phone } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
 import { shownTrial } from '../state/views.ts';
@@ -228,8 +227,7 @@ function Both(): JSX.Element {
   const other = beside.value;
   const wide = width.value;
   const here = layout.value;
-  const found = comparison.value;
-  const parted = found === undefined || 'refused' in found ? 0 : found.parted;
+  const parted = other?.comparison.parted ?? 0;
   const x = (parted / here.range) * wide;
   const head = (now.value / here.range) * wide;
   const toRight = x < 110;

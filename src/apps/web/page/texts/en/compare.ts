@@ -10,6 +10,8 @@ export const compareTexts = {
   theyParted: (at: number) => `They diverged at ${moment(at, 3)}.`,
   beganDifferently: 'They began differently.',
   afterParting: (time: number) => `${seconds(time)} after they diverged.`,
+  beforeParting: (time: number) => `${seconds(time)} before they diverge.`,
+  catchesUp: (at: number) => `B is catching up, and is at ${moment(at)}.`,
   tasksRun: (running: number, wanted: number) =>
     `${running} of ${wanted} tasks ${running === 1 ? 'runs' : 'run'}.`,
   bothWhole: 'All tasks run in both.',
@@ -18,6 +20,7 @@ export const compareTexts = {
   neitherWhole: 'Both are missing tasks.',
   rows: {
     tasks: 'Running tasks',
+    images: 'Images',
     leader: 'Leader',
     managers: 'Managers reachable',
     leaderless: 'Without a leader',
