@@ -13,7 +13,6 @@ import { Page } from './page.tsx';
 import { DiscardQuestion } from './panels/dialogs.tsx';
 import { whatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
-import { followComparison } from './state/comparison.ts';
 import { keepDraft } from './state/editor.ts';
 import { openDropped, openPasted } from './state/files.ts';
 import { followFirstLoad } from './state/first-world.ts';
@@ -33,7 +32,6 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   followChoices();
   watchChanges();
   followSeeks();
-  followComparison();
   followNetwork();
   followFirstLoad();
   listenToKeys();
