@@ -10,6 +10,7 @@ import { takeMoment } from './diagram/motion.ts';
 import { takeRequests } from './diagram/requests.tsx';
 import { keepFocus } from './keep-focus.ts';
 import { Page } from './page.tsx';
+import { DiscardQuestion } from './panels/dialogs.tsx';
 import { whatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
 import { followComparison } from './state/comparison.ts';
@@ -19,6 +20,7 @@ import { followFirstLoad } from './state/first-world.ts';
 import { lessonView } from './state/lesson.ts';
 import { followNetwork, network } from './state/network.ts';
 import { notify } from './state/notices.ts';
+import { takeOutcome } from './state/open-world.ts';
 import { followChoices, language, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
@@ -40,7 +42,7 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   openPasted();
   keepDraft();
   // Load the user's language before the first render.
-  void loadTexts().then(() => render(<Page />, root));
+  void loadTexts().then(() => render([<Page key="page" />, <DiscardQuestion key="question" />], root));
   effect(() => void loadTexts());
   effect(() => tell({ kind: 'language', language: language.value }));
   effect(() => {
@@ -66,6 +68,9 @@ export function take(message: ToPage): void {
     case 'branches':
       branches.value = message.branches;
       shown.value = message.shown;
+      break;
+    case 'begun':
+      takeOutcome(message.outcome);
       break;
     case 'answer':
       answered(message);

@@ -1,4 +1,5 @@
-// Modal dialogs: the shortcuts, a link to copy, renaming a branch, and starting over. Esc closes them.
+// Modal dialogs: the shortcuts, a link to copy, renaming a branch, and the question before work is discarded.
+// Esc closes them.
 
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
@@ -6,19 +7,16 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
 import { embedded } from '../one-file/contents.ts';
 import { isLocalPage, saveOneFile } from '../one-file/save.ts';
-import { begin } from '../state/begin.ts';
-import { narration } from '../state/chapters.ts';
-import { isFirstScreen } from '../state/first-world.ts';
-import { pace, part, tab } from '../state/preferences.ts';
+import { openWorld } from '../state/open-world.ts';
+import { part, tab } from '../state/preferences.ts';
+import { question } from '../state/replace.ts';
 import { tell } from '../state/worker-link.ts';
-import { branches, end, files, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { ScenarioList } from './scenario-list.tsx';
 
 type Dialog =
   | { readonly what: 'keys' }
   | { readonly what: 'scenarios'; readonly chosen?: string }
-  | { readonly what: 'start over'; readonly world: WorldSource }
   | { readonly what: 'link'; readonly link: string; readonly lesson: string | undefined }
   | { readonly what: 'rename'; readonly branch: Branch };
 
@@ -38,15 +36,11 @@ export function showTour(): void {
 
 export function openScenario(world: WorldSource): void {
   close();
-  tab.value = 'story';
-  part.value = 'picture';
-  // A scenario that the user has only watched is no work to lose.
-  if (
-    branches.value.every((branch) => branch.narration !== undefined) &&
-    end.value === narration.value?.chapters.at(-1)?.to
-  )
-    beginRunning(world);
-  else startOver(world);
+  void openWorld(world).then((isOpen) => {
+    if (!isOpen) return;
+    tab.value = 'story';
+    part.value = 'picture';
+  });
 }
 
 export function showLink(link: string, lesson: string | undefined): void {
@@ -55,20 +49,6 @@ export function showLink(link: string, lesson: string | undefined): void {
 
 export function renameBranch(branch: Branch): void {
   dialog.value = { what: 'rename', branch };
-}
-
-/** Replaces the world. Asks first if the user has done anything in the current one. */
-export function startOver(world: WorldSource): void {
-  const hasHistory = marks.value.timelineEvents.length > 0 && !isFirstScreen.value;
-  const hasWork = branches.value.length > 1 || files.value.length > 0 || hasHistory;
-  if (hasWork) dialog.value = { what: 'start over', world };
-  else beginRunning(world);
-}
-
-function beginRunning(world: WorldSource): void {
-  // The speed comes first, because a scenario pauses at its start.
-  tell({ kind: 'speed', speed: pace.value });
-  begin(world);
 }
 
 function close(): void {
@@ -84,10 +64,9 @@ export function Dialogs(): JSX.Element | null {
     scenarios: t.scenarios.title,
     link: t.share,
     rename: t.rename,
-    'start over': t.startOverQuestion,
   }[open.what];
   return (
-    <Modal title={title} closeLabel={open.what === 'start over' ? t.cancel : t.close} onClose={close}>
+    <Modal title={title} closeLabel={t.close} onClose={close}>
       {open.what === 'keys' ? (
         <>
           <Keys />
@@ -95,8 +74,6 @@ export function Dialogs(): JSX.Element | null {
         </>
       ) : open.what === 'scenarios' ? (
         <ScenarioList chosen={open.chosen} onChoose={openScenario} />
-      ) : open.what === 'start over' ? (
-        <StartOver world={open.world} />
       ) : open.what === 'link' ? (
         <Link {...open} />
       ) : (
@@ -110,7 +87,7 @@ interface ModalProps {
   readonly title: string;
   readonly class?: string;
   readonly closeLabel: string;
-  /** Called for the close button and for Esc. */
+  /** Called for the close button and for Esc. The dialog stays open until its parent removes it. */
   readonly onClose: () => void;
   readonly children: ComponentChildren;
 }
@@ -125,8 +102,12 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
       if (opener instanceof HTMLElement) queueMicrotask(() => opener.focus());
     };
   }, []);
+  const onEscape = (): void => {
+    if (box.current?.isConnected) box.current.showModal();
+    onClose();
+  };
   return (
-    <dialog ref={box} class={`dialog ${kind}`} aria-label={title} onClose={onClose}>
+    <dialog ref={box} class={`dialog ${kind}`} aria-label={title} onClose={onEscape}>
       <header class="row">
         <h2>{title}</h2>
         <button type="button" class="quiet" onClick={onClose}>
@@ -138,22 +119,20 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
   );
 }
 
-function StartOver({ world }: { readonly world: WorldSource }): JSX.Element {
-  const t = texts.value;
+/** It opens above any other dialog, and also during a presentation. */
+export function DiscardQuestion(): JSX.Element | null {
+  if (question.value === undefined) return null;
+  const { loss, answer } = question.value;
+  const [title, warning, confirm] = texts.value.loss(loss);
   return (
-    <div class="stack">
-      <p class="soft">{t.startOverWarning}</p>
-      <button
-        type="button"
-        class="button"
-        onClick={() => {
-          close();
-          beginRunning(world);
-        }}
-      >
-        {t.discardSwarm}
-      </button>
-    </div>
+    <Modal key={title} title={title} closeLabel={texts.value.cancel} onClose={() => answer(false)}>
+      <div class="stack">
+        <p class="soft">{warning}</p>
+        <button type="button" class="button" onClick={() => answer(true)}>
+          {confirm}
+        </button>
+      </div>
+    </Modal>
   );
 }
 

@@ -4,9 +4,9 @@ import type { JSX } from 'preact';
 import { edit } from '../state/editor.ts';
 import { bareMachines } from '../state/first-world.ts';
 import { withLessons } from '../state/lesson.ts';
+import { openWorld } from '../state/open-world.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { startOver } from './dialogs.tsx';
 import { TourButton } from './first-step.tsx';
 import { Term } from './term.tsx';
 
@@ -37,7 +37,7 @@ export function Intro(): JSX.Element {
         </button>
         {machines.value.some(({ role }) => role !== 'none') && (
           <>
-            <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
+            <button type="button" class="button second" onClick={() => void openWorld(bareMachines)}>
               {t.buildSwarm}
             </button>
             <button type="button" class="button second" onClick={() => edit()}>

@@ -8,12 +8,13 @@ import { edit } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
 import { bareMachines, emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
+import { openWorld } from '../state/open-world.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
 import { present } from '../state/presentation.ts';
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { renameBranch, showKeys, showScenarios, startOver } from './dialogs.tsx';
+import { renameBranch, showKeys, showScenarios } from './dialogs.tsx';
 import { type Choice, menuOpener } from './menu.tsx';
 
 /** The site that hosts the page, relative to it. The site's build sets it. */
@@ -74,8 +75,8 @@ function Branches(): JSX.Element | null {
           choose: () => compareWith(branch.id),
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
-    { what: t.startOver, more: t.startOverMore, choose: () => startOver(emptySwarm) },
-    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => startOver(bareMachines) },
+    { what: t.startOver, more: t.startOverMore, choose: () => void openWorld(emptySwarm) },
+    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => void openWorld(bareMachines) },
   ];
   return (
     <>

@@ -1,7 +1,9 @@
 // English texts of the top bar, dialogs and notices.
 
 import type { TermName } from '../../../../../lab/explain/catalogue/en/glossary.ts';
+import { list } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type { Notice } from '../../../protocol.ts';
+import type { Loss } from '../../state/replace.ts';
 import { moment } from '../../timeline/format-time.ts';
 
 type IntroPart = string | { readonly term: TermName; readonly text: string };
@@ -45,10 +47,31 @@ export const pageTexts = {
   startOverMore: 'Three managers, three workers, no services',
   buildSwarm: 'Build a swarm',
   buildSwarmMore: 'Three machines without a swarm: run init and join yourself',
-  startOverQuestion: 'Discard this swarm?',
-  startOverWarning:
-    'Its commands, branches and files will be lost. To keep the current branch, save or share it first.',
-  discardSwarm: 'Discard and continue',
+  loss: (loss: Loss): readonly [question: string, warning: string, confirm: string] => {
+    const discard = 'Discard and continue';
+    switch (loss.what) {
+      case 'swarm':
+        return [
+          'Discard this swarm?',
+          'Its commands, branches and files will be lost. To keep the current branch, save or share it first.',
+          discard,
+        ];
+      case 'check':
+        return [
+          'Discard the failure grid?',
+          'Its fixes, edits and answers will be lost. To keep its files, download them first.',
+          discard,
+        ];
+      case 'test':
+        return ['Discard the open test?', 'Its answers will be lost.', discard];
+      case 'files':
+        return [
+          `Replace ${list(loss.names)}?`,
+          'A file of the same name already exists, and its content will be lost.',
+          'Replace',
+        ];
+    }
+  },
   cancel: 'Cancel',
   partedAt: (at: number) => `branched at ${moment(at, 1)}`,
   wentOn: 'Continues unchanged',

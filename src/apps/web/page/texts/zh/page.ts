@@ -37,9 +37,27 @@ export const pageTexts: typeof english = {
   partedAt: (at) => `在 ${moment(at, 1)} 分开`,
   buildSwarm: '搭建集群',
   buildSwarmMore: '三台还没有集群的机器：自己运行 init 和 join',
-  startOverQuestion: '放弃这个集群？',
-  startOverWarning: '它的命令、分支和文件都会丢失。如需保留当前分支，请先保存或分享。',
-  discardSwarm: '放弃并继续',
+  loss: (loss) => {
+    const discard = '放弃并继续';
+    switch (loss.what) {
+      case 'swarm':
+        return [
+          '放弃这个集群？',
+          '它的命令、分支和文件都会丢失。如需保留当前分支，请先保存或分享。',
+          discard,
+        ];
+      case 'check':
+        return [
+          '放弃这张故障表？',
+          '其中的修复、修改和回答都会丢失。如需保留其中的文件，请先下载。',
+          discard,
+        ];
+      case 'test':
+        return ['放弃未完成的测验？', '已有的答案都会丢失。', discard];
+      case 'files':
+        return [`替换 ${loss.names.join('、')}？`, '已有同名文件，它原来的内容会丢失。', '替换'];
+    }
+  },
   cancel: '取消',
   manual: '手册',
   lessons: '课程',

@@ -1,0 +1,36 @@
+// Replaces the world that the worker runs.
+
+import type { BeginOutcome, ToWorker, WorldSource } from '../../protocol.ts';
+import { forget } from './explanation.ts';
+import { pace } from './preferences.ts';
+import { replace } from './replace.ts';
+import { tell } from './worker-link.ts';
+
+/** The worker answers in the order of the requests. */
+const waiting: ((outcome: BeginOutcome) => void)[] = [];
+
+export function takeOutcome(outcome: BeginOutcome): void {
+  waiting.shift()?.(outcome);
+}
+
+export function begin(message: Extract<ToWorker, { readonly kind: 'begin' }>): Promise<BeginOutcome> {
+  return new Promise((resolve) => {
+    waiting.push(resolve);
+    tell(message);
+  });
+}
+
+/**
+ * Unless the world has work, the worker opens the new one as soon as it has read it. A line that is typed in the
+ * meantime is then not lost.
+ * @param speed that of the new world, unless it opens paused
+ * @returns whether it was opened
+ */
+export function openWorld(world: WorldSource, speed = pace.value): Promise<boolean> {
+  return replace(async () => {
+    const outcome = await begin({ kind: 'begin', world, speed, keepsWork: true });
+    if (outcome === 'failed') return undefined;
+    if (outcome === 'opened') return { loss: undefined, apply: forget };
+    return { loss: { what: 'swarm' }, apply: () => begin({ kind: 'begin', world, speed }).then(forget) };
+  });
+}
