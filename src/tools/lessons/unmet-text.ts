@@ -72,7 +72,8 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
   const silent = expected.comment === undefined ? noOutput : untrue;
   const nothing = fileTest.test(expected.text) ? noFile : silent;
   const later = isAfterRestart ? restart : isLater && relapse;
-  const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);
+  const observed = unmet.observation?.[language] ?? lessonTexts[language].labError(found);
+  const sentence = later ?? (found === '' ? nothing : observed);
   return {
     expected: conditionText(expected, language),
     found: sentence === undefined ? { kind: 'output', text: found } : { kind: 'sentence', text: sentence },

@@ -21,6 +21,8 @@ export const feedback = {
   noManager: 'No manager runs.',
   noSuchName: (kind: 'service' | 'machine', name: string, closest: string | undefined) =>
     `There is no ${kind} ${name}${closest === undefined ? '' : `; the closest name is ${closest}`}.`,
+  /** The translation of an error of another `lab` command. */
+  labError: (_error: string): string | undefined => undefined,
   /** What a failed `lab expect` has observed. Undefined if its own message applies. */
   observed(condition: Condition, { swarm }: Session, _isTrue: boolean): string | undefined {
     if (condition.kind !== 'running') return undefined;

@@ -3,7 +3,7 @@
 import type { Damage } from '../../safeguard.ts';
 import type { feedback as english } from '../en/feedback.ts';
 import { text } from '../sentence.ts';
-import { observed } from './observed.ts';
+import { labError, observed } from './observed.ts';
 
 export const feedback: typeof english = {
   notRun: '这条命令还没有运行。',
@@ -19,6 +19,7 @@ export const feedback: typeof english = {
   noManager: '没有管理节点在运行。',
   noSuchName: (kind, name, closest) =>
     `没有名为 ${name} 的${kind === 'service' ? '服务' : '机器'}${closest === undefined ? '' : `，只有名称相近的 ${closest}`}。`,
+  labError,
   observed,
   deadEnd: {
     waiting: text`等待无法完成这一步：已在你的集群的副本中试过。`,
