@@ -1,4 +1,4 @@
-// What a failed `lab expect` has observed, in Chinese. Its own message is only English, so this reads the world again.
+// What a failed `lab` command of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
 
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
@@ -7,13 +7,40 @@ import type { Condition, ConditionOf } from '../../../../lab/properties/conditio
 import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 
-/** @param isTrue the value of the condition */
-export function observed(condition: Condition, session: Session, isTrue: boolean): string | undefined {
-  const clause = clauseOf(condition, session, isTrue);
-  return clause && `${clause}。`;
+/** The errors of the other `lab` commands that a goal can use, with their translations. */
+const labErrors: readonly (readonly [RegExp, string])[] = [
+  [/^(\d+) requests failed, but at most (\d+) may fail$/, '有 $1 个请求失败，最多只允许 $2 个'],
+  [
+    /^(\d+) requests to (\S+) failed, but at most (\d+) may fail$/,
+    '发往 $2 的请求有 $1 个失败，最多只允许 $3 个',
+  ],
+  [/^no machine and no container is called (\S+)$/, '没有名为 $1 的机器或容器'],
+  [/^(\S+) is down and sends nothing$/, '$1 已关机，无法发送请求'],
+  [/^no proxy has a route for (\S+); .*/, '没有代理转发 $1 的请求'],
+  [/^at \S+ (\S+) is down, so its volumes cannot be accessed$/, '$1 已关机，无法读取它的卷'],
+  [/^(\S+) has no volume (\S+)$/, '$1 上没有卷 $2'],
+  [/^nothing was written to (\S+) of (\S+) on (\S+)$/, '$3 上的卷 $2 中没有 $1'],
+  [/^there is no leader: .*/, '没有领导者'],
+  [/^(\S+) is not a running manager, .*/, '$1 不是正在运行的管理节点'],
+  [/^the command does not end$/, '命令一直没有结束'],
+];
+
+/** Undefined for an error of Docker, bash or curl, which a learner has to know in English. */
+export function labError(error: string): string | undefined {
+  const message = error.replace(/^lab [a-z-]+: /, '');
+  const known = labErrors.find(([pattern]) => pattern.test(message));
+  return known && `${message.replace(...known)}。`;
 }
 
-function clauseOf(condition: Condition, session: Session, isTrue: boolean): string | undefined {
+/**
+ * For `lab expect`. It reads the world again, and has a sentence for every kind of condition.
+ * @param isTrue the value of the condition
+ */
+export function observed(condition: Condition, session: Session, isTrue: boolean): string {
+  return `${clauseOf(condition, session, isTrue)}。`;
+}
+
+function clauseOf(condition: Condition, session: Session, isTrue: boolean): string {
   const { swarm } = session;
   switch (condition.kind) {
     case 'running': {
@@ -22,7 +49,7 @@ function clauseOf(condition: Condition, session: Session, isTrue: boolean): stri
       return `${condition.service} 有 ${total} 个容器在运行${unhealthy}`;
     }
     case 'responds':
-      return isTrue ? `${condition.service} 能响应请求` : withoutPort(condition, session);
+      return isTrue ? `${condition.service} 能响应请求` : silenceClause(condition, session);
     case 'managers':
       return `有 ${swarm.managers().length} 个管理节点在运行`;
     case 'leader':
@@ -30,19 +57,21 @@ function clauseOf(condition: Condition, session: Session, isTrue: boolean): stri
     case 'has quorum':
       return quorumClause(session);
     case 'success':
+      return `${condition.service} 的请求成功率${isTrue ? '符合' : '不符合'}这个条件`;
     case 'keeps its data':
+      return `${condition.service} ${isTrue ? '保留了数据' : '没有保留数据，或者还没有写入数据'}`;
     case 'all settled':
-      return undefined;
+      return `集群${isTrue ? '已经' : '还没有'}稳定下来`;
     default:
       return swarm.state() === undefined ? '没有管理节点在运行' : recordsClause(condition, session);
   }
 }
 
-function withoutPort({ service, from }: ConditionOf<'responds'>, { swarm }: Session): string | undefined {
-  const record = swarm.state()?.findByName('service', service);
-  if (record === undefined || from !== undefined) return undefined;
-  const hasPort = record.endpoint?.ports.some(({ protocol }) => protocol === 'tcp');
-  return hasPort ? undefined : `${service} 没有发布 TCP 端口`;
+function silenceClause({ service, from }: ConditionOf<'responds'>, { swarm }: Session): string {
+  const record = from === undefined ? swarm.state()?.findByName('service', service) : undefined;
+  const lacksPort =
+    record !== undefined && !record.endpoint?.ports.some(({ protocol }) => protocol === 'tcp');
+  return lacksPort ? `${service} 没有发布 TCP 端口` : `${service} 没有响应请求`;
 }
 
 function quorumClause({ swarm }: Session): string {
@@ -63,7 +92,7 @@ type AboutRecords = ConditionOf<
   'converged' | 'all converged' | 'node' | 'tasks' | 'update' | 'failed' | 'image'
 >;
 
-function recordsClause(condition: AboutRecords, session: Session): string | undefined {
+function recordsClause(condition: AboutRecords, session: Session): string {
   const { inspector } = session;
   switch (condition.kind) {
     case 'all converged':
@@ -88,7 +117,7 @@ function recordsClause(condition: AboutRecords, session: Session): string | unde
     }
     case 'failed': {
       const states = inspector.tasks(condition.service).map(({ state }) => state);
-      return states.includes('failed') || states.includes('rejected') ? undefined : '没有任务失败';
+      return states.includes('failed') || states.includes('rejected') ? '有任务失败过' : '没有任务失败';
     }
     case 'image': {
       const images = new Set(inspector.running(condition.service).map(({ image }) => image));
