@@ -1,7 +1,7 @@
 // What a reload must keep, and the stored world does not have yet. It is written when the page is left, to the
 // tab's own storage, because only that can be written at once.
 
-import type { LessonView, ToWorker } from '../../protocol.ts';
+import type { LessonRecord, ToWorker } from '../../protocol.ts';
 import type { Place } from './place.ts';
 
 /** A change of the world, with the branch and the moment that were shown. */
@@ -17,10 +17,8 @@ export interface BeforeReload {
   place?: Place | undefined;
   /** The changes since the world was last stored. */
   unsaved: Change[];
-  /** A guided step that is finished, and the answer that it got. */
-  finished?:
-    | { readonly position: LessonView['state']['position']; readonly answer: number | 'skipped' }
-    | undefined;
+  /** The open lesson, with the learner's work in it. */
+  lesson?: LessonRecord | undefined;
 }
 
 const key = 'swarmlab.reload';
