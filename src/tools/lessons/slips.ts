@@ -1,0 +1,88 @@
+// The ordinary slips of a student, generated from the commands of a step.
+
+import type { SourceLine } from './lesson.ts';
+import { squeezed, undoOf } from './undo.ts';
+
+export interface Slip {
+  readonly kind: 'image' | 'node' | 'flag';
+  /** The line that the student meant. */
+  readonly meant: SourceLine;
+  readonly typed: string;
+  /** What the student types before the right line. Undefined if the right line is correction enough. */
+  readonly undo: string | undefined;
+}
+
+/** Commands in which a wrong node can be corrected. */
+const namesNodes =
+  /^(?:docker (?:service (?:create|update)|node (?:update|promote|demote))|lab (?:crash|restart|isolate|close-port|open-port)) /;
+/** Commands in which a missing flag can be corrected. */
+const takesFlags =
+  /^(?:docker (?:service (?:create|update)|network create|stack deploy|swarm init|node rm)|tar) /;
+/** Flags without a value. */
+const switches =
+  /^(?:-[diqt]|--(?:attachable|autolock|detach|force|force-new-cluster|init|no-[\w-]+|prune|quiet|read-only|with-registry-auth)|-[\w-]+=.*)$/;
+/** Flags that change nothing in the swarm, or without which the student would not find the service again. */
+const keptFlags = /^(?:-[dq]|--(?:detach|quiet|name))\b/;
+
+/** @param machines the names of the machines in the swarm */
+export function slipsOf(lines: readonly SourceLine[], machines: readonly string[]): Slip[] {
+  return lines.flatMap((meant) => {
+    const line = squeezed(meant.text);
+    // Only a single command has a single correction.
+    if (/[\n;&|<>$]/.test(meant.text.replace(/\\\n|'[^']*'/g, ''))) return [];
+    const words = line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
+    const slips = (kind: Slip['kind'], all: readonly string[]): Slip[] =>
+      all.map((typed) => {
+        // The right update replaces an image and adds a flag, but it would keep the constraint of a wrong node.
+        const isReplaced = line.startsWith('docker service update') && kind !== 'node';
+        return { kind, meant, typed, undo: isReplaced ? undefined : undoOf(typed) };
+      });
+    return [
+      ...slips('image', withWrongImage(words)),
+      ...slips('node', namesNodes.test(line) ? mixUps(line, machines) : []),
+      ...slips('flag', takesFlags.test(line) ? withoutFlag(words) : []),
+    ];
+  });
+}
+
+/** The line with one of the names in place of another. */
+export function mixUps(line: string, names: readonly string[]): readonly string[] {
+  const patternOf = (name: string): RegExp => new RegExp(`(?<=[ =,])${name}(?=$|[ =,])`);
+  const others = names.filter((name) => !patternOf(name).test(line));
+  return names
+    .filter((name) => !others.includes(name))
+    .flatMap((name) => others.map((other) => line.replace(patternOf(name), other)));
+}
+
+/** Where the flags of a command are, and the word after the last. The flags of a container's program are not its own. */
+function flagsIn(words: readonly string[]): { readonly flags: number[]; readonly end: number } {
+  const flags: number[] = [];
+  let end = words.findIndex((word) => word.startsWith('-'));
+  for (; words[end]?.startsWith('-'); end += lengthOf(words[end])) flags.push(end);
+  return { flags, end };
+}
+
+/** The number of words of a flag, with its value. */
+function lengthOf(flag = ''): number {
+  return switches.test(flag) ? 1 : 2;
+}
+
+function withoutFlag(words: readonly string[]): readonly string[] {
+  return flagsIn(words)
+    .flags.filter((at) => !keptFlags.test(words[at] ?? ''))
+    .map((at) => words.toSpliced(at, lengthOf(words[at])).join(' '));
+}
+
+/** Two letters of the image's name are swapped, or its version is the next one. */
+function withWrongImage(words: readonly string[]): readonly string[] {
+  const isCreate = words.slice(0, 3).join(' ') === 'docker service create';
+  const at = isCreate ? flagsIn(words).end : words.indexOf('--image') + 1;
+  const image = at > 0 ? words[at] : undefined;
+  if (image === undefined) return [];
+  return [
+    image.replace(/(?<=^|\/)(\w)(\w)(?=[^/]*$)/, '$2$1'),
+    image.replace(/(?<=:)\d+$/, (version) => String(Number(version) + 1)),
+  ]
+    .filter((wrong) => wrong !== image)
+    .map((wrong) => words.with(at, wrong).join(' '));
+}

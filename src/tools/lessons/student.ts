@@ -1,0 +1,153 @@
+// A clumsy student, who tests that a lesson survives slips. In each step, the student types the commands or the
+// solution one line at a time, gets one of them wrong, and corrects it. The seed chooses the slips.
+
+import { Streams } from '../../simulation/sim/random.ts';
+import { createHost, type LessonHost } from './host.ts';
+import { commandBlocks, type Lesson } from './lesson.ts';
+import { type Feedback, LessonPlayer } from './player.ts';
+import { type Slip, slipsOf } from './slips.ts';
+
+/** Where the student plays a lesson. */
+export interface Desk {
+  readonly player: LessonPlayer;
+  readonly session: LessonHost['session'];
+  /** Types a command, lets it end, and pauses for as long as it takes to type the next. */
+  readonly enter: (command: string) => Promise<void>;
+  /** Lets time pass until the goal is reached, or the lesson gives up. */
+  readonly wait: () => Promise<void>;
+  /** Reads the result of the step, and goes on to the next. */
+  readonly next: () => Promise<void>;
+}
+
+/** @param step the index of the step at which the lesson opens */
+export type OpenDesk = (step: number) => Promise<Desk>;
+
+export interface StepSlip extends Slip {
+  /** The index of its step. */
+  readonly step: number;
+  /** Whether the student waits, and so lets the slip take effect, before correcting it. */
+  readonly isNoticedLate: boolean;
+}
+
+export type Finding = {
+  readonly step: number;
+  /** The slips that have led to it; none if the step fails without any. */
+  readonly slips: readonly StepSlip[];
+} & Failure;
+
+type Failure =
+  /** The step is not done after the right commands. Without feedback, its question has another answer. */
+  | { readonly kind: 'refused'; readonly feedback: Feedback | undefined }
+  /** As `refused`, but the step's own slip has done harm, and the lesson says so. That is no fault of the lesson. */
+  | { readonly kind: 'explained'; readonly feedback: Feedback }
+  /** The lesson has demanded a restart after a command, and the student has finished the step without one. */
+  | { readonly kind: 'restart'; readonly after: string };
+
+export interface Attendance {
+  readonly slips: readonly StepSlip[];
+  readonly findings: readonly Finding[];
+}
+
+/** Plays each step at most three times: with the slips so far, and after a refusal with only its own, or with none. */
+export async function playClumsily(open: OpenDesk, seed: string): Promise<Attendance> {
+  const random = new Streams(seed, () => {});
+  const [slips, findings]: [StepSlip[], Finding[]] = [[], []];
+  let desk = await open(0);
+  /** The slips that the world of `desk` has seen. */
+  let earlier: readonly StepSlip[] = [];
+  for (let step = 0; step < desk.player.lesson.steps.length; step++) {
+    const slip = drawSlip(desk, random);
+    slips.push(...slip);
+    let failure = await playStep(desk, slip[0]);
+    let blamed = [...earlier, ...slip];
+    earlier = blamed;
+    // The student restarts the step, which leaves out the earlier slips, and then also its own.
+    for (const fewer of [slip, []]) {
+      if (!isRefusal(failure) || hasEnded(desk) || fewer.length === earlier.length) continue;
+      desk = await open(step);
+      earlier = fewer;
+      const again = await playStep(desk, fewer[0]);
+      if (isRefusal(again)) [failure, blamed] = [again, fewer];
+    }
+    const isOwn = blamed.length > 0 && blamed.every((each) => each.step === step);
+    if (failure?.kind === 'refused' && failure.feedback && isOwn && isExplained(failure.feedback))
+      failure = { kind: 'explained', feedback: failure.feedback };
+    if (failure !== undefined) findings.push({ step, slips: blamed, ...failure });
+    if (!hasEnded(desk)) break;
+    await desk.next();
+  }
+  return { slips, findings };
+}
+
+/** A desk without a screen. As in a terminal, no virtual time passes while the student types. */
+export async function openDesk(lesson: Lesson, seed: string, step: number): Promise<Desk> {
+  const host = createHost(lesson, seed, {
+    print: (_machine, text, isTyped) => isTyped || player.onOutput(text),
+    onFailure: (_machine, failure) => player.onFailure(failure),
+  });
+  const player: LessonPlayer = new LessonPlayer(lesson, host);
+  await player.open({ step });
+  return {
+    player,
+    session: host.session,
+    enter: async (command) => {
+      player.onCommand(command);
+      host.type(command);
+      await player.finishCommands();
+      await player.poll();
+    },
+    wait: async () => void (await player.wait()),
+    next: async () => {
+      await player.solve();
+      player.next();
+    },
+  };
+}
+
+function linesOf({ player }: Desk) {
+  return commandBlocks(player.section.before).flatMap(({ commands }) => commands);
+}
+
+/** One slip, or none if the step allows none. Each kind is as likely as the others. */
+function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
+  const { step } = desk.player.state.position;
+  const stream = random.stream(`${desk.player.lesson.title}/${step}`);
+  const pick = <T>(items: readonly T[]): T | undefined => items[stream.draw(Math.max(1, items.length))];
+  const machines = desk.session.swarm.machines.map(({ name }) => name);
+  const all = slipsOf(linesOf(desk), machines);
+  const kind = pick([...new Set(all.map((each) => each.kind))]);
+  const slip = pick(all.filter((each) => each.kind === kind));
+  return slip === undefined ? [] : [{ ...slip, step, isNoticedLate: stream.draw(2) === 1 }];
+}
+
+async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure | undefined> {
+  const { player } = desk;
+  const commands = linesOf(desk).flatMap(({ line, text }) => {
+    if (line !== slip?.meant.line) return text;
+    const undo = slip.undo === undefined ? [] : [slip.undo, 'lab wait 1m'];
+    return [slip.typed, ...(slip.isNoticedLate ? ['lab wait 30s'] : []), ...undo, text];
+  });
+  player.answer('skipped');
+  let demandedAfter: string | undefined;
+  for (const [i, command] of commands.entries()) {
+    if (hasEnded(desk)) break;
+    await desk.enter(command);
+    if (i < commands.length - 1 && demandedAfter === undefined && (await player.deadEnd()) !== undefined)
+      demandedAfter = command;
+  }
+  if (!hasEnded(desk)) await desk.wait();
+  if (!hasEnded(desk)) return { kind: 'refused', feedback: await player.feedback() };
+  return demandedAfter === undefined ? undefined : { kind: 'restart', after: demandedAfter };
+}
+
+function hasEnded({ player }: Desk): boolean {
+  return player.state.phase === 'showing' || player.state.phase === 'done';
+}
+
+function isRefusal(failure: Failure | undefined): boolean {
+  return failure?.kind === 'refused';
+}
+
+function isExplained({ reason, unmet }: Feedback): boolean {
+  return reason?.kind === 'mistake' || unmet.damage !== undefined;
+}

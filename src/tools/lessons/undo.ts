@@ -1,0 +1,38 @@
+// What a learner's command changes, and which command takes that back.
+
+/** Commands that only look or wait. */
+const harmless =
+  /^(?:docker (?:\S+ )?(?:ls|ps|inspect|logs|info)|lab (?:wait|expect|explain|why-not|status|story|log|messages)|cat|ls|help|clear|curl|sleep)\b[^;&>]*$/;
+
+/** The first pattern that matches a command gives its opposite. */
+const opposites: readonly (readonly [command: RegExp, opposite: string])[] = [
+  [/^docker service create .*--name[ =](\S+).*/, 'docker service rm $1'],
+  [/^docker service update .* ([\w-]+)$/, 'docker service rollback -d $1'],
+  [/^docker service scale (?:-d )?([\w-]+)=\d+$/, 'docker service rollback -d $1'],
+  [/^docker network create .*?([\w-]+)$/, 'docker network rm $1'],
+  [/^docker (config|secret) create ([\w-]+) .*/, 'docker $1 rm $2'],
+  [/^(docker node update --availability)[ =](?:drain|pause) /, '$1 active '],
+  [/^docker node update --label-add[ =]([^= ]+)\S* /, 'docker node update --label-rm $1 '],
+  [/^docker node promote /, 'docker node demote '],
+  [/^docker node demote /, 'docker node promote '],
+  [/^lab crash /, 'lab restart '],
+  [/^lab (?:isolate|partition) .*/, 'lab heal'],
+  [/^lab close-port /, 'lab open-port '],
+  [/^systemctl stop /, 'systemctl start '],
+];
+
+export function isHarmless(command: string): boolean {
+  return harmless.test(command.trim());
+}
+
+/** A command on one line, with single spaces. */
+export function squeezed(command: string): string {
+  return command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
+}
+
+/** Undefined if no single command is known to take it back. */
+export function undoOf(command: string): string | undefined {
+  const line = squeezed(command);
+  const found = opposites.find(([pattern]) => pattern.test(line));
+  return found && line.replace(...found);
+}
