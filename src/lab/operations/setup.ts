@@ -46,10 +46,14 @@ export function* addMachine(
   checkMachine('addMachine', given);
   const { role = 'none', engineLabels } = given;
   const { swarm } = session;
-  if (swarm.machines.some((machine) => machine.name === name))
+  if (swarm.machines.some((machine) => machine.name === name)) {
+    const isRemoved = !swarm.world.isUp(name) && swarm.world.diskOf(name).length === 0;
     throw new ScenarioFailure(
-      `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
+      isRemoved
+        ? `${name} is the name of a machine that is off and has no data: give the new one another name`
+        : `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
     );
+  }
   checkNewMachine(swarm, name);
   const manager = swarm.leader();
   if (role !== 'none' && manager === undefined) {

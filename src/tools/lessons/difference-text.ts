@@ -1,31 +1,23 @@
-// Says how the learner's experiment differs from the one that a question asks about.
+// Says how the learner's experiment differs from the one that a step asks for.
 
 import type { Sentence } from './catalogue/sentence.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
-import { commandBlocks, type Language, type Lesson, type Position, sectionAt } from './lesson.ts';
+import { type Language, linesOf, type Section } from './lesson.ts';
 
-/** Commands that only look or wait. */
-const harmless =
-  /^(?:docker (?:\S+ )?(?:ls|ps|inspect|logs|info)|lab (?:wait|expect|explain|why-not|status|story)|cat|ls|help|clear|curl)\b[^;&>]*$/;
 /** The most commands that are named. */
 const maxCommands = 3;
 
-/** @param typed the learner's own commands since the lesson was opened, oldest first */
+/** @param typed the learner's own commands that the outcome may be due to, oldest first */
 export function differenceText(
-  lesson: Lesson,
-  position: Position,
+  section: Section,
   typed: readonly string[],
   language: Language,
 ): readonly Sentence[] {
   const t = lessonTexts[language];
-  const sections = [...lesson.steps.slice(0, position.step), sectionAt(lesson, position)];
-  const suggested = sections
-    .flatMap((section) => commandBlocks(section?.before ?? []))
-    .flatMap(({ commands }) => commands.map((command) => wordsOf(command.text)));
+  const suggested = linesOf(section).map(({ text }) => wordsOf(text));
   const sentences = typed
-    .filter((command) => !harmless.test(command))
     .map((command) => ofCommand(command, suggested, t))
-    .filter((sentence) => sentence !== undefined);
+    .filter((each) => each !== undefined);
   return sentences.length === 0 ? [t.otherTiming] : sentences.slice(-maxCommands);
 }
 

@@ -17,6 +17,8 @@ export interface FailedCondition {
   readonly found: string;
   /** For a `lab expect`: the content of `found` as a sentence for the learner, in each language. */
   readonly observation?: Observation | undefined;
+  /** The number that a condition with a sentence has counted and compared. */
+  readonly count?: number;
   /** The condition is a mistake in the lesson. */
   readonly isInvalid: boolean;
   /** The goal holds now, and this is how it fails soon after. */
@@ -72,13 +74,18 @@ export class Goal {
 
   /**
    * Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test` that the
-   * learner sees.
+   * learner sees. Of a condition with a sentence, the learner sees only a number that it has counted.
    */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
-    if (failure === undefined || failure.found !== '' || failure.expected.comment !== undefined)
+    if (failure === undefined || failure.found !== '' || failure.isLater || failure.isAfterRestart)
       return failure;
-    const { text } = failure.expected;
+    const { text, comment } = failure.expected;
+    if (comment !== undefined) {
+      const [, counter] = /^test "\$\((.+\| (?:grep -c\w* [^|]+|wc -l))\)" \S+ \d+$/.exec(text) ?? [];
+      const counted = counter && this.#sandbox.condition(counter).output.trim();
+      return counted && !failure.damage ? { ...failure, count: Number(counted) } : failure;
+    }
     // Extracts COMMAND from `test "$(COMMAND)" = 3`, or from `COMMAND | grep -q x` with an optional `!`.
     const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
     return source === undefined

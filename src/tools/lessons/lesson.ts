@@ -155,6 +155,11 @@ export function commandBlocks(blocks: readonly Block[]): CommandBlock[] {
   return blocks.filter((block) => block.kind === 'commands');
 }
 
+/** The suggested commands of a section, and then those of its solution. */
+export function linesOf({ before }: Section): SourceLine[] {
+  return commandBlocks(before).flatMap(({ commands }) => commands);
+}
+
 /** Whether the lesson has a hidden setup. Its first step is then the repair of a fault. */
 export function isExercise({ intro, steps }: Lesson): boolean {
   return commandBlocks(intro).some(({ hidden }) => hidden) || steps.some(({ causes }) => causes.length > 0);

@@ -9,16 +9,16 @@
 // - `until`: the goal, shell commands that must all succeed. Without a goal, running `before` is enough.
 // - `after`: the result, which appears when the goal is reached. Its commands run automatically.
 //
+// After commands of the learner's own, a step ends only if a copy of the world can also play the later steps.
+//
 // An exercise is a lesson whose hidden setup breaks the swarm. Its first step is the repair.
 
-import { groupsOf } from '../../lab/base/groups.ts';
 import { isUnfinished } from '../../lab/bash/interact.ts';
 import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { BlockRun } from './block-run.ts';
 import { lessonTexts } from './catalogue/texts.ts';
-import { type DeadEnd, failedAttempt } from './dead-end.ts';
-import { type FailedCondition, Goal, hopelessWait, pollInterval, stepTimeout } from './goal.ts';
+import { type FailedCondition, Goal, hopelessWait, lookAhead, pollInterval, stepTimeout } from './goal.ts';
 import { type Grade, gradeOf, withMoments } from './grade.ts';
 import { createHost, firstMachine, type LessonHost } from './host.ts';
 import {
@@ -27,24 +27,30 @@ import {
   isExercise,
   isFunction,
   type Lesson,
+  linesOf,
   type Position,
   type Prose,
+  type Question,
   questionOf,
   type Section,
   type SourceLine,
   sectionAt,
   solutionOf,
 } from './lesson.ts';
+import { type Attempt, type Miss, type Outlook, outlookOf, pause } from './outlook.ts';
 import { type Reason, reasonFor } from './reason.ts';
+import { replayHost } from './replay-host.ts';
 import { Safeguard } from './safeguard.ts';
 import { Sandbox } from './sandbox.ts';
 import { isRepair } from './task.ts';
 import { type Survey, surveyOf, type TradeOff, tradeOffsOf } from './trade-offs.ts';
+import { isHarmless, squeezed, uncorrected } from './undo.ts';
 import { variantOf } from './variant.ts';
 
 /**
  * `working` until the step's goal is reached, `showing` while the commands of `after` run, then `done`. A
- * question ends as `differs` if the learner's commands gave another outcome than the suggested ones.
+ * question is in `differs` while the learner's commands give another outcome than the suggested ones. A command
+ * that may correct that returns it to `working`.
  */
 type Phase = 'working' | 'showing' | 'done' | 'differs';
 
@@ -71,14 +77,14 @@ export interface PlayerState {
 export interface Unmet extends FailedCondition {
   /** The error of a suggested command that should not have failed. */
   readonly commandError?: string;
+  /** The goal is reached, but the step with this index could not be finished after it. The rest describes that step. */
+  readonly laterStep?: number;
 }
 
 /** What a learner is told about a step that is not done. */
-export interface Feedback {
+export interface Feedback extends Outlook {
   readonly unmet: Unmet;
   readonly reason: Reason | undefined;
-  /** Set if the step has to be restarted, unless the learner finds other commands. */
-  readonly deadEnd: DeadEnd | undefined;
 }
 
 export interface OpenOptions {
@@ -86,16 +92,27 @@ export interface OpenOptions {
   readonly onCommand?: (command: SourceLine) => void;
   /** When each step ended in an earlier run with the same seed. It saves polling their conditions. */
   readonly endTimes?: readonly number[];
+  /** Whether no later step will be played, as in the final test. */
+  readonly isLastStep?: boolean;
+}
+
+interface OwnCommand {
+  readonly text: string;
+  /** Virtual time. */
+  readonly at: number;
+  hasFailed: boolean;
 }
 
 /** How often conditions are evaluated in an unchanged swarm, where a container may still start to respond. */
 const idleInterval = 3 * second;
-/** How often the rest of a step is tried again in a swarm that keeps changing, such as in a crash loop. */
+/** How often the rest of a step or of the lesson is tried again in a swarm that keeps changing, such as in a crash loop. */
 const retryInterval = 20 * second;
 
 export class LessonPlayer {
   /** The lesson with the fault and the variable values that the host's seed selects. */
   readonly lesson: Lesson;
+  /** The lesson as it was parsed. */
+  readonly #source: Lesson;
   readonly #host: LessonHost;
   readonly #seed: string;
   #loginShell: Shell | undefined;
@@ -104,12 +121,25 @@ export class LessonPlayer {
   #state: PlayerState;
   /** The swarm's change count and time at the goal's last evaluation; undefined if a command ran since. */
   #evaluated: { readonly changes: number; readonly at: number } | undefined;
-  /** The last feedback, a key for its state, and when its dead end was tried; undefined if a command ran since. */
-  #feedback: { readonly key: string; readonly value: Feedback; readonly triedAt: number } | undefined;
-  /** The learner's own commands since the lesson was opened. */
-  readonly #ownCommands: string[] = [];
-  /** Whether any of them belongs to this section. */
+  /** The last feedback, and a key for its state; undefined if a command ran since. */
+  #feedback: { readonly key: string; readonly value: Feedback } | undefined;
+  /** The last outlook; undefined if a command ran since. */
+  #outlook: { readonly value: Outlook; readonly at: number } | undefined;
+  /** Why a goal that was reached has not ended the step; undefined if a command ran since. */
+  #refusal: { readonly unmet: Unmet; readonly at: number } | undefined;
+  #triesLaterSteps = true;
+  /** The learner's own commands that may have changed something, since the last step that ended. */
+  #ownCommands: OwnCommand[] = [];
+  /** The one among them that was entered last, unless another command has followed it. */
+  #lastOwnCommand: OwnCommand | undefined;
+  /** Whether the learner has entered any command of their own in this section. */
   #hasOwnCommands = false;
+  /** Whether they have done so in this or an earlier section. */
+  #hasStrayed = false;
+  /** Whether the learner has seen an outcome of this section's question. */
+  #hasDiffered = false;
+  /** How each section ends with only the suggested commands, by its line. Copies of the player share it. */
+  #asWritten = new Map<number, PlayerState>();
   /** The suggested block that ran last, unless the learner has entered another command since. */
   #running: BlockRun | undefined;
   /** Detects damage, such as lost data. Set during a repair, and in a step marked `until guarded`. */
@@ -118,8 +148,9 @@ export class LessonPlayer {
   #beforeRepair: Survey | undefined;
 
   /** Call `open` next. */
-  constructor(lesson: Lesson, host: LessonHost) {
-    this.#seed = host.session.beginning.seed;
+  constructor(lesson: Lesson, host: LessonHost, seed = host.session.beginning.seed) {
+    this.#source = lesson;
+    this.#seed = seed;
     this.lesson = variantOf(lesson, this.#seed);
     this.#host = host;
     this.#sandbox = new Sandbox(host.session, undefined);
@@ -143,7 +174,11 @@ export class LessonPlayer {
    * Runs the setup, and the suggested commands of the steps before `position`. The host must be new.
    * @throws RangeError if the lesson has no such position
    */
-  async open(position: Position = { step: 0 }, { onCommand, endTimes }: OpenOptions = {}): Promise<void> {
+  async open(
+    position: Position = { step: 0 },
+    { onCommand, endTimes, isLastStep }: OpenOptions = {},
+  ): Promise<void> {
+    this.#triesLaterSteps = isLastStep !== true;
     const { session, terminals, type } = this.#host;
     // One at a time, because `lab cluster` starts a new history of typed lines.
     for (const { commands, hidden } of commandBlocks(this.lesson.intro))
@@ -187,7 +222,10 @@ export class LessonPlayer {
   /** Whether a choice is accepted. It may replace an earlier one until a suggested command has run. */
   get isQuestionOpen(): boolean {
     const { phase, answer, commandsRun } = this.#state;
-    return this.isAsking || (phase === 'working' && typeof answer === 'number' && commandsRun === 0);
+    return (
+      this.isAsking ||
+      (phase === 'working' && typeof answer === 'number' && commandsRun === 0 && !this.#hasDiffered)
+    );
   }
 
   /** Whether the section has a question that waits for its first answer. */
@@ -208,7 +246,7 @@ export class LessonPlayer {
   /** Offers the hidden solution like suggested commands. */
   revealSolution(): void {
     if (solutionOf(this.#section).length > 0) this.#state = { ...this.#state, showsSolution: true };
-    this.#feedback = undefined;
+    this.#outlook = undefined;
     this.#lockExplanations();
   }
 
@@ -249,31 +287,45 @@ export class LessonPlayer {
     const { nextBlock } = this;
     const commands = this.#remaining.filter(({ block }) => block === nextBlock);
     this.#addEventsToGrade();
-    this.#evaluated = undefined;
-    this.#feedback = undefined;
+    this.#forgetFindings();
     this.#countAsRun(commands.length);
     for (const { command } of commands) this.#host.type(command.text);
   }
 
-  /** The learner's own commands since the lesson was opened, oldest first. */
+  /** The learner's own commands that the step's outcome may be due to, oldest first. */
   get ownCommands(): readonly string[] {
-    return this.#ownCommands;
+    return uncorrected(this.#ownCommands.flatMap(({ text, hasFailed }) => (hasFailed ? [] : text)));
   }
 
   /** The host calls this before each line that the learner enters, with the earlier lines of its command. */
   onCommand(text: string): void {
-    const words = (command = ''): string => command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
+    const isChange = !isHarmless(text);
+    this.#forgetFindings();
+    this.#lastOwnCommand = undefined;
+    this.#safeguard?.record();
+    if (squeezed(text) === '' || isUnfinished(text)) return;
+    if (this.#state.phase === 'differs' && isChange) {
+      const { grade: _grade, ...state } = this.#state;
+      this.#state = { answer: 'skipped', ...state, phase: 'working' };
+    }
+    const isWorking = this.#state.phase === 'working';
+    if (isWorking && squeezed(text) === squeezed(this.#remaining[0]?.command.text ?? '')) {
+      this.#countAsRun(1);
+      return;
+    }
+    [this.#hasOwnCommands, this.#hasStrayed] = [true, true];
+    if (isWorking) this.#running = undefined;
+    if (!isChange) return;
+    this.#lastOwnCommand = { text, at: this.#host.session.swarm.world.now, hasFailed: false };
+    this.#ownCommands.push(this.#lastOwnCommand);
+  }
+
+  /** A command may change anything. */
+  #forgetFindings(): void {
     this.#evaluated = undefined;
     this.#feedback = undefined;
-    this.#safeguard?.record();
-    if (words(text) === '' || isUnfinished(text)) return;
-    const isWorking = this.#state.phase === 'working';
-    if (isWorking && words(text) === words(this.#remaining[0]?.command.text)) this.#countAsRun(1);
-    else {
-      this.#ownCommands.push(text);
-      this.#hasOwnCommands = true;
-      if (isWorking) this.#running = undefined;
-    }
+    this.#outlook = undefined;
+    this.#refusal = undefined;
   }
 
   /** The host calls this with the output of commands. */
@@ -284,6 +336,7 @@ export class LessonPlayer {
   /** The host calls this for each command that fails. */
   onFailure(failure: CommandFailure): void {
     this.#running?.onFailure(failure);
+    if (this.#lastOwnCommand !== undefined) this.#lastOwnCommand.hasFailed = true;
   }
 
   /** Whether the learner is in the lesson's own shell, and not in one that `ssh` has opened. */
@@ -326,70 +379,137 @@ export class LessonPlayer {
       this.#section.until.length > 0
         ? this.goal.describedFailure()
         : command && { expected: command, found: '', isInvalid: false };
-    return unmet && { ...unmet, ...(commandError !== undefined && { commandError }) };
+    if (unmet === undefined) return this.#refusal?.unmet;
+    return { ...unmet, ...(commandError !== undefined && { commandError }) };
   }
 
   /** Describes the present; undefined if the goal is reached. Call it at a prompt. It is slow after each change. */
   async feedback(): Promise<Feedback | undefined> {
     const unmet = this.unmet();
     if (unmet === undefined) return undefined;
-    const { changes, world } = this.#host.session.swarm;
-    const [key, last] = [JSON.stringify([this.#state, changes, unmet]), this.#feedback];
-    if (last?.key === key) return last.value;
-    const isRecent = last !== undefined && world.now - last.triedAt < retryInterval;
-    const value = {
-      unmet,
-      reason: this.#reason(),
-      deadEnd: isRecent ? last.value.deadEnd : await this.deadEnd(),
-    };
-    this.#feedback = { key, value, triedAt: isRecent ? last.triedAt : world.now };
-    return value;
+    const key = JSON.stringify([this.#state, this.#host.session.swarm.changes, unmet]);
+    if (this.#feedback?.key !== key)
+      this.#feedback = { key, value: { unmet, reason: this.#reason(unmet), ...(await this.outlook()) } };
+    return this.#feedback.value;
   }
 
   /** The learner's mistake, or else why the first condition fails. */
-  #reason(): Reason | undefined {
+  #reason({ laterStep }: Unmet): Reason | undefined {
     const { goal } = this;
     const mistake = this.#hasOwnCommands ? goal.mistake() : undefined;
     if (mistake?.isInvalid === false) return { kind: 'mistake', mistake };
+    if (laterStep !== undefined)
+      return { kind: 'difference', section: this.#section, typed: this.ownCommands };
     const failure = this.isRepair && this.isSolutionHidden ? undefined : goal.failure();
     if (failure === undefined || failure.damage !== undefined) return undefined;
     return reasonFor(failure.expected.text, this.#sandbox, this.#host.session.swarm);
   }
 
-  /** Tries the rest of the step in copies of the world. Undefined if one of them ends it. Call it at a prompt. */
-  async deadEnd(): Promise<DeadEnd | undefined> {
-    const { session, terminals } = this.#host;
-    const { goal, isSolutionHidden } = this;
-    if (this.#state.phase !== 'working') return undefined;
-    if (goal.isLost) return { kind: 'damage' };
-    // An exercise has many repairs, so a solution that fails shows nothing. A sandbox has no background jobs.
-    if ((this.isRepair && isSolutionHidden) || terminals.jobs.areRunning()) return undefined;
-    const blocks = this.#blocksToTry;
-    if (this.#section.until.length === 0 && !this.hasBlockFailed && blocks.length === 0) return undefined;
-    const outcome = blocks.length > 0 && (await failedAttempt(session, this.#section, blocks));
-    if (outcome === undefined || goal.isReachedByWaiting(stepTimeout)) return undefined;
-    return outcome ? { kind: isSolutionHidden ? 'solution' : 'commands', ...outcome } : { kind: 'waiting' };
+  /** Tries the rest of the step in copies of the world. Call it at a prompt. */
+  async outlook(): Promise<Outlook> {
+    const { now } = this.#host.session.swarm.world;
+    if (this.#state.phase !== 'working') return {};
+    if (this.#outlook === undefined || now - this.#outlook.at >= retryInterval)
+      this.#outlook = { value: await this.#tryRest(), at: now };
+    return this.#outlook.value;
   }
 
-  /** The commands of `before` that have not run, with those of a hidden solution. */
-  get #blocksToTry(): readonly CommandBlock[] {
-    const hidden = this.isSolutionHidden ? solutionOf(this.#section) : [];
-    const offered = groupsOf(this.#remaining, ({ block }) => block.line).map((group) => ({
-      ...group[0].block,
-      commands: group.map(({ command }) => command),
-    }));
+  async #tryRest(): Promise<Outlook> {
+    const { goal, isSolutionHidden, isRefused } = this;
+    const hasGoal = this.#section.until.length > 0;
+    if (goal.isLost) return { deadEnd: { kind: 'damage' } };
+    // An exercise has many repairs, so a solution that fails shows nothing. A sandbox has no background jobs.
+    if ((this.isRepair && isSolutionHidden) || this.#host.terminals.jobs.areRunning()) return {};
     // A step without a goal fails only after commands of the learner.
-    return this.#section.until.length === 0 && this.#ownCommands.length === 0 ? [] : [...offered, ...hidden];
+    const mayFail = isRefused || this.hasBlockFailed || (this.#hasStrayed && this.#remaining.length > 0);
+    if (!hasGoal && !mayFail) return {};
+    return await outlookOf({
+      blocks: commandBlocks(this.#section.before),
+      commandsRun: this.#state.commandsRun,
+      hasGoal,
+      isSolutionHidden,
+      changes: this.ownCommands,
+      isFinishedByWaiting: async () =>
+        isRefused
+          ? (await this.#attempt({ preparation: [pause], blocks: [] })) === undefined
+          : goal.isReachedByWaiting(stepTimeout),
+      attempt: (attempt) => this.#attempt(attempt),
+      assigned: (assignments) => this.#sandbox.declarations(assignments, this.#ownCommands.at(-1)?.at),
+    });
+  }
+
+  /** @returns undefined if the attempt ends the step in a copy, or if no copy can show that it does not */
+  async #attempt({ preparation, blocks }: Attempt): Promise<Miss | undefined> {
+    const copy = await this.#copy();
+    if (copy === undefined) return undefined;
+    const { goal, section } = copy;
+    const hasGoal = section.until.length > 0;
+    let hasCommandFailed = false;
+    await copy.#run(preparation.map((text) => ({ text })));
+    for (const block of blocks) {
+      copy.#running = new BlockRun(block);
+      await copy.#run(block.commands);
+      if (!copy.isAtPrompt || (hasGoal && !this.isRefused && goal.failure() === undefined)) return undefined;
+      hasCommandFailed ||= copy.#running.error !== undefined;
+    }
+    if (copy.#host.terminals.jobs.areRunning()) return undefined;
+    if (hasGoal ? !goal.isReachedByWaiting(stepTimeout) : hasCommandFailed)
+      return { hasCommandFailed, failure: goal.failureInCopy() };
+    if (!this.isRefused) return undefined;
+    copy.#running = undefined;
+    copy.#state = { ...copy.#state, commandsRun: linesOf(section).length };
+    const isAccepted = (await copy.wait()) && (await copy.#failureOfLaterSteps()) === undefined;
+    return isAccepted ? undefined : { hasCommandFailed, failure: undefined };
+  }
+
+  /** A player at the same point of the section, in a replay of the world. It has no safeguard for this section. */
+  async #copy(): Promise<LessonPlayer | undefined> {
+    let copy: LessonPlayer | undefined;
+    const host = await replayHost(this.#host, {
+      print: (_machine, text, isTyped) => isTyped || copy?.onOutput(text),
+      onFailure: (_machine, failure) => copy?.onFailure(failure),
+    });
+    if (host === undefined) return undefined;
+    copy = new LessonPlayer(this.#source, host, this.#seed);
+    copy.#sandbox = new Sandbox(host.session, host.terminals.shellAt(firstMachine(host.session)));
+    copy.#sandbox.stepStart = this.#sandbox.stepStart;
+    [copy.#section, copy.#state, copy.#asWritten] = [this.#section, this.#state, this.#asWritten];
+    [copy.#hasStrayed, copy.#triesLaterSteps] = [true, false];
+    return copy;
+  }
+
+  /** Plays the steps after this one with their own commands. @returns what the first that fails has lacked */
+  async #failureOfLaterSteps(): Promise<Unmet | undefined> {
+    for (await this.#runResult(); this.next(); await this.#runResult()) {
+      this.answer('skipped');
+      this.revealSolution();
+      while (!(await this.poll()) && this.nextBlock !== undefined) {
+        this.runNext();
+        if (!(await this.finishCommands())) break;
+      }
+      if (this.isAtPrompt) await this.wait();
+      if (this.#state.phase === 'showing') continue;
+      // A step that never works is not the learner's fault.
+      if ((await this.#endAsWritten()).phase === 'working') return undefined;
+      const expected = this.unmet()?.expected ?? { line: this.#section.line, text: '' };
+      return { expected, found: '', isInvalid: false, laterStep: this.#state.position.step };
+    }
+    return undefined;
   }
 
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
   isOnItsWay(): boolean {
-    return this.#hasOwnCommands && this.goal.isReachedByWaiting();
+    return this.#hasOwnCommands && !this.isRefused && this.goal.isReachedByWaiting();
+  }
+
+  /** Whether the goal was reached, but in a state from which a later step does not work. */
+  get isRefused(): boolean {
+    return this.#refusal !== undefined;
   }
 
   /** Whether the suggested block that ran last has failed after commands of the learner. */
   get hasBlockFailed(): boolean {
-    return this.#ownCommands.length > 0 && this.#commandError !== undefined;
+    return this.#hasStrayed && this.#commandError !== undefined;
   }
 
   /** Whether waiting cannot help: a suggested command has failed, or a repair has destroyed something. */
@@ -404,7 +524,8 @@ export class LessonPlayer {
   get waitLimit(): number {
     if (this.#state.phase !== 'working') return stepTimeout;
     if (this.isStuck) return 0;
-    const isAsWritten = this.#ownCommands.length === 0 && !this.isSolutionHidden;
+    if (this.isRefused) return hopelessWait;
+    const isAsWritten = !this.#hasStrayed && !this.isSolutionHidden;
     return isAsWritten || this.goal.isReachedByWaiting(stepTimeout) ? stepTimeout : hopelessWait;
   }
 
@@ -418,9 +539,10 @@ export class LessonPlayer {
   /** Advances time until the goal is reached, for at most `waitLimit`. @returns whether it is */
   async wait(mayContinue: () => boolean = () => true): Promise<boolean> {
     const { session, advance } = this.#host;
-    const limit = this.waitLimit;
+    let limit = this.waitLimit;
     for (let waited = 0; this.#state.phase === 'working'; waited += pollInterval) {
       if (await this.poll()) break;
+      if (this.isRefused) limit = Math.min(limit, waited + hopelessWait);
       if (waited >= limit || this.#section.until.length === 0) return false;
       if (!(await advance(session.swarm.world.now + pollInterval, mayContinue))) return false;
     }
@@ -444,6 +566,10 @@ export class LessonPlayer {
   /** Like `solve`, but leaves out the explanations in `after`, which are slow and change nothing. */
   async #replay(endTime: number | undefined): Promise<void> {
     await this.#reachGoal(endTime);
+    await this.#runResult();
+  }
+
+  async #runResult(): Promise<void> {
     for (const { commands } of commandBlocks(this.#section.after))
       await this.#run(commands.filter(({ text }) => !/^lab (?:explain|why-not) [\w .-]+$/.test(text)));
   }
@@ -457,7 +583,7 @@ export class LessonPlayer {
     else await this.#host.advance(endTime, () => true);
   }
 
-  async #run(commands: readonly SourceLine[]): Promise<void> {
+  async #run(commands: readonly Pick<SourceLine, 'text'>[]): Promise<void> {
     for (const { text } of commands) this.#host.type(text);
     await this.finishCommands();
   }
@@ -471,9 +597,10 @@ export class LessonPlayer {
 
   #enter(position: Position): void {
     [this.#section, this.#state] = this.#start(position);
-    this.#evaluated = undefined;
-    this.#feedback = undefined;
+    this.#forgetFindings();
+    this.#sandbox.stepStart = this.#state.startedAt;
     this.#hasOwnCommands = false;
+    this.#hasDiffered = false;
     this.#running = undefined;
     const solution = solutionOf(this.#section).flatMap(({ commands }) => commands.map(({ text }) => text));
     const { session } = this.#host;
@@ -502,6 +629,7 @@ export class LessonPlayer {
   /** Notes that suggested commands are about to run. */
   #countAsRun(commands: number): void {
     const { nextBlock: block, state } = this;
+    this.#lastOwnCommand = undefined;
     if (block !== this.#running?.block) this.#running = block && new BlockRun(block);
     this.#state = { ...state, commandsRun: state.commandsRun + commands };
   }
@@ -511,14 +639,14 @@ export class LessonPlayer {
    * other command: the lesson itself then causes the failure, which must not block the step.
    */
   get #commandError(): string | undefined {
-    const isAsWritten = this.#section.until.length === 0 && this.#ownCommands.length === 0;
+    const isAsWritten = this.#section.until.length === 0 && !this.#hasStrayed;
     return this.#state.phase !== 'working' || isAsWritten ? undefined : this.#running?.error;
   }
 
   async #endIfReached(): Promise<void> {
     const { changes, world } = this.#host.session.swarm;
-    const { before, until } = this.#section;
-    const commandCount = commandBlocks(before).flatMap(({ commands }) => commands).length;
+    const { until } = this.#section;
+    const commandCount = linesOf(this.#section).length;
     if (commandCount === 0 && this.isAsking) return;
     if (until.length === 0 && (this.#remaining.length > 0 || this.#commandError !== undefined)) return;
     if (this.#evaluated?.changes === changes && world.now - this.#evaluated.at < idleInterval) return;
@@ -526,10 +654,15 @@ export class LessonPlayer {
     if (this.goal.failure() !== undefined) return;
     const question = questionOf(this.#section);
     const grade = question && gradeOf(question, this.#state.answer, this.#sandbox, world.now);
-    if (grade !== undefined && (await this.#differs(grade))) {
+    if (question !== undefined && grade !== undefined && (await this.#differs(grade))) {
+      if (await this.#settlesAsWritten(question)) return;
       this.#state = { ...this.#state, phase: 'differs', grade: { ...grade, isCorrect: undefined } };
-    } else
+      this.#hasDiffered = true;
+    } else if (await this.#spoilsLaterStep()) return;
+    else {
       this.#state = { ...this.#state, phase: 'showing', commandsRun: commandCount, ...(grade && { grade }) };
+      this.#ownCommands = [];
+    }
     if (this.#beforeRepair !== undefined)
       this.#state = {
         ...this.#state,
@@ -541,12 +674,46 @@ export class LessonPlayer {
 
   /** Whether the suggested commands, run in a separate world, make a different choice the right answer. */
   async #differs({ right }: Grade): Promise<boolean> {
-    if (right.length !== 1) return this.#ownCommands.length > 0;
-    if (this.#ownCommands.length === 0) return false;
-    const reference = new LessonPlayer(this.lesson, createHost(this.lesson, this.#seed, { print: () => {} }));
-    await reference.open(this.#state.position);
-    await reference.#reachGoal(undefined);
-    return reference.state.grade?.right.join() !== right.join();
+    if (!this.#hasStrayed) return false;
+    return right.length !== 1 || (await this.#endAsWritten()).grade?.right.join() !== right.join();
+  }
+
+  /** Whether the outcome of the suggested commands is still to come, as it is right after a correction. */
+  async #settlesAsWritten({ choices }: Question): Promise<boolean> {
+    if (!this.#hasDiffered) return false;
+    const { grade } = await this.#endAsWritten();
+    const sandbox = this.#sandbox;
+    sandbox.refresh();
+    sandbox.pass(lookAhead);
+    if (this.goal.failureInCopy() !== undefined) return false;
+    return choices.every(
+      ({ condition }, i) => sandbox.condition(condition.text).succeeded === grade?.right.includes(i),
+    );
+  }
+
+  /** The state in which this section ends in a separate world, with only the suggested commands. */
+  async #endAsWritten(): Promise<PlayerState> {
+    const known = this.#asWritten.get(this.#section.line);
+    if (known !== undefined) return known;
+    const player = new LessonPlayer(this.#source, createHost(this.lesson, this.#seed, { print: () => {} }));
+    await player.open(this.#state.position);
+    await player.#reachGoal(undefined);
+    this.#asWritten.set(this.#section.line, player.state);
+    return player.state;
+  }
+
+  /** Whether the learner's own commands have left a state from which a later step does not work. */
+  async #spoilsLaterStep(): Promise<boolean> {
+    const { step, whatIf } = this.#state.position;
+    const isLast = !this.#triesLaterSteps || whatIf !== undefined || step + 1 >= this.lesson.steps.length;
+    if (isLast || this.#ownCommands.length === 0) return false;
+    const at = this.#host.session.swarm.world.now;
+    if (this.#refusal !== undefined && at - this.#refusal.at < retryInterval) return true;
+    const copy = await this.#copy();
+    const unmet = copy && (await copy.#failureOfLaterSteps());
+    this.#refusal = unmet && { unmet, at };
+    this.#outlook = undefined;
+    return this.isRefused;
   }
 
   /** Adds the timed lines (`moments`) that the last block printed, as evidence for the right answer. */

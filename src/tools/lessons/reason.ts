@@ -14,12 +14,16 @@ import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import type { Language, SourceLine } from './lesson.ts';
+import { joined, type Sentence } from './catalogue/sentence.ts';
+import { differenceText } from './difference-text.ts';
+import { type Language, type Section, type SourceLine, withCode } from './lesson.ts';
 import type { Sandbox } from './sandbox.ts';
 
 export type Reason =
   /** A line of the step's `sh mistake` block. */
   | { readonly kind: 'mistake'; readonly mistake: SourceLine }
+  /** How the learner's own commands differ from those of the step. */
+  | { readonly kind: 'difference'; readonly section: Section; readonly typed: readonly string[] }
   | { readonly kind: 'cause'; readonly cause: Cause }
   /** What happened to a request that the condition has sent in a copy of the world. */
   | { readonly kind: 'request'; readonly explanation: Draft };
@@ -42,13 +46,15 @@ export function reasonFor(condition: string, sandbox: Sandbox, present: Swarm): 
   return cause && { kind: 'cause', cause };
 }
 
-export function reasonText(reason: Reason, language: Language): string {
-  if (reason.kind === 'mistake') return reason.mistake.comment ?? '';
+export function reasonText(reason: Reason, language: Language): Sentence {
+  if (reason.kind === 'mistake') return withCode(reason.mistake.comment ?? '');
+  if (reason.kind === 'difference')
+    return joined(differenceText(reason.section, reason.typed, language), language);
   const catalogue = { en: english, zh: chinese }[language];
   if (reason.kind === 'request') {
     const { line, chain } = localize(reason.explanation, catalogue);
-    return catalogue.sentences([line, chain.at(-1)?.sentence ?? '']);
+    return withCode(catalogue.sentences([line, chain.at(-1)?.sentence ?? '']));
   }
   const { line, details } = causeText(reason.cause);
-  return catalogue.sentences([line, ...details.slice(0, 1)].map((each) => render(each, catalogue)));
+  return withCode(catalogue.sentences([line, ...details.slice(0, 1)].map((each) => render(each, catalogue))));
 }

@@ -191,8 +191,9 @@ function nodesInService(swarm: Swarm, role?: Node['role']): readonly string[] | 
     .filter((name) => swarm.machines.some((each) => each.name === name) && swarm.world.isUp(name));
 }
 
+/** Without the registry and the namespace, which a local build of the same application lacks. */
 function repositoryOf(image: string): string {
-  return shortImage(image.replace(/['"]/g, '')).replace(/(?::[^:/]*)?(?:@.*)?$/, '');
+  return shortImage(image.replace(/['"]/g, '')).replace(/^.*\/|(?::[^:/]*)?(?:@.*)?$/g, '');
 }
 
 function imagesOn({ world }: Swarm, machine: string): ImageBehaviours | undefined {

@@ -15,6 +15,7 @@ import { commandLine } from '../../lab/shell/programs/docker.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
+import type { SourceLine } from './lesson.ts';
 import { type Observation, observationIn } from './observation.ts';
 
 export interface CommandResult {
@@ -66,6 +67,8 @@ export class Sandbox {
    * In an exercise: the variables as the setup left them. The learner's variables and functions are ignored.
    */
   readonly #sealedVariables: Shell['variables'] | undefined;
+  /** The virtual time at which the step began. Commands get it as `STEP_START`, in the form of `date +%s.%N`. */
+  stepStart = 0;
 
   /** Create it when the setup has run. @param isSealed for an exercise */
   constructor(original: Session, loginShell: Shell | undefined, isSealed = false) {
@@ -73,6 +76,9 @@ export class Sandbox {
     this.#loginShell = loginShell;
     this.#functions = new Map(loginShell?.functions);
     this.#sealedVariables = isSealed ? loginShell?.variables.copy() : undefined;
+    original.onWorldReplaced(() => {
+      this.stepStart = 0;
+    });
   }
 
   /** Takes a new copy of the learner's world, as it is now or as it was at the virtual time `at`. */
@@ -138,6 +144,19 @@ export class Sandbox {
     return this.#run(command, this.#writableSystem(), scriptTimeout);
   }
 
+  /**
+   * Runs assignments on a copy, and returns commands that set the same values.
+   * @param before the copy is of the moment just before this virtual time. Default: it is of the present
+   */
+  declarations(assignments: readonly SourceLine[], before?: number): readonly string[] {
+    if (assignments.length === 0) return [];
+    const isPast = before !== undefined && before > 0 && before <= this.#original.swarm.world.now;
+    this.refresh(isPast ? before - 1 : undefined);
+    const texts = assignments.map(({ text }) => text);
+    const names = texts.map((text) => text.slice(0, text.indexOf('=')));
+    return [this.script(`{ ${texts.join('\n')}\n} > /dev/null; declare -p ${names.join(' ')}`).output];
+  }
+
   #writableSystem(): System {
     return { ...this.#system, filesOf: this.#loginShell?.system.filesOf ?? this.#system.filesOf };
   }
@@ -173,7 +192,8 @@ export class Sandbox {
       shell.descriptors.set(0, new TextInput(''));
       shell.descriptors.set(1, output);
       shell.descriptors.set(2, errors);
-      const environment = `unset DOCKER_CONTEXT DOCKER_HOST LANG LC_ALL; HOSTNAME=${host}`;
+      const start = (this.#original.view.calendar.dateOf(this.stepStart) / second).toFixed(6);
+      const environment = `unset DOCKER_CONTEXT DOCKER_HOST LANG LC_ALL; HOSTNAME=${host}; STEP_START=${start}000`;
       return runShellToExit(shell, () => runText(shell, `${environment}; ${command}`));
     });
     const deadline = this.#session.swarm.world.now + timeout;

@@ -1,5 +1,6 @@
 // The ordinary slips of a student, generated from the commands of a step.
 
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SourceLine } from './lesson.ts';
 import { squeezed, undoOf } from './undo.ts';
 
@@ -24,8 +25,7 @@ const switches =
 /** Flags that change nothing in the swarm, or without which the student would not find the service again. */
 const keptFlags = /^(?:-[dq]|--(?:detach|quiet|name))\b/;
 
-/** @param machines the names of the machines in the swarm */
-export function slipsOf(lines: readonly SourceLine[], machines: readonly string[]): Slip[] {
+export function slipsOf(lines: readonly SourceLine[], swarm: Swarm): Slip[] {
   return lines.flatMap((meant) => {
     const line = squeezed(meant.text);
     // Only a single command has a single correction.
@@ -39,10 +39,18 @@ export function slipsOf(lines: readonly SourceLine[], machines: readonly string[
       });
     return [
       ...slips('image', withWrongImage(words)),
-      ...slips('node', namesNodes.test(line) ? mixUps(line, machines) : []),
+      ...slips('node', namesNodes.test(line) ? mixUps(line, machinesFor(line, swarm)) : []),
       ...slips('flag', takesFlags.test(line) ? withoutFlag(words) : []),
     ];
   });
+}
+
+/** A wrong node must be one whose role the command changes, and not the student's own, or it could not be changed back. */
+function machinesFor(line: string, swarm: Swarm): readonly string[] {
+  const names = swarm.machines.map(({ name }) => name);
+  const managers = swarm.managers().map(([name]) => name);
+  if (line.startsWith('docker node promote')) return names.filter((name) => !managers.includes(name));
+  return line.startsWith('docker node demote') ? managers.filter((name) => name !== names[0]) : names;
 }
 
 /** The line with one of the names in place of another. */

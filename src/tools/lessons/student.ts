@@ -3,7 +3,8 @@
 
 import { Streams } from '../../simulation/sim/random.ts';
 import { createHost, type LessonHost } from './host.ts';
-import { commandBlocks, type Lesson } from './lesson.ts';
+import { type Lesson, linesOf } from './lesson.ts';
+import { pause } from './outlook.ts';
 import { type Feedback, LessonPlayer } from './player.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
@@ -104,17 +105,12 @@ export async function openDesk(lesson: Lesson, seed: string, step: number): Prom
   };
 }
 
-function linesOf({ player }: Desk) {
-  return commandBlocks(player.section.before).flatMap(({ commands }) => commands);
-}
-
 /** One slip, or none if the step allows none. Each kind is as likely as the others. */
 function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
   const { step } = desk.player.state.position;
   const stream = random.stream(`${desk.player.lesson.title}/${step}`);
   const pick = <T>(items: readonly T[]): T | undefined => items[stream.draw(Math.max(1, items.length))];
-  const machines = desk.session.swarm.machines.map(({ name }) => name);
-  const all = slipsOf(linesOf(desk), machines);
+  const all = slipsOf(linesOf(desk.player.section), desk.session.swarm);
   const kind = pick([...new Set(all.map((each) => each.kind))]);
   const slip = pick(all.filter((each) => each.kind === kind));
   return slip === undefined ? [] : [{ ...slip, step, isNoticedLate: stream.draw(2) === 1 }];
@@ -122,9 +118,9 @@ function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
 
 async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure | undefined> {
   const { player } = desk;
-  const commands = linesOf(desk).flatMap(({ line, text }) => {
+  const commands = linesOf(player.section).flatMap(({ line, text }) => {
     if (line !== slip?.meant.line) return text;
-    const undo = slip.undo === undefined ? [] : [slip.undo, 'lab wait 1m'];
+    const undo = slip.undo === undefined ? [] : [slip.undo, pause];
     return [slip.typed, ...(slip.isNoticedLate ? ['lab wait 30s'] : []), ...undo, text];
   });
   player.answer('skipped');
@@ -132,7 +128,7 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   for (const [i, command] of commands.entries()) {
     if (hasEnded(desk)) break;
     await desk.enter(command);
-    if (i < commands.length - 1 && demandedAfter === undefined && (await player.deadEnd()) !== undefined)
+    if (i < commands.length - 1 && demandedAfter === undefined && (await player.outlook()).deadEnd)
       demandedAfter = command;
   }
   if (!hasEnded(desk)) await desk.wait();

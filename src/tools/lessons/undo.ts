@@ -2,7 +2,7 @@
 
 /** Commands that only look or wait. */
 const harmless =
-  /^(?:docker (?:\S+ )?(?:ls|ps|inspect|logs|info)|lab (?:wait|expect|explain|why-not|status|story|log|messages)|cat|ls|help|clear|curl|sleep)\b[^;&>]*$/;
+  /^(?:docker (?:\S+ )?(?:ls|ps|inspect|logs|info)|lab (?:wait|expect|explain|why-not|status|story|log|messages)|cat|ls|help|clear|curl|sleep)\b(?!.*\| *(?:xargs|tee|docker|bash|sh)\b)[^;&>\n]*$|^[\w -]+ --help$/;
 
 /** The first pattern that matches a command gives its opposite. */
 const opposites: readonly (readonly [command: RegExp, opposite: string])[] = [
@@ -35,4 +35,15 @@ export function undoOf(command: string): string | undefined {
   const line = squeezed(command);
   const found = opposites.find(([pattern]) => pattern.test(line));
   return found && line.replace(...found);
+}
+
+/** The commands without those that a later one has taken back, and without that later one. */
+export function uncorrected(commands: readonly string[]): readonly string[] {
+  const open: string[] = [];
+  for (const command of commands) {
+    const undone = open.findLastIndex((earlier) => undoOf(earlier) === squeezed(command));
+    if (undone < 0) open.push(command);
+    else open.splice(undone, 1);
+  }
+  return open;
 }

@@ -1,7 +1,7 @@
 // Tells a learner what a step expects and what is there, for the terminal and the playground.
 
 import { equalData } from '../../simulation/model/equal.ts';
-import type { Sentence } from './catalogue/sentence.ts';
+import { joined, type Sentence } from './catalogue/sentence.ts';
 import { lessonTexts } from './catalogue/texts.ts';
 import { fileTest, goalText } from './goal-text.ts';
 import type { Inline, Language, SourceLine } from './lesson.ts';
@@ -19,6 +19,7 @@ export interface UnmetText {
 }
 
 export interface FeedbackText extends UnmetText {
+  /** The cause, and then the remedy. */
   readonly reason?: Sentence;
   /** Present if the step has to be restarted. It says why, unless `found` does. */
   readonly deadEnd?: Sentence;
@@ -26,12 +27,17 @@ export interface FeedbackText extends UnmetText {
 
 /** @param hasGoal whether the step has an `until` block */
 export function feedbackText(feedback: Feedback, hasGoal: boolean, language: Language): FeedbackText {
-  const { unmet, reason } = feedback;
+  const { unmet, reason, remedy } = feedback;
+  const t = lessonTexts[language].remedy;
+  const sentences = [
+    reason && reasonText(reason, language),
+    remedy && (remedy.kind === 'undo' ? t.undo(remedy.commands) : t.again),
+  ].filter((sentence) => sentence !== undefined);
   const now = unmetText(unmet, hasGoal, language);
   const deadEnd = deadEndText(feedback, now, language);
   return {
     ...now,
-    ...(reason && { reason: withCode(reasonText(reason, language)) }),
+    ...(sentences.length > 0 && { reason: joined(sentences, language) }),
     ...(deadEnd && { deadEnd }),
   };
 }
@@ -41,8 +47,7 @@ function deadEndText({ deadEnd }: Feedback, now: UnmetText, language: Language):
   if (deadEnd === undefined) return undefined;
   if (deadEnd.kind === 'damage') return [];
   if (deadEnd.kind === 'waiting') return t.waiting;
-  const { kind, commandError, failure } = deadEnd;
-  if (commandError !== undefined) return [...t[kind], ...t.failed(commandError)];
+  const { kind, failure } = deadEnd;
   const later = failure && unmetText(failure, true, language);
   if (later === undefined || equalData(later, now)) return t[kind];
   if (!equalData(later.expected, now.expected)) return [...t[kind], ...t.missed(later.expected)];
@@ -53,9 +58,17 @@ function deadEndText({ deadEnd }: Feedback, now: UnmetText, language: Language):
 
 /** @param hasGoal whether the step has an `until` block */
 export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): UnmetText {
-  const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError } = unmet;
-  const { notRun, noOutput, untrue, noFile, relapse, restart, commandsSucceed } = lessonTexts[language];
+  const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError, laterStep, count } =
+    unmet;
+  const t = lessonTexts[language];
+  const { notRun, noOutput, untrue, noFile, relapse, restart, commandsSucceed } = t;
   if (damage !== undefined) return damageText(damage, language);
+  if (laterStep !== undefined)
+    return {
+      expected: [{ kind: 'text', text: t.laterStepsWork }],
+      found: { kind: 'sentence', text: t.laterStepFails(laterStep + 1) },
+      isInvalid: false,
+    };
   if (commandError !== undefined)
     return {
       expected: [{ kind: 'text', text: commandsSucceed }],
@@ -69,7 +82,7 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
       isInvalid,
     };
   // With a sentence in its place, the learner does not see the command that had no output.
-  const silent = expected.comment === undefined ? noOutput : untrue;
+  const silent = expected.comment === undefined ? noOutput : count === undefined ? untrue : t.counted(count);
   const nothing = fileTest.test(expected.text) ? noFile : silent;
   const later = isAfterRestart ? restart : isLater && relapse;
   const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);

@@ -1,6 +1,6 @@
 // The dialogue of `swarmlab learn`: shows a lesson step by step, and handles the lesson commands.
 // A section is a step or a what-if branch. Its phase is `working` until its goal is reached, and ends as
-// `done`, or as `differs` if the learner's own commands gave a question another outcome. A "task" is a step
+// `done`. It is `differs` while the learner's own commands give a question another outcome. A "task" is a step
 // that the learner solves alone, and `nextBlock` holds the next commands that the lesson suggests.
 
 import type { Console } from '../../../lab/shell/console.ts';
@@ -83,7 +83,7 @@ export class LessonDialogue {
     else if (isTest) this.#showEarlierCommands(step);
     else this.#print.message(this.#words.usage, 'dim');
     if (step > 0 && !isTest) this.#print.message(this.#words.resumed(step + 1), 'dim');
-    await this.#shell.open({ step });
+    await this.#shell.open({ step }, isTest);
     await this.#startSection();
     for (onChange(this.#player); !this.#isTestItemOver; onChange(this.#player)) {
       const answer = await this.#shell.ask();
@@ -91,17 +91,18 @@ export class LessonDialogue {
       const line = answer.kind === 'line' ? answer.text.normalize('NFKC').trim() : 'exit';
       if (/^(?:exit|logout|quit)\b/.test(line) && this.#player.isAtLoginShell) return false;
       if (await this.#lessonCommand(line)) continue;
-      const { nextBlock, state } = this.#player;
+      const { nextBlock } = this.#player;
       this.#shell.highlights = nextBlock?.expected ?? [];
       await this.#shell.enter(answer);
       const wasDeadEnd = this.#offersRestart;
       this.#offersRestart = false;
       const hasRunBlock = this.#player.nextBlock !== nextBlock;
-      if (state.phase !== 'working' || (await this.#endIfReached())) continue;
+      if (this.#player.state.phase !== 'working' || (await this.#endIfReached())) continue;
       // While a question is open, the feedback would give its answer away.
-      this.#offersRestart = !this.#player.isAsking && (await this.#player.deadEnd()) !== undefined;
+      const { deadEnd, remedy } = this.#player.isAsking ? {} : await this.#player.outlook();
+      this.#offersRestart = deadEnd !== undefined;
       if (this.#offersRestart && wasDeadEnd) this.#suggest();
-      else if (this.#offersRestart || this.#player.isStuck) await this.#explain();
+      else if (deadEnd || remedy || this.#player.isStuck || this.#player.isRefused) await this.#explain();
       else if (hasRunBlock) this.#suggest();
       else this.#showGoal();
     }
@@ -193,11 +194,11 @@ export class LessonDialogue {
   }
 
   async #open(position: Position): Promise<void> {
-    const { lesson, seed, console } = this.#options;
+    const { lesson, seed, console, isTest } = this.#options;
     this.#shell = new LessonShell(lesson, seed, console);
     this.#isFreePlay = false;
     this.#offersRestart = false;
-    await this.#shell.open(position);
+    await this.#shell.open(position, isTest);
   }
 
   async #goTo(position: Position): Promise<void> {
@@ -313,9 +314,9 @@ export class LessonDialogue {
   }
 
   #showDifference(): void {
-    const { lesson, state, ownCommands } = this.#player;
+    const { lesson, section, ownCommands } = this.#player;
     this.#print.message(this.#words.differs, 'yellow');
-    const sentences = differenceText(lesson, state.position, ownCommands, lesson.language);
+    const sentences = differenceText(section, ownCommands, lesson.language);
     this.#print.labelled(sentences.map((sentence) => ['- ', sentence]));
     this.#suggest();
   }

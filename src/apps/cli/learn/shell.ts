@@ -55,8 +55,8 @@ export class LessonShell {
   }
 
   /** Plays the lesson up to `position`, silently and at full speed. */
-  async open(position: Position): Promise<void> {
-    await this.player.open(position);
+  async open(position: Position, isLastStep: boolean): Promise<void> {
+    await this.player.open(position, { isLastStep });
     this.#isLive = true;
     // The first call starts to record the paths of requests, which `picture` needs.
     RequestTraces.of(this.#host.session.swarm);

@@ -1,18 +1,19 @@
 // A lesson in the playground. Loaded on demand. A lesson has its own branch: a run with its own timeline.
 //
-// The lesson controls the clock. Time stands still while the learner reads, and runs during a "drive":
+// The lesson controls the clock. Time stands still while the learner reads or types. It runs while a command of the
+// learner does, and during a "drive":
 //
 //   1. The commands of a block (a group of suggested commands) run. For a solution, the later blocks run too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
 //   3. It ends when the step is done, or at its deadline. The page then shows what the goal still needs.
 //
 // A step is `working` until its goal is reached, `showing` while the commands that show the result run, and
-// then `done`. It ends as `differs` if the learner's own commands have changed the answer to its question.
+// then `done`. It is in `differs` while the learner's own commands have changed the answer to its question.
 
 import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
 import { differenceText } from '../../../tools/lessons/difference-text.ts';
 import { testPosition } from '../../../tools/lessons/final-test.ts';
-import { pollInterval, stepTimeout } from '../../../tools/lessons/goal.ts';
+import { hopelessWait, pollInterval, stepTimeout } from '../../../tools/lessons/goal.ts';
 import { firstMachine, lessonWorld } from '../../../tools/lessons/host.ts';
 import {
   type CommandBlock,
@@ -99,6 +100,8 @@ export class LessonRun {
   #command = '';
   /** A command that the learner typed, and the lesson did not suggest, has not ended yet. */
   #awaitsOwnCommand = false;
+  /** The clock runs only until the learner's command ends or asks for input. */
+  #runsForCommand = false;
   /** The learner has run a command other than the suggested ones. */
   #hasDetour = false;
   /** Which conditions of the step's goal hold, and a key for the state in which they were evaluated. */
@@ -140,7 +143,8 @@ export class LessonRun {
   ): Promise<LessonRun> {
     const opened = new LessonRun(choice, controls);
     const position = at === 'test' ? testPosition(choice.lesson) : at;
-    await opened.#player.open(sectionAt(choice.lesson, position) === undefined ? { step: 0 } : position);
+    const start = sectionAt(choice.lesson, position) === undefined ? { step: 0 } : position;
+    await opened.#player.open(start, { isLastStep: choice.isTest });
     if (finishedWith !== undefined) {
       opened.#player.answer(finishedWith);
       opened.#startDrive('solution');
@@ -249,8 +253,12 @@ export class LessonRun {
       this.#recordOutput(queryOutput ?? '');
       this.#startDrive('block');
     } else if (queryOutput === undefined && text.trim() !== '' && this.#drive === undefined) {
-      this.#awaitsOwnCommand = state.phase === 'working';
-      this.#hasDetour ||= state.phase === 'working';
+      const { phase, position } = player.state;
+      const isLast = position.whatIf !== undefined || position.step + 1 === player.lesson.steps.length;
+      this.#awaitsOwnCommand = phase === 'working';
+      this.#hasDetour ||= phase === 'working';
+      // After the end of the lesson, the swarm is the learner's, and time runs on.
+      this.#runsForCommand = !(isLast && phase === 'done');
       this.#controls.setSpeed(1);
     }
   }
@@ -258,6 +266,7 @@ export class LessonRun {
   /** The learner has taken over the clock. */
   async releaseClock(): Promise<void> {
     this.#drive = undefined;
+    this.#runsForCommand = false;
     this.#unmetNotice.invalidate();
     await this.#unmetNotice.refresh();
     this.sendView();
@@ -267,12 +276,13 @@ export class LessonRun {
   async advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
     const { run } = this;
     const { terminals } = run;
-    if (this.#hasEnded) return await run.advance(limit, mayContinue);
+    if (this.#hasEnded && !this.#runsForCommand) return await run.advance(limit, mayContinue);
     const wasBusy = terminals.isBusy;
     const isReached = wasBusy
       ? await run.advance(limit, () => terminals.isBusy && mayContinue())
       : await run.advance(Math.min(limit, this.#pollAt), mayContinue);
-    if (!terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
+    if (this.#runsForCommand && !terminals.isBusy) this.#stop();
+    if (!this.#hasEnded && !terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
     await this.#adjustSpeed();
     await this.#unmetNotice.refresh();
     this.sendView();
@@ -282,7 +292,7 @@ export class LessonRun {
   /** Sends the view if it has changed. */
   sendView(): void {
     const { name, lesson, seed, isTest } = this.#choice;
-    const { state, isRepair, isCauseHidden, ownCommands } = this.#player;
+    const { state, section, isRepair, isCauseHidden, ownCommands } = this.#player;
     const unmet = this.#unmetNotice.text(lesson.language);
     const view = {
       name,
@@ -302,7 +312,7 @@ export class LessonRun {
       tradeOffs: (state.tradeOffs ?? []).map((tradeOff) => lessonTexts[lesson.language].tradeOff(tradeOff)),
       ...(unmet && { unmet }),
       ...(state.phase === 'differs' && {
-        differences: differenceText(this.#player.lesson, state.position, ownCommands, lesson.language),
+        differences: differenceText(section, ownCommands, lesson.language),
       }),
     };
     const text = JSON.stringify([view, lesson.language]);
@@ -349,6 +359,8 @@ export class LessonRun {
       return;
     }
     if (!player.isAtPrompt) return;
+    if (player.isRefused && this.#drive !== undefined)
+      this.#drive = { ...this.#drive, deadline: Math.min(this.#drive.deadline, this.run.now + hopelessWait) };
     if (this.#awaitsOwnCommand) await this.#afterOwnCommand();
     else if (this.#drive !== undefined && !this.#drive.isWaiting) this.#afterCommands(this.#drive);
   }
@@ -395,12 +407,14 @@ export class LessonRun {
       isWaiting: false,
     };
     this.#awaitsOwnCommand = false;
+    this.#runsForCommand = false;
     this.#unmetNotice.hide();
     this.#pollAt = this.run.now;
   }
 
   #stop(): void {
     this.#drive = undefined;
+    this.#runsForCommand = false;
     this.#controls.setSpeed(0);
   }
 

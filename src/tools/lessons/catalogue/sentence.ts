@@ -1,6 +1,6 @@
 // Sentences with code in them.
 
-import type { Inline } from '../lesson.ts';
+import type { Inline, Language } from '../lesson.ts';
 
 export type Sentence = readonly Inline[];
 
@@ -17,4 +17,9 @@ export function text(
         : [{ kind: typeof value === 'string' ? 'code' : 'text', text: `${value}` }];
     return part === '' ? next : [{ kind: 'text', text: part }, ...next];
   });
+}
+
+/** Chinese has no space between sentences. */
+export function joined(sentences: readonly Sentence[], language: Language): Sentence {
+  return sentences.flatMap((sentence, i) => (i === 0 || language === 'zh' ? sentence : text` ${sentence}`));
 }

@@ -11,6 +11,10 @@ export const feedback = {
   notRun: 'This command has not run yet.',
   noOutput: 'No output.',
   untrue: 'That is not true yet.',
+  counted: (found: number) => `That is not true: the count is ${found}.`,
+  laterStepsWork: 'The later steps work from the state that you leave.',
+  laterStepFails: (step: number) =>
+    `The goal of this step is reached, but step ${step} then failed in a copy of your swarm.`,
   commandsSucceed: 'The suggested commands succeed.',
   noFile: 'There is no such file.',
   relapse: 'That is true now, but it does not last.',
@@ -31,9 +35,13 @@ export const feedback = {
     waiting: text`Waiting does not finish this step: a copy of your swarm has tried it.`,
     commands: text`Neither waiting nor the suggested commands finish this step: a copy of your swarm has tried both.`,
     solution: text`Neither waiting nor the lesson's own solution finishes this step: a copy of your swarm has tried both.`,
-    failed: (error: string) => text` There, a command failed with ${error}`,
     missed: (expected: Sentence) => text` After the commands, this was still not true there: ${expected}`,
     ended: (found: Sentence) => text` With the commands, the copy ended like this: ${found}`,
+  },
+  remedy: {
+    undo: (commands: readonly string[]) =>
+      text`A copy of your swarm could finish this step after taking back ${commands.join('; ')}.`,
+    again: text`A copy of your swarm could finish this step by repeating its commands, so type them again.`,
   },
 
   otherTiming: text`Your commands ran at other times, or in another order.`,

@@ -9,6 +9,9 @@ export const feedback: typeof english = {
   notRun: '这条命令还没有运行。',
   noOutput: '没有输出。',
   untrue: '这一点还不成立。',
+  counted: (found) => `这一点不成立：实际数量是 ${found}。`,
+  laterStepsWork: '后面的步骤能从你留下的状态继续。',
+  laterStepFails: (step) => `这一步的目标已经达到，但在你的集群的副本中，第 ${step} 步随后无法完成。`,
   commandsSucceed: '建议的命令执行成功。',
   noFile: '没有这个文件。',
   relapse: '此刻成立，但不能持续。',
@@ -24,9 +27,12 @@ export const feedback: typeof english = {
     waiting: text`等待无法完成这一步：已在你的集群的副本中试过。`,
     commands: text`等待或运行建议的命令都无法完成这一步：两者都已在你的集群的副本中试过。`,
     solution: text`等待或运行本课的解法都无法完成这一步：两者都已在你的集群的副本中试过。`,
-    failed: (error) => text`副本中有命令失败了：${error}`,
     missed: (expected) => text`运行命令之后，副本仍不满足：${expected}`,
     ended: (found) => text`运行命令之后，副本的结果是：${found}`,
+  },
+  remedy: {
+    undo: (commands) => text`在你的集群的副本中，撤销 ${commands.join('; ')} 之后就能完成这一步。`,
+    again: text`在你的集群的副本中，重新运行这一步的命令就能完成，请再输入一次。`,
   },
 
   otherTiming: text`你的命令运行的时机或顺序不同。`,
