@@ -3,6 +3,7 @@
 import { type Lesson, whatIfsOf } from './lesson.ts';
 import type { Problem } from './lint.ts';
 import { Playthrough, type Reporter } from './playthrough.ts';
+import { type Finding, openDesk, playClumsily } from './student.ts';
 import { causeOf, causesOf, variantOf } from './variant.ts';
 
 /** Plays every step and what-if branch with each seed. Each line is reported once, with the seeds that fail. */
@@ -45,6 +46,48 @@ export async function playProblems(lesson: Lesson, seeds: readonly string[]): Pr
     return { line, message: `${message} (seed ${[...failed][0]}${others})` };
   });
   return [...problems, ...warnings, ...unplayedCauses(lesson, seeds)];
+}
+
+/** The clumsy student takes several times as long as the lesson, so it plays with only the first seeds. */
+const maxStudentSeeds = 3;
+
+/** Lets a clumsy student play a lesson that has passed `playProblems`. Each line is reported once. */
+export async function slipProblems(lesson: Lesson, seeds: readonly string[]): Promise<Problem[]> {
+  const problems = new Map<number, Problem>();
+  for (const seed of seeds.slice(0, maxStudentSeeds)) {
+    const { findings } = await playClumsily((step) => openDesk(lesson, seed, step), seed);
+    for (const finding of findings) {
+      const problem = problemOf(finding, lesson.steps[finding.step]?.line ?? 1);
+      if (problem !== undefined && !problems.has(problem.line))
+        problems.set(problem.line, { ...problem, message: `${problem.message} (seed ${seed})` });
+    }
+  }
+  return [...problems.values()];
+}
+
+/** @param line that of the step */
+function problemOf(finding: Finding, line: number): Problem | undefined {
+  if (finding.kind === 'explained') return undefined;
+  const step = `step ${finding.step + 1}`;
+  const slips = finding.slips.map(({ typed, step: at }) => `\`${typed}\` in step ${at + 1}`).join(' and ');
+  const cause = slips === '' ? 'when they are typed one at a time' : `after a student has corrected ${slips}`;
+  if (finding.kind === 'restart') {
+    const message = `${step} demands a restart after \`${finding.after}\`, although its commands finish it ${cause}; write commands that also work from that state`;
+    return { line, message };
+  }
+  const refusal = `${step} refuses its right commands ${cause}`;
+  const explain = 'or name the harm in an `sh mistake` block of the step with the slip';
+  const unmet = finding.feedback?.unmet;
+  if (unmet === undefined)
+    return {
+      line,
+      message: `${refusal}: its question has another answer; make the choices hold in that state`,
+    };
+  const where = unmet.laterStep === undefined ? '' : ` in step ${unmet.laterStep + 1}`;
+  return {
+    line: unmet.expected.line,
+    message: `${refusal}: this line then fails${where}; let it accept that state, count events only from \`$STEP_START\`, ${explain}`,
+  };
 }
 
 function unplayedCauses(lesson: Lesson, seeds: readonly string[]): Problem[] {

@@ -156,7 +156,7 @@ export function commandBlocks(blocks: readonly Block[]): CommandBlock[] {
 }
 
 /** The suggested commands of a section, and then those of its solution. */
-export function linesOf({ before }: Section): SourceLine[] {
+export function linesOf({ before }: Pick<Section, 'before'>): SourceLine[] {
   return commandBlocks(before).flatMap(({ commands }) => commands);
 }
 

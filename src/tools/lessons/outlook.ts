@@ -1,16 +1,16 @@
 // Finds out whether a step can still be finished, by trying it in copies of the learner's world. One copy only waits.
-// Others run the step's commands from each of their lines, because the learner may have done the rest in other words.
-// Others first take back the learner's commands. If a command fails, a last copy starts a minute later, because the
-// command may only have lacked a leader.
+// Others run the step's commands from each of their lines, because the learner may have done the lines before it in
+// other words. If a command fails, one starts a minute later, because the command may only have lacked a leader.
+// The last copies look for a remedy: they first take back the learner's commands, or repeat those of the step.
 
 import type { FailedCondition } from './goal.ts';
 import type { CommandBlock, SourceLine } from './lesson.ts';
 import { squeezed, undoOf } from './undo.ts';
 
-export type DeadEnd =
+type DeadEnd =
   /** A repair has destroyed something for good. */
   | { readonly kind: 'damage' }
-  /** The step has no commands, and waiting has not reached the goal. */
+  /** No command is left, and waiting has not reached the goal. */
   | { readonly kind: 'waiting' }
   /** Waiting has not reached the goal, and neither have the commands. */
   | {
@@ -20,7 +20,7 @@ export type DeadEnd =
     };
 
 /** What finishes a step that neither waiting nor its remaining commands finish. */
-export type Remedy =
+type Remedy =
   /** The learner takes back these commands of their own, and then runs those of the step. */
   | { readonly kind: 'undo'; readonly commands: readonly string[] }
   /** The learner repeats suggested commands that have run. */
@@ -37,14 +37,14 @@ export interface Attempt {
   readonly blocks: readonly CommandBlock[];
 }
 
-/** How an attempt has failed. */
-export interface Miss {
-  readonly hasCommandFailed: boolean;
-  readonly failure: FailedCondition | undefined;
-}
+/** How an attempt has ended. It is `unknown` if the world has no copy, or if a command still runs there. */
+export type Outcome =
+  | 'finished'
+  | 'unknown'
+  | { readonly hasCommandFailed: boolean; readonly failure: FailedCondition | undefined };
 
 /** A step, as far as the learner has come. */
-export interface Situation {
+interface Situation {
   /** The suggested commands, and then those of the solution. */
   readonly blocks: readonly CommandBlock[];
   readonly commandsRun: number;
@@ -53,8 +53,7 @@ export interface Situation {
   /** The learner's own commands that may have changed something, oldest first. */
   readonly changes: readonly string[];
   readonly isFinishedByWaiting: () => Promise<boolean>;
-  /** @returns undefined if the step ends, or if no copy can show that it does not */
-  readonly attempt: (attempt: Attempt) => Promise<Miss | undefined>;
+  readonly attempt: (attempt: Attempt) => Promise<Outcome>;
   /** Commands that set variables as these assignments would have before the learner's last change. */
   readonly assigned: (assignments: readonly SourceLine[]) => readonly string[];
 }
@@ -63,64 +62,61 @@ export interface Situation {
 export const pause = 'lab wait 1m';
 
 export async function outlookOf(situation: Situation): Promise<Outlook> {
-  const [first, ...others] = plansOf(situation);
-  const { attempt, blocks, isSolutionHidden } = situation;
-  const miss = first && (await attempt(first.attempt()));
-  if (first !== undefined && miss === undefined && first.remedy === undefined) return {};
-  if (await situation.isFinishedByWaiting()) return {};
-  if (first?.remedy !== undefined && miss === undefined) return { remedy: first.remedy };
-  for (const { remedy, ...plan } of others)
-    if ((await attempt(plan.attempt())) === undefined) return remedy ? { remedy } : {};
-  if (first !== undefined && miss?.hasCommandFailed) {
-    const later = first.attempt();
-    if ((await attempt({ ...later, preparation: [...later.preparation, pause] })) === undefined)
-      return first.remedy ? { remedy: first.remedy } : {};
+  const [likeliest, ...others] = remainingStarts(situation);
+  const first = likeliest === undefined ? undefined : await attemptFrom(situation, likeliest);
+  if (typeof first === 'string' || (await situation.isFinishedByWaiting())) return {};
+  for (const start of others) if (typeof (await attemptFrom(situation, start)) === 'string') return {};
+  if (first?.hasCommandFailed && typeof (await attemptFrom(situation, likeliest, [pause])) === 'string')
+    return {};
+  let hasTriedCommands = first !== undefined;
+  for (const { remedy, start, preparation } of remediesOf(situation)) {
+    const outcome = await attemptFrom(situation, start, preparation);
+    if (outcome === 'finished') return { remedy };
+    hasTriedCommands ||= outcome !== 'unknown' && situation.blocks.length > 0;
   }
-  if (blocks.length === 0) return { deadEnd: { kind: 'waiting' } };
-  const failure = miss?.hasCommandFailed ? undefined : miss?.failure;
-  return { deadEnd: { kind: isSolutionHidden ? 'solution' : 'commands', failure } };
+  if (!hasTriedCommands) return { deadEnd: { kind: 'waiting' } };
+  const failure = first?.hasCommandFailed ? undefined : first?.failure;
+  return { deadEnd: { kind: situation.isSolutionHidden ? 'solution' : 'commands', failure } };
 }
 
-interface Plan {
-  readonly attempt: () => Attempt;
-  readonly remedy?: Remedy;
+function linesIn({ blocks }: Situation): readonly SourceLine[] {
+  return blocks.flatMap(({ commands }) => commands);
 }
 
-/** The likeliest plan comes first, and those that need no advice come before those that do. */
-function plansOf({ blocks, commandsRun, hasGoal, changes, assigned }: Situation): Plan[] {
-  const lines = blocks.flatMap(({ commands }) => commands);
-  const from = (start: number, preparation: readonly string[] = []): Attempt => ({
-    preparation: [
-      ...preparation,
-      ...assigned(lines.slice(0, start).filter(({ text }) => /^\w+=/.test(text))),
-    ],
-    blocks: blocks
-      .map((block) => ({ ...block, commands: block.commands.filter((each) => lines.indexOf(each) >= start) }))
+/** @param start the index of the first line to run. The variables that earlier lines assign are set */
+function attemptFrom(situation: Situation, start = 0, preparation: readonly string[] = []): Promise<Outcome> {
+  const skipped = linesIn(situation).slice(0, start);
+  return situation.attempt({
+    preparation: [...preparation, ...situation.assigned(skipped.filter(({ text }) => /^\w+=/.test(text)))],
+    blocks: situation.blocks
+      .map((block) => ({ ...block, commands: block.commands.filter((each) => !skipped.includes(each)) }))
       .filter(({ commands }) => commands.length > 0),
   });
+}
+
+/** The indexes of the lines that have not run, the likeliest first. A step without a goal needs all of them. */
+function remainingStarts(situation: Situation): number[] {
+  const { commandsRun, hasGoal, changes } = situation;
+  const lines = linesIn(situation);
   const typed = new Set(changes.map(squeezed));
-  const reached = lines.findLastIndex(({ text }) => typed.has(squeezed(text))) + 1;
-  // A step without a goal needs all of its commands.
-  const starts = [...lines.keys()].filter((start) => hasGoal || start === commandsRun % lines.length);
-  const rest = starts
-    .filter((start) => start >= commandsRun)
-    .sort((a, b) => Math.abs(a - reached) - Math.abs(b - reached));
+  const next = lines.findLastIndex(({ text }) => typed.has(squeezed(text))) + 1;
+  return [...lines.keys()]
+    .filter((start) => (hasGoal ? start >= commandsRun : start === commandsRun))
+    .sort((a, b) => Math.abs(a - next) - Math.abs(b - next));
+}
+
+/** Takes back the last command, or all of them, or else repeats the suggested ones. */
+function* remediesOf(
+  situation: Situation,
+): Generator<{ readonly remedy: Remedy; readonly start: number; readonly preparation?: readonly string[] }> {
+  const { commandsRun, hasGoal, changes } = situation;
+  const starts = new Set([commandsRun < linesIn(situation).length ? commandsRun : 0, 0]);
   const undoable = changes.filter((command) => undoOf(command) !== undefined);
-  const undone = [undoable.slice(-1), ...(undoable.length > 1 ? [undoable] : [])];
-  return [
-    ...rest.map((start) => ({ attempt: () => from(start) })),
-    ...undone
-      .filter((commands) => commands.length > 0)
-      .flatMap((commands) => {
-        const undo = [...commands.toReversed().flatMap((command) => undoOf(command) ?? []), pause];
-        const remedy = { kind: 'undo', commands } as const;
-        return [...new Set([commandsRun % lines.length || 0, 0])].map((start) => ({
-          attempt: () => from(start, undo),
-          remedy,
-        }));
-      }),
-    ...starts
-      .filter((start) => start < commandsRun)
-      .map((start): Plan => ({ attempt: () => from(start), remedy: { kind: 'again' } })),
-  ];
+  for (const count of undoable.length === 0 ? [] : new Set([1, undoable.length])) {
+    const commands = undoable.slice(-count);
+    const preparation = [...commands.toReversed().flatMap((command) => undoOf(command) ?? []), pause];
+    for (const start of starts) yield { remedy: { kind: 'undo', commands }, start, preparation };
+  }
+  const repeatable = hasGoal ? commandsRun : Math.min(commandsRun, 1);
+  for (let start = 0; start < repeatable; start++) yield { remedy: { kind: 'again' }, start };
 }

@@ -37,7 +37,7 @@ import {
   sectionAt,
   solutionOf,
 } from './lesson.ts';
-import { type Attempt, type Miss, type Outlook, outlookOf, pause } from './outlook.ts';
+import { type Attempt, type Outcome, type Outlook, outlookOf, pause } from './outlook.ts';
 import { type Reason, reasonFor } from './reason.ts';
 import { replayHost } from './replay-host.ts';
 import { Safeguard } from './safeguard.ts';
@@ -100,7 +100,10 @@ interface OwnCommand {
   readonly text: string;
   /** Virtual time. */
   readonly at: number;
-  hasFailed: boolean;
+  /** The swarm's change count before it. */
+  readonly changes: number;
+  /** It has failed without changing the swarm. */
+  isFutile: boolean;
 }
 
 /** How often conditions are evaluated in an unchanged swarm, where a container may still start to respond. */
@@ -294,7 +297,7 @@ export class LessonPlayer {
 
   /** The learner's own commands that the step's outcome may be due to, oldest first. */
   get ownCommands(): readonly string[] {
-    return uncorrected(this.#ownCommands.flatMap(({ text, hasFailed }) => (hasFailed ? [] : text)));
+    return uncorrected(this.#ownCommands.flatMap(({ text, isFutile }) => (isFutile ? [] : text)));
   }
 
   /** The host calls this before each line that the learner enters, with the earlier lines of its command. */
@@ -316,7 +319,8 @@ export class LessonPlayer {
     [this.#hasOwnCommands, this.#hasStrayed] = [true, true];
     if (isWorking) this.#running = undefined;
     if (!isChange) return;
-    this.#lastOwnCommand = { text, at: this.#host.session.swarm.world.now, hasFailed: false };
+    const { world, changes } = this.#host.session.swarm;
+    this.#lastOwnCommand = { text, at: world.now, changes, isFutile: false };
     this.#ownCommands.push(this.#lastOwnCommand);
   }
 
@@ -336,7 +340,8 @@ export class LessonPlayer {
   /** The host calls this for each command that fails. */
   onFailure(failure: CommandFailure): void {
     this.#running?.onFailure(failure);
-    if (this.#lastOwnCommand !== undefined) this.#lastOwnCommand.hasFailed = true;
+    const own = this.#lastOwnCommand;
+    if (own?.changes === this.#host.session.swarm.changes) own.isFutile = true;
   }
 
   /** Whether the learner is in the lesson's own shell, and not in one that `ssh` has opened. */
@@ -431,17 +436,17 @@ export class LessonPlayer {
       changes: this.ownCommands,
       isFinishedByWaiting: async () =>
         isRefused
-          ? (await this.#attempt({ preparation: [pause], blocks: [] })) === undefined
+          ? (await this.#attempt({ preparation: [pause], blocks: [] })) === 'finished'
           : goal.isReachedByWaiting(stepTimeout),
       attempt: (attempt) => this.#attempt(attempt),
       assigned: (assignments) => this.#sandbox.declarations(assignments, this.#ownCommands.at(-1)?.at),
     });
   }
 
-  /** @returns undefined if the attempt ends the step in a copy, or if no copy can show that it does not */
-  async #attempt({ preparation, blocks }: Attempt): Promise<Miss | undefined> {
+  /** Tries to end the step in a copy of the world. */
+  async #attempt({ preparation, blocks }: Attempt): Promise<Outcome> {
     const copy = await this.#copy();
-    if (copy === undefined) return undefined;
+    if (copy === undefined) return 'unknown';
     const { goal, section } = copy;
     const hasGoal = section.until.length > 0;
     let hasCommandFailed = false;
@@ -449,17 +454,18 @@ export class LessonPlayer {
     for (const block of blocks) {
       copy.#running = new BlockRun(block);
       await copy.#run(block.commands);
-      if (!copy.isAtPrompt || (hasGoal && !this.isRefused && goal.failure() === undefined)) return undefined;
+      if (!copy.isAtPrompt) return 'unknown';
+      if (hasGoal && !this.isRefused && goal.failure() === undefined) return 'finished';
       hasCommandFailed ||= copy.#running.error !== undefined;
     }
-    if (copy.#host.terminals.jobs.areRunning()) return undefined;
+    if (copy.#host.terminals.jobs.areRunning()) return 'unknown';
     if (hasGoal ? !goal.isReachedByWaiting(stepTimeout) : hasCommandFailed)
       return { hasCommandFailed, failure: goal.failureInCopy() };
-    if (!this.isRefused) return undefined;
+    if (!this.isRefused) return 'finished';
     copy.#running = undefined;
     copy.#state = { ...copy.#state, commandsRun: linesOf(section).length };
     const isAccepted = (await copy.wait()) && (await copy.#failureOfLaterSteps()) === undefined;
-    return isAccepted ? undefined : { hasCommandFailed, failure: undefined };
+    return isAccepted ? 'finished' : { hasCommandFailed, failure: undefined };
   }
 
   /** A player at the same point of the section, in a replay of the world. It has no safeguard for this section. */

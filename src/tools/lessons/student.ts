@@ -21,9 +21,9 @@ export interface Desk {
 }
 
 /** @param step the index of the step at which the lesson opens */
-export type OpenDesk = (step: number) => Promise<Desk>;
+type OpenDesk = (step: number) => Promise<Desk>;
 
-export interface StepSlip extends Slip {
+interface StepSlip extends Slip {
   /** The index of its step. */
   readonly step: number;
   /** Whether the student waits, and so lets the slip take effect, before correcting it. */
@@ -44,7 +44,7 @@ type Failure =
   /** The lesson has demanded a restart after a command, and the student has finished the step without one. */
   | { readonly kind: 'restart'; readonly after: string };
 
-export interface Attendance {
+interface Attendance {
   readonly slips: readonly StepSlip[];
   readonly findings: readonly Finding[];
 }

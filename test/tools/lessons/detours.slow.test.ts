@@ -44,9 +44,9 @@ test.each(
     player.answer(choice);
     for (const command of commands.split('\n')) await type(command);
     await player.wait();
-    const { phase, grade, position } = player.state;
+    const { phase, grade } = player.state;
     expect([phase, grade?.isCorrect, player.nextBlock]).toEqual(['differs', undefined, undefined]);
-    expect(differenceText(player.lesson, position, player.ownCommands, 'en').map(plainText)).toEqual([
+    expect(differenceText(player.section, player.ownCommands, 'en').map(plainText)).toEqual([
       expect.stringContaining(difference),
     ]);
   },
@@ -99,7 +99,7 @@ test('lesson 5.1 shows a mistyped constraint, and 5.2 soon gives up with the rea
   expect(await player.solve()).toBe(false);
   expect(session.swarm.world.now - startedAt).toBeLessThan(minute);
   const { reason } = (await player.feedback()) ?? {};
-  expect(reason && reasonText(reason, 'en')).toMatch(/disk==sdd.*disk==ssd/);
+  expect(plainText(reason ? reasonText(reason, 'en') : [])).toMatch(/disk==sdd.*disk==ssd/);
 });
 
 test('lesson 8.3 is not done without its service, and 8.4 does not wait after its command has failed', async () => {

@@ -22,7 +22,8 @@ function tryNow({ player: { sandbox } }: Scene, condition: string) {
 const unless = (isTrue: boolean, claim: string): readonly string[] => (isTrue ? [] : [claim]);
 
 function falseInUnmet(scene: Scene): readonly string[] {
-  const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError } = scene.unmet;
+  const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError, laterStep } =
+    scene.unmet;
   // These describe an earlier command, or compare with the start of the step. Other tests stage each of them.
   if (damage !== undefined || commandError !== undefined || scene.player.section.until.length === 0)
     return [];
@@ -31,7 +32,8 @@ function falseInUnmet(scene: Scene): readonly string[] {
   sandbox.refresh();
   const results = section.until.map(({ text }) => ({ text, ...sandbox.condition(text) }));
   const failed = results.find(({ succeeded }) => !succeeded);
-  if (isLater || isAfterRestart) return unless(failed === undefined, 'the goal holds now');
+  if (isLater || isAfterRestart || laterStep !== undefined)
+    return unless(failed === undefined, 'the goal holds now');
   return [
     ...unless(!isInvalid, `the lesson has a mistake in ${expected.text}`),
     ...unless(failed?.text === expected.text, `${expected.text} is the first condition that fails`),
@@ -47,6 +49,8 @@ function falseInReason(reason: Reason, scene: Scene): readonly string[] {
       sandbox.pass(2 * minute);
       return unless(sandbox.condition(reason.mistake.text).succeeded, `${reason.mistake.comment}`);
     }
+    case 'difference':
+      return unless(scene.unmet.laterStep !== undefined, 'the commands have spoiled a later step');
     case 'request':
       return unless(tryNow(scene, scene.unmet.expected.text).hasRequested, 'the condition sends a request');
     case 'cause': {

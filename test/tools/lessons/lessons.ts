@@ -2,7 +2,7 @@
 
 import { createHost } from '../../../src/tools/lessons/host.ts';
 import type { Lesson, Position } from '../../../src/tools/lessons/lesson.ts';
-import { LessonPlayer } from '../../../src/tools/lessons/player.ts';
+import { LessonPlayer, type OpenOptions } from '../../../src/tools/lessons/player.ts';
 
 export function fence(kind: string, ...lines: string[]): string {
   return [`\`\`\`${kind}`, ...lines, '```'].join('\n');
@@ -19,7 +19,7 @@ export function lessonText(...parts: string[]): string {
   return `# Title\n\nIntroduction.\n\n${setup}\n\n## Step\n${parts.join('\n')}\n\n> [!IMPORTANT]\n> Takeaway.\n`;
 }
 
-export async function open(lesson: Lesson, position?: Position, seed = '1') {
+export async function open(lesson: Lesson, position?: Position, seed = '1', options?: OpenOptions) {
   let output = '';
   const host = createHost(lesson, seed, {
     print: (_machine, text, isTyped) => {
@@ -29,7 +29,7 @@ export async function open(lesson: Lesson, position?: Position, seed = '1') {
     onFailure: (_machine, failure) => player.onFailure(failure),
   });
   const player = new LessonPlayer(lesson, host);
-  await player.open(position);
+  await player.open(position, options);
   const type = async (command: string): Promise<void> => {
     host.type(command);
     player.onCommand(command);

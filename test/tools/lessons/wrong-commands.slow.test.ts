@@ -1,30 +1,70 @@
 // Plays every lesson with wrong commands in the playground's worker. The feedback must be true after each and a minute
-// later, a dead end must be one, and the main button must end the step.
+// later, a dead end must be one, and the main button must end the step, or restart it
+// where the feedback names a remedy.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
 import { afterEach, assert, expect, test, vi } from 'vitest';
 import type { LessonView } from '../../../src/apps/web/protocol.ts';
-import { LessonRun } from '../../../src/apps/web/worker/lesson-run.ts';
+import { Session } from '../../../src/lab/session/session.ts';
+import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
-import { commandBlocks, sectionAt } from '../../../src/tools/lessons/lesson.ts';
+import {
+  commandBlocks,
+  type Lesson,
+  linesOf,
+  type Section,
+  sectionAt,
+} from '../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { LessonPlayer } from '../../../src/tools/lessons/player.ts';
+import { mixUps, slipsOf } from '../../../src/tools/lessons/slips.ts';
+import { isHarmless } from '../../../src/tools/lessons/undo.ts';
 import { feedbackText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { openLesson } from '../../apps/web/worker/open-lesson.ts';
 import { firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { falseClaimsIn } from './feedback-checks.ts';
-import { wrongCommandsOf } from './wrong-commands.ts';
+import { openOnPage } from './page-desk.ts';
 
 const folders = tierItems(readdirSync('docs/lessons'), {
   inGate: (folder) => folder.startsWith('05'),
   pathOf: (folder) => `docs/lessons/${folder}`,
 });
 const seed = String(firstSeed);
+/** Beside the clumsy student's slips, these are commands that the student could not take back. */
+const kinds = ['a slip', 'another service', 'a repeated command', 'another step'] as const;
+
+/** One wrong command of a kind, if the lesson allows any. */
+function wrongCommand(lesson: Lesson, swarm: Swarm, kind: (typeof kinds)[number]) {
+  const changesIn = (section: Pick<Section, 'before'>): readonly string[] =>
+    linesOf(section).flatMap(({ text }) =>
+      /^(?:ssh|docker|lab|systemctl) (?!cluster|load).*$/.test(text) && !isHarmless(text) ? text : [],
+    );
+  const lines = [{ before: lesson.intro }, ...lesson.steps].flatMap(changesIn);
+  const services = [...new Set(lines.join('\n').match(/(?<=service create .*--name )[\w-]+/g)), 'other'];
+  const all = lesson.steps.flatMap((section, step) => {
+    const own = changesIn(section);
+    const wrong = {
+      'a slip': slipsOf(linesOf(section), swarm).map(({ typed }) => typed),
+      'another service': own.flatMap((line) => mixUps(line, services)),
+      'a repeated command': own.map((line) => `${line}; ${line}`),
+      'another step': lines.filter((line) => !own.includes(line)),
+    };
+    return wrong[kind].map((line) => ({ step, line }));
+  });
+  const options = { seed: firstSeed * kinds.length + kinds.indexOf(kind), numRuns: 1, unbiased: true };
+  return all.length === 0 ? undefined : fc.sample(fc.constantFrom(...all), options)[0];
+}
+
 const cases = folders.flatMap((folder) => {
   const text = readFileSync(`docs/lessons/${folder}/en.md`, 'utf8');
   const lesson = variantOf(parseLesson('en.md', text), seed);
-  return wrongCommandsOf(lesson, firstSeed).map((wrong) => ({ folder, text, ...wrong }));
+  // Every lesson has a first manager, and most have these workers.
+  const { swarm } = new Session({ seed, cluster: { managers: 1, workers: 2 }, fresh: true });
+  return kinds.flatMap((kind) => {
+    const wrong = wrongCommand(lesson, swarm, kind);
+    return wrong === undefined ? [] : [{ folder, text, kind, ...wrong }];
+  });
 });
 
 afterEach(() => vi.restoreAllMocks());
@@ -34,11 +74,8 @@ const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
 test.each(cases)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
-  const [opens, feedbacks] = [vi.spyOn(LessonRun, 'open'), vi.spyOn(LessonPlayer.prototype, 'feedback')];
-  const page = await openLesson(text, step, seed);
-  const opened = await opens.mock.results[0]?.value;
-  assert(opened !== undefined);
-  const { run } = opened;
+  const feedbacks = vi.spyOn(LessonPlayer.prototype, 'feedback');
+  const { page, run } = await openOnPage(text, step, seed);
   const view = (): LessonView => page.view() ?? expect.unreachable();
   const isWorking = (): boolean => view().state.phase === 'working';
   const context = `step ${step + 1}: ${line}`;
@@ -78,7 +115,9 @@ test.each(cases)('$folder with $kind', inBothTiers, async ({ text, step, line })
   for (let presses = 0; view().state.phase !== 'done'; presses++) {
     expect(presses, `the main button after ${context}`).toBeLessThan(12);
     const { state, unmet, isBusy } = view();
-    if (state.phase === 'differs' || unmet?.deadEnd !== undefined) {
+    const hasRemedy =
+      unmet !== undefined && (await feedbacks.mock.results.at(-1)?.value)?.remedy !== undefined;
+    if (state.phase === 'differs' || unmet?.deadEnd !== undefined || hasRemedy) {
       await page.send({ kind: 'go-to-step', position: state.position });
       await page.act({ do: 'solution' });
     } else await page.act({ do: hasCommandsLeft(view()) && !isBusy ? 'run' : 'wait' });

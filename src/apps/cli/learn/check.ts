@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { print } from '../../../tools/io/output.ts';
-import { playProblems } from '../../../tools/lessons/check.ts';
+import { playProblems, slipProblems } from '../../../tools/lessons/check.ts';
 import { needsOwnRun, type Problem, shapeProblems, translationProblem } from '../../../tools/lessons/lint.ts';
 import { LessonError } from '../../../tools/lessons/parse.ts';
 import { course, findInCourse, isFolder, readLesson } from './lesson-files.ts';
@@ -74,8 +74,10 @@ async function checkFile(
   const played = (await playProblems(lesson, seedsToPlay)).filter(
     ({ isWarning }) => !(isTranslation && isWarning),
   );
+  // A translation has the commands of its original, and so its slips.
+  const hasStudent = played.every(({ isWarning }) => isWarning) && !(isTranslation && allFiles.has(original));
   return {
-    problems: [...problems, ...played],
+    problems: [...problems, ...played, ...(hasStudent ? await slipProblems(lesson, seeds) : [])],
     method: methods.join(', '),
   };
 }

@@ -11,8 +11,8 @@ export async function openLesson(text: string, step = 0, seed = '1') {
     () => clock,
   );
   const view = () => heard.findLast((message) => message.kind === 'lesson')?.view;
-  const turn = async (): Promise<void> => {
-    clock += 500;
+  const turn = async (milliseconds = 500): Promise<void> => {
+    clock += milliseconds;
     await playground.turn(10);
   };
   const send = async (message: ToWorker): Promise<void> => {
@@ -42,6 +42,8 @@ export async function openLesson(text: string, step = 0, seed = '1') {
     pass: async (seconds: number) => {
       for (let turns = 0; turns < 2 * seconds; turns++) await turn();
     },
+    /** Like `pass`, with a single frame. */
+    pause: (seconds: number) => turn(1_000 * seconds),
     frame: () => heard.findLast((message) => message.kind === 'frame')?.frame,
     branches: () => heard.findLast((message) => message.kind === 'branches'),
   };
