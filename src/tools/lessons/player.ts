@@ -100,9 +100,7 @@ interface OwnCommand {
   readonly text: string;
   /** Virtual time. */
   readonly at: number;
-  /** The swarm's change count before it. */
-  readonly changes: number;
-  /** It has failed without changing the swarm. */
+  /** It is a single command, and was rejected. */
   isFutile: boolean;
 }
 
@@ -319,8 +317,7 @@ export class LessonPlayer {
     [this.#hasOwnCommands, this.#hasStrayed] = [true, true];
     if (isWorking) this.#running = undefined;
     if (!isChange) return;
-    const { world, changes } = this.#host.session.swarm;
-    this.#lastOwnCommand = { text, at: world.now, changes, isFutile: false };
+    this.#lastOwnCommand = { text, at: this.#host.session.swarm.world.now, isFutile: false };
     this.#ownCommands.push(this.#lastOwnCommand);
   }
 
@@ -341,7 +338,9 @@ export class LessonPlayer {
   onFailure(failure: CommandFailure): void {
     this.#running?.onFailure(failure);
     const own = this.#lastOwnCommand;
-    if (own?.changes === this.#host.session.swarm.changes) own.isFutile = true;
+    // A command that fails later has waited for its change, as an update without `-d` does.
+    if (own !== undefined && this.#host.session.swarm.world.now - own.at < second)
+      own.isFutile = !/[;&]/.test(own.text);
   }
 
   /** Whether the learner is in the lesson's own shell, and not in one that `ssh` has opened. */
@@ -471,7 +470,7 @@ export class LessonPlayer {
   /** A player at the same point of the section, in a replay of the world. It has no safeguard for this section. */
   async #copy(): Promise<LessonPlayer | undefined> {
     let copy: LessonPlayer | undefined;
-    const host = await replayHost(this.#host, {
+    const host = await replayHost(this.#host, this.#loginShell, {
       print: (_machine, text, isTyped) => isTyped || copy?.onOutput(text),
       onFailure: (_machine, failure) => copy?.onFailure(failure),
     });

@@ -77,6 +77,15 @@ describe('a state from which a later step fails', () => {
     await solveRest();
   });
 
+  test('is not that of a learner who is still logged in to another machine', async () => {
+    const { player, type } = await sit('2');
+    await type(
+      'ssh worker1',
+      'docker swarm join --token $(ssh manager1 docker swarm join-token -q worker) manager1:2377',
+    );
+    expect([await player.wait(), player.isAtLoginShell]).toEqual([true, false]);
+  });
+
   test('ends a step that no other follows, as in the final test', async () => {
     const { player, type } = await open(lesson, { step: 0 }, '1', { isLastStep: true });
     await type(global);
