@@ -46,7 +46,7 @@ test('after other commands the lesson waits for the goal if they reach it, and e
   const { view, frame, type } = await openLesson(scaling, 1);
   await type('docker service update -d --replicas 0 web');
   expect(view()).toMatchObject({ unmet: { found: { kind: 'sentence' } }, hasDetour: true });
-  expect(frame()?.speed).toBe(1);
+  expect(frame()?.speed).toBe(0);
   await type('docker service update -d --replicas 2 web');
   expect(view()?.state.phase).toBe('done');
   expect(frame()?.speed).toBe(0);
@@ -222,20 +222,23 @@ test('the command with which a stack report ends replays its finding', async () 
 const openCourse = (folder: string, step: number) =>
   openLesson(readFileSync(`docs/lessons/${folder}/en.md`, 'utf8'), step - 1);
 
-test('a reason follows the world, and a step that its command cannot finish offers a restart', async () => {
-  const { view, type, pass } = await openCourse('05-placement', 2);
+test('a reason follows the world, and a step that its command cannot finish names the command to take back', async () => {
+  const { view, type, act } = await openCourse('05-placement', 2);
   await type('docker node update --label-add disk=sdd worker2');
   expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/disk==ssd/);
   expect(view()?.unmet?.deadEnd).toBeUndefined();
   await type('docker node update --label-add disk=ssd worker2');
-  await pass(10);
-  expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/^db already has another node/);
-  expect(plainText(view()?.unmet?.deadEnd ?? [])).toMatch(/^Neither waiting nor the suggested commands/);
+  await act({ do: 'wait' });
+  expect(plainText(view()?.unmet?.reason ?? [])).toMatch(
+    /^db already has another node.* after taking back docker node update --label-add disk=ssd worker2\.$/,
+  );
+  expect(view()?.unmet?.deadEnd).toBeUndefined();
 });
 
 test('a cause disappears with its symptom', async () => {
-  const { view, type, pass } = await openLesson(scaling, 1);
+  const { view, type, pass, send } = await openLesson(scaling, 1);
   await type('docker service update -d --image nginx:2 web');
+  await send({ kind: 'speed', speed: 1 });
   await pass(1);
   expect(plainText(view()?.unmet?.reason ?? [])).toContain('update');
   await pass(20);
@@ -244,9 +247,8 @@ test('a cause disappears with its symptom', async () => {
 });
 
 test('a rollback that would return to the bad image is not offered', inFullRun, async () => {
-  const { view, type, pass } = await openCourse('15-rollback', 3);
-  await type('docker service update -d --image app:1 app');
-  await pass(20);
+  const { view, type } = await openCourse('15-rollback', 3);
+  await type('docker service update -d --image app:1 app; lab wait 20s');
   expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/^Each update replaces the previous definition/);
   expect(plainText(view()?.unmet?.deadEnd ?? [])).toMatch(
     /tried both.*ended like this: The update is rollback_paused/,

@@ -40,7 +40,8 @@ export const lessonTexts = {
   anotherVariant: 'Try it with another fault',
   reason: 'Reason',
   differs: 'Your prediction is not graded.',
-  differsMore: 'This was not the experiment that the question asks about.',
+  differsMore:
+    'This was not the experiment that the question asks about. Correct it in the terminal, or run it again.',
   repeatExperiment: 'Run it again',
   damagedLink: 'The lesson in this link is damaged or cut short. Copy the whole link again.',
   noSuchFile: (path: string) =>
