@@ -90,9 +90,10 @@ export function fixSteps(
   t: Catalogue,
   write: YamlWriter = changeLines,
 ): readonly Row[] {
+  const remark = isNameGuessed ? t.ifOtherName(stack) : '';
   const run: Row = {
     label: '',
-    text: t.runOnManager(isNameGuessed && label ? stack : ''),
+    text: t.runOnManager(label ? remark : ''),
     code: { language: 'sh', lines: commands },
   };
   const merges = changes.filter(({ removes }) => !removes);
@@ -111,7 +112,13 @@ export function fixSteps(
       .flatMap(({ at, value, file }) =>
         row('', t.removeFrom(at.at(-1) === 'labels', String(value), at[1] ?? '', file ?? '')),
       ),
+    ...row('', remark !== '' && !label && namesStack(changes, stack) && t.usesStackName(remark)),
   ];
+}
+
+/** Whether a change has a name of the form STACK_NAME, such as that of a network. */
+export function namesStack(changes: readonly Change[], stack: string): boolean {
+  return changes.some(({ value }) => JSON.stringify(value)?.includes(`${stack}_`));
 }
 
 /** Shows the changes to one file. If several services get the same change, it is shown once. */

@@ -2,6 +2,7 @@
 
 import { inEnglish } from '../catalogue/message.ts';
 import type { ResultWithFixes } from '../remedies/fixed-result.ts';
+import { namesStack } from './finding-rows.ts';
 
 /** Lines of bash, to be printed with `--diff` and `--fixed`. Empty if the edits are all that there is to do. */
 export function stepsBesideEdits({ findings, stack, isNameGuessed }: ResultWithFixes): readonly string[] {
@@ -11,7 +12,9 @@ export function stepsBesideEdits({ findings, stack, isNameGuessed }: ResultWithF
   const lines: string[] = [];
   if (tradeOffs.size > 0)
     lines.push('# With these fixes:', ...[...tradeOffs].map((tradeOff) => `# - ${tradeOff}`));
-  if (commands.size === 0) return lines;
+  const isNamed = isNameGuessed && fixes.some(({ changes }) => namesStack(changes, stack));
+  if (commands.size === 0)
+    return isNamed ? [...lines, `# The stack's name is assumed to be ${stack}.`] : lines;
   const name = isNameGuessed ? ` (the stack's name is assumed to be ${stack})` : '';
   return [...lines, `# Before you deploy them, run on a manager${name}:`, ...commands];
 }

@@ -134,8 +134,10 @@ export const report = {
   correctGuesses: () => 'merge the lines that are true into swarmlab.yml, with your own values:',
   noFix: () => 'no verified fix',
   sameFixAs: (finding: number) => `the same as for ${finding}`,
-  runOnManager: (guessedName: string) =>
-    `run on a manager${guessedName && ` (if the stack is not named ${guessedName}, rerun with --name)`}:`,
+  runOnManager: (remark: string) => `run on a manager${remark && ` (${remark})`}:`,
+  usesStackName: (remark: string) => `this fix uses the name of the stack (${remark})`,
+  ifOtherName: (stack: string) => `if the stack is not named ${stack}, rerun with --name`,
+  assumedName: (stack: string) => `the stack is assumed to be named ${stack}`,
   theFile: () => 'the file',
   mergeInto: (file: string, services: string) =>
     `merge into ${services && `each of ${services} in `}${file}, and keep its other keys and list items:`,

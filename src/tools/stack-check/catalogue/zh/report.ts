@@ -144,8 +144,10 @@ export const report: typeof english = {
   correctGuesses: () => '把符合实际的行合并到 swarmlab.yml，并填上你自己的值：',
   noFix: () => '没有经过验证的修复',
   sameFixAs: (finding) => zh`与问题 ${finding} 相同`,
-  runOnManager: (guessedName) =>
-    zh`在管理节点上运行${guessedName && `（如果堆栈不是以 ${guessedName} 为名部署的，请用 --name NAME 重新检查）`}：`,
+  runOnManager: (remark) => zh`在管理节点上运行${remark && `（${remark}）`}：`,
+  usesStackName: (remark) => `这项修复用到了堆栈的名称（${remark}）`,
+  ifOtherName: (stack) => `如果堆栈不是以 ${stack} 为名部署的，请用 --name NAME 重新检查`,
+  assumedName: (stack) => `假定堆栈的名称是 ${stack}`,
   theFile: () => '文件',
   mergeInto: (file, services) =>
     zh`合并到 ${file} ${services && zh`中的 ${services} 每个服务`}，并保留其余的键和列表项：`,
