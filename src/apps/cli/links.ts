@@ -13,11 +13,13 @@ import type { CheckOptions, TestDefinition } from '../../tools/run/check-test.ts
 import { differenceWarning, type Original } from '../../tools/run/difference.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
 import { planToVerdict, replay } from '../../tools/run/plan.ts';
+import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { causesOf } from '../../tools/tolerance/cause-groups.ts';
 import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
 
 interface LinkOptions extends Pick<CheckOptions, 'skipsRepair' | 'keepsGoing'> {
   readonly original?: Original;
+  readonly watched?: Watched;
 }
 
 /**
@@ -50,7 +52,7 @@ export async function linkToRun(
 export async function linkToPlan(
   address: string,
   given: Plan,
-  { original, ...options }: LinkOptions = {},
+  { original, watched, ...options }: LinkOptions = {},
 ): Promise<PlaygroundLink> {
   const settings = { ...options, sharesSometimes: true };
   const exposed = new Set<string>();
@@ -62,7 +64,7 @@ export async function linkToPlan(
     if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
     if (difference !== undefined || Math.abs((broken?.at ?? 0) - (whole.broken?.at ?? 0)) >= second)
       return { missing: 'the run takes another course without the values of its files and variables' };
-    const url = `${address}#${await linkText({ plan, digest, release })}`;
+    const url = `${address}#${await linkText({ plan, digest, release, watched })}`;
     if (original === undefined || whole.difference === undefined) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {

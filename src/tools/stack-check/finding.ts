@@ -6,6 +6,7 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { FindingName, Severity } from '../project/load/finding-records.ts';
 import type { Place } from '../project/load/locate.ts';
 import type { Message, Text } from './catalogue/message.ts';
+import type { Staging } from './grid/replay.ts';
 import type { RequestStats, StackProperty } from './result.ts';
 
 /** Something that a finding rests on although no file says it. */
@@ -49,6 +50,8 @@ export interface Finding extends Place {
   readonly plan: Plan;
   /** When the trial begins in the plan, in microseconds. Not in the JSON. */
   readonly trialStart: number;
+  /** How the playground shows it. Not in the JSON. */
+  readonly staging: Staging;
   /** The failed requests, if they were measured. */
   readonly measured?: RequestStats;
   /** The names of other trials with the same finding. */

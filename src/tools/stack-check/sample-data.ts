@@ -5,10 +5,14 @@ import { isIn } from '../../lab/observe/data/storage.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import { setupOfPlan } from '../../lab/session/races.ts';
+import { Session } from '../../lab/session/session.ts';
+import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
+import { formatDuration, millisecond, parseDuration } from '../../simulation/model/duration.ts';
+import { play } from '../run/plan.ts';
 
-export interface DataPlace {
+interface DataPlace {
   readonly machine: string;
   /** The name of a volume, or a directory of the machine. */
   readonly source: string;
@@ -28,10 +32,24 @@ export function dataPlacesOf(swarm: Swarm, service: string): readonly DataPlace[
     });
 }
 
-/** The plan with lines that write to these places. @param time in microseconds */
-export function withWrites(plan: Plan, time: number, places: readonly DataPlace[]): Plan {
+/** Long enough to reach the disk before the trial's first fault. */
+const writtenBefore = 200 * millisecond;
+
+/**
+ * Adds writes of sample data for a service to a plan, just before the trial.
+ * @param from when the trial starts, in microseconds
+ */
+export async function withSampleData(
+  plan: Plan,
+  service: string,
+  from: number,
+): Promise<{ readonly plan: Plan; readonly sources: readonly string[] }> {
+  const at = Math.max(0, from - writtenBefore);
+  const session = new Session(setupOfPlan(plan), { hasStory: false });
+  await play({ ...plan, until: formatDuration(at) }, session, new Terminals({ session, print: () => {} }));
+  const places = dataPlacesOf(session.swarm, service);
   const writes = places.map(({ machine, source }) => `lab volume ${machine} ${quoted(source)} records 1000`);
-  return withLinesAt(plan, time, writes);
+  return { plan: withLinesAt(plan, at, writes), sources: places.map(({ source }) => source) };
 }
 
 /** They come before the plan's own lines of that moment. */

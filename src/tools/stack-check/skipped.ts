@@ -7,6 +7,7 @@ import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
 import type { StackService } from '../project/services/services.ts';
 import { inEnglish, msg } from './catalogue/message.ts';
 import type { Finding } from './finding.ts';
+import { noStaging } from './grid/replay.ts';
 import { acceptedGuess } from './judge/guesses.ts';
 import type { Cell, StackCaveat } from './result.ts';
 
@@ -38,6 +39,7 @@ export function skippedFindings(
         try: 'deploy',
         plan: { swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] },
         trialStart: 0,
+        staging: noStaging,
         also: [],
         sameCause: [],
         messages,

@@ -2,8 +2,10 @@
 
 import { planText } from '../../../lab/session/plan/read.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
+import { findingReplay } from '../../../tools/stack-check/grid/replay.ts';
+import { stagedPlan } from '../../../tools/stack-check/grid/staged-plan.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
-import { findingReplay, numberedFinding } from '../../../tools/stack-check/show.ts';
+import { numberedFinding } from '../../../tools/stack-check/show.ts';
 import { linkToPlan } from '../links.ts';
 import { type PageFlags, servePlayground } from '../play.ts';
 
@@ -12,7 +14,7 @@ import { type PageFlags, servePlayground } from '../play.ts';
  * @throws ScenarioFailure if there is no such finding
  */
 export async function playFinding(result: StackResult, number: number, flags: PageFlags): Promise<number> {
-  const { plan, watched } = await findingReplay(numberedFinding(result, '--play', number), result);
+  const { plan, watched } = await stagedPlan(findingReplay(numberedFinding(result, '--play', number)));
   return await servePlayground(
     { name: `finding-${number}.json`, text: planText(plan), isPaused: true, watched },
     flags,
@@ -23,8 +25,12 @@ export async function playFinding(result: StackResult, number: number, flags: Pa
 export async function findingLinks(address: string, result: StackResult): Promise<readonly PlaygroundLink[]> {
   const links: PlaygroundLink[] = [];
   for (const finding of result.findings) {
-    const { plan } = await findingReplay(finding, result);
-    links.push(await linkToPlan(address, plan, { skipsRepair: true }));
+    const { plan, watched } = await stagedPlan(findingReplay(finding));
+    links.push(
+      plan.lines.length === 0
+        ? { missing: 'Docker rejects the stack, so nothing runs' }
+        : await linkToPlan(address, plan, { skipsRepair: true, watched }),
+    );
   }
   return links;
 }

@@ -8,7 +8,7 @@ import { type Project, stackFilesOf } from '../../../tools/project/project.ts';
 import { withEntries } from '../../../tools/stack-check/acceptance.ts';
 import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
 import type { Finding } from '../../../tools/stack-check/finding.ts';
-import type { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
+import { findingReplay } from '../../../tools/stack-check/grid/replay.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/remedies/apply.ts';
 import type { Fix, ResultWithFixes } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
@@ -24,13 +24,12 @@ export interface ReportContext {
   readonly project: Project;
   /** Whether one stack file is checked, and not a folder. */
   readonly isOneFile: boolean;
-  readonly builder: GridBuilder;
   readonly t: Catalogue;
 }
 
 /** Builds the report that is shown before the search for fixes has ended. */
 export function reportOf(result: StackResult, context: ReportContext): CheckReport {
-  const { builder, t } = context;
+  const { t } = context;
   const { tried, managers, workers } = result;
   return {
     verdict: verdictOf(result),
@@ -38,7 +37,7 @@ export function reportOf(result: StackResult, context: ReportContext): CheckRepo
     addresses: stackReport(result, { file: '' }, t).addresses?.short ?? [],
     form: formOf(result, context),
     findings: result.findings.map((finding) => ({
-      ...findingSummary(finding, builder),
+      ...findingSummary(finding),
       rows: causeRows(finding, t),
     })),
     sections: sections(result, t),
@@ -60,10 +59,10 @@ function formOf(result: StackResult, { project, isOneFile, t }: ReportContext): 
   };
 }
 
-export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext): CheckReport {
-  const { project, builder, t } = context;
-  // The form shows the name, so the steps of a fix need not say that it is a guess.
-  const { isNameGuessed: _, ...result } = fixed;
+export function reportWithFixes(result: ResultWithFixes, context: ReportContext): CheckReport {
+  const { project } = context;
+  // The page has a field for the name, where the command has a flag.
+  const t = { ...context.t, ifOtherName: context.t.assumedName };
   const fixField = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);
     return fix === undefined ? {} : { fix };
@@ -71,7 +70,7 @@ export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext):
   return {
     ...reportOf(result, context),
     findings: result.findings.map((finding) => ({
-      ...findingSummary(finding, builder),
+      ...findingSummary(finding),
       rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),
       ...fixField(finding.fix ? [finding.fix] : []),
     })),
@@ -79,10 +78,9 @@ export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext):
   };
 }
 
-function findingSummary(finding: Finding, builder: GridBuilder): Omit<ReportedFinding, 'rows'> {
-  const { name, severity, breaks } = finding;
-  const replay = builder.replayOf(finding);
-  return { name, severity, breaks, ...(replay && { replay }) };
+function findingSummary(finding: Finding): Omit<ReportedFinding, 'rows'> {
+  const { name, severity, breaks, staging } = finding;
+  return { name, severity, breaks, ...(staging.properties.length > 0 && { replay: findingReplay(finding) }) };
 }
 
 /**

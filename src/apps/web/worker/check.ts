@@ -57,7 +57,7 @@ async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
   const stacks = stackFilesOf(project);
   const settings = { ...readSettings(...project.settings), skipped: project.skipped };
   const builder = new GridBuilder(t);
-  const context = { project, isOneFile, builder, t };
+  const context = { project, isOneFile, t };
   const result = await checkStack(stacks, {
     ...settings,
     onResult: (trial, setting) => {

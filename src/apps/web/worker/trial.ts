@@ -1,7 +1,8 @@
 // What to watch in the replay of a trial of the stack check, and from when.
 
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { Replay, Watched } from '../../../tools/stack-check/grid/replay.ts';
-import { type DataPlace, dataPlacesOf } from '../../../tools/stack-check/sample-data.ts';
+import { dataPlacesOf } from '../../../tools/stack-check/sample-data.ts';
 import { violationsIn } from '../property-view.ts';
 import type { DataLoss, TrialFocus } from '../trial-focus.ts';
 import type { Run } from './run.ts';
@@ -14,16 +15,36 @@ export function startOf({ from, about }: Replay): number {
   return from - (about === 'data' ? 1 : leadIn);
 }
 
-export function focusOf({ service, route, about, written }: Watched, run: Run): TrialFocus {
-  const loss = written && lossIn(run, service, written);
+export function focusOf({ service, route, about, sources }: Watched, run: Run): TrialFocus {
+  const loss = sources && lossIn(run, service, sources);
   return { service, route, about, until: run.now, lines: run.lines.length, ...(loss && { loss }) };
 }
 
+/** What a link to a branch tells the page to watch. Undefined once the user has typed a command on the branch. */
+export function watchedOf(trial: TrialFocus | undefined, { lines }: Run): Watched | undefined {
+  if (trial === undefined || lines.length > (trial.lines ?? 0)) return undefined;
+  const { service, route = [], about = 'tasks', loss } = trial;
+  return { service, route, about, sources: loss?.sources };
+}
+
+/** Validates that member of a link. The link still opens without it. */
+export function readWatched(value: unknown): Watched | undefined {
+  if (!isRecord(value)) return undefined;
+  const { service, route, about, sources } = value;
+  const isAbout = about === 'data' || about === 'update' || about === 'tasks';
+  if (typeof service !== 'string' || !isAbout || !isNames(route)) return undefined;
+  return { service, route, about, sources: isNames(sources) ? sources : undefined };
+}
+
+function isNames(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
 /** Data that ends with its container is lost at once. A client sees the loss only when the next container serves. */
-function lossIn({ swarm, timeline, now }: Run, service: string, written: readonly DataPlace[]): DataLoss {
+function lossIn({ swarm, timeline, now }: Run, service: string, written: readonly string[]): DataLoss {
   const { properties, downtimes = [] } = timeline.marks;
   const [{ at } = { at: now }] = violationsIn(properties);
   const outage = downtimes.find((each) => each.service === service && each.from <= at && at < each.to);
-  const places = [...written, ...dataPlacesOf(swarm, service)];
-  return { sources: [...new Set(places.map(({ source }) => source))], at: outage?.to ?? at };
+  const current = dataPlacesOf(swarm, service).map(({ source }) => source);
+  return { sources: [...new Set([...written, ...current])], at: outage?.to ?? at };
 }

@@ -11,6 +11,8 @@ export interface PlanLink {
   readonly digest: string;
   /** The version of swarmlab that made the link. */
   readonly release: string;
+  /** For a finding of the stack check, what the page highlights. The page validates it. */
+  readonly watched?: unknown;
 }
 
 /** The link uses a newer format than this release can read. */
@@ -33,8 +35,8 @@ const maxLinkLength = 32_000;
 const maxContentBytes = 4 * 1024 * 1024;
 
 /** @throws ScenarioFailure for a plan that is too large for a link */
-export async function linkText({ plan, digest, release }: PlanLink): Promise<string> {
-  const data = await packText(JSON.stringify({ digest, plan }));
+export async function linkText({ plan, digest, release, watched }: PlanLink): Promise<string> {
+  const data = await packText(JSON.stringify({ digest, plan, watched }));
   const text = `${version}~${release}~${data}`;
   if (text.length <= maxLinkLength) return text;
   throw new ScenarioFailure(
@@ -58,8 +60,8 @@ export async function readLink(text: string): Promise<PlanLink> {
   const [, format, madeBy = '', data = ''] = /^(\d{1,4})~([\w.+-]{1,40})~([\w-]+)$/.exec(plain) ?? [];
   if (format === undefined) throw damaged();
   if (Number(format) > version) throw new NewerLink(madeBy);
-  const { digest, plan } = await contentOf(data);
-  return { plan, digest, release: madeBy };
+  const { digest, plan, watched } = await contentOf(data);
+  return { plan, digest, release: madeBy, watched };
 }
 
 async function contentOf(data: string): Promise<Omit<PlanLink, 'release'>> {

@@ -4,13 +4,12 @@ import { hasSymptom } from '../../project/load/finding-records.ts';
 import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
 import { ownServices } from '../../project/services/services.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import { type Finding, occurrences } from '../finding.ts';
+import { occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import { type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts';
 import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
-import type { Replay } from './replay.ts';
 
 export interface Grid {
   /** The loss of each machine, and a new image: the table of addresses in the report, with the machines apart. */
@@ -104,12 +103,6 @@ export class GridBuilder {
         serviceRows,
       ),
     };
-  }
-
-  replayOf({ service, name, try: tried }: Finding): Replay | undefined {
-    const trials = [...this.#trials, ...this.#repaired].filter(({ trial }) => trial.name === tried);
-    const cells = trials.flatMap(({ services }) => services.get(service) ?? []);
-    return (worstCell(cells.filter(({ findings }) => findings.includes(name))) ?? worstCell(cells))?.replay;
   }
 
   #cell({ kind, name }: Omit<GridRow, 'cells'>, column: Column, result?: StackResult): GridCell | undefined {

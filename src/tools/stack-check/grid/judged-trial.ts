@@ -1,21 +1,22 @@
 // One trial as a column of cells. The judges of the report decide each of them.
 
-import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { hasSymptom } from '../../project/load/finding-records.ts';
 import { isPlainPort } from '../../project/routes/addresses.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { withAcceptances } from '../acceptance.ts';
 import type { Catalogue } from '../catalogue/english.ts';
+import type { Finding } from '../finding.ts';
 import { addressAnswers } from '../judge/addresses.ts';
 import { evaluate } from '../judge/judge.ts';
 import { localizeCell } from '../localize.ts';
-import type { TrialGroup } from '../result.ts';
+import type { Cell } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
+import { startOf } from '../trials/workload.ts';
 import { type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
-import { addressProperty, serviceProperties, swarmProperties } from './properties.ts';
-import type { Replay } from './replay.ts';
+import { findingReplay, type Replay, type Staging } from './replay.ts';
+import { aboutOf, addressProperty, cellStaging, otherUpdates, swarmStaging } from './staging.ts';
 
 export interface JudgedTrial {
   readonly trial: Trial;
@@ -34,69 +35,58 @@ export function judgeTrial(
 ): JudgedTrial {
   const { trial, observed } = result;
   const all = settled.services;
-  const { cells } = withAcceptances(evaluate(settled, [result], swarm), all, swarm.settings.accept);
-  const from = parseDuration(observed.plan.until ?? '0s') - Math.round(observed.took * second);
-  const tiedPlan = without(observed.plan);
-  const workers = settled.session.swarm.machines.flatMap(({ name, role }) =>
-    role === 'manager' ? [] : name,
-  );
-  const withReplay = (
-    cell: GridCell,
-    properties: readonly string[],
-    stops: readonly string[] = [],
-  ): GridCell => {
-    if (properties.length === 0) return cell;
-    const { findings, state } = cell;
-    const service = all.find(({ name }) => name === cell.service)?.fullName ?? '';
-    const plan = findings.includes('machine-tied') ? tiedPlan : observed.plan;
-    // The last line makes the machine active again, which would end the outage before a property's limit.
-    const staysDrained = trial.group === 'machine drained' && isLasting(state);
-    const lines = staysDrained ? plan.lines.slice(0, -1) : plan.lines;
-    const route = all
-      .filter(({ name }) => stops.includes(name) && name !== cell.service)
-      .map(({ fullName }) => fullName);
-    return {
-      ...cell,
-      replay: { plan: { ...plan, lines }, from, properties, service, route, about: aboutOf(cell, trial) },
-    };
+  const evaluation = evaluate(settled, [result], swarm);
+  const { cells } = withAcceptances(evaluation, all, swarm.settings.accept);
+  const replayOf = (staging: Staging): Replay => ({
+    ...staging,
+    plan: observed.plan,
+    from: startOf(observed),
+  });
+  const serviceReplay = (cell: Cell, { state }: GridCell): Replay | undefined => {
+    const service = all.find(({ name }) => name === cell.service);
+    if (cell.findings.length === 0)
+      return replayOf(service ? cellStaging(cell, service, trial) : swarmStaging(undefined, trial, all));
+    const playable = evaluation.findings.filter(
+      (each) => each.service === cell.service && each.staging.properties.length > 0,
+    );
+    const isStated = ({ staging }: Finding) => (staging.about === 'data') === (state === 'data is lost');
+    const finding = playable.find(isStated) ?? playable[0];
+    if (finding?.name !== 'machine-tied') return finding && findingReplay(finding);
+    return { ...findingReplay(finding), plan: without(finding.plan) };
   };
   const services = new Map(
     (trial.arrangement ? [] : cells).map((cell) => {
-      const service = all.find(({ name }) => name === cell.service);
-      const properties = service
-        ? serviceProperties(cell, service, { all, workers, observed })
-        : swarmProperties(result, all);
-      return [cell.service, withReplay(gridCellOf(localizeCell(cell, catalogue)), properties)];
+      const shown = gridCellOf(localizeCell(cell, catalogue));
+      return [cell.service, withReplay(shown, serviceReplay(cell, shown))];
     }),
   );
+  const addressReplay = (answer: AddressAnswer, cell: GridCell): Replay | undefined => {
+    const { state, severity } = cell;
+    const own = services.get(cell.service)?.replay;
+    // The address responds in these states, so only the replay of its service shows the finding.
+    if (state === 'data is lost' || state === 'violated') return own;
+    const service = all.find(({ name }) => name === cell.service)?.fullName ?? '';
+    const staging = {
+      service,
+      route: answer.route.flatMap(({ fullName }) => (fullName === service ? [] : fullName)),
+      about: aboutOf(trial),
+      properties: [addressProperty(answer, state === 'down for a time' && severity !== undefined)],
+      // The time of a plain port is that of its own service.
+      omitted: isPlainPort(answer) && !isLasting(state) ? otherUpdates(trial, service) : [],
+    };
+    return { ...replayOf(staging), plan: own?.plan ?? observed.plan };
+  };
   const addresses = addressAnswers(all, [deployment, result], cells, swarm).flatMap((answer) => {
     const cell = addressCell(answer, trial, services);
     if (cell === undefined) return [];
-    // The address responds in these states, so only the properties of its service show the finding.
-    const isFindingOfService = cell.state === 'data is lost' || cell.state === 'violated';
-    const properties = isFindingOfService
-      ? (services.get(cell.service)?.replay?.properties ?? [])
-      : [addressProperty(answer, cell.state === 'down for a time' && cell.severity !== undefined)];
     const timed: GridCell = isPlainPort(answer) ? cell : { ...cell, isSpan: true };
-    return [
-      [
-        answer.address,
-        withReplay(
-          timed,
-          properties,
-          answer.route.map(({ name }) => name),
-        ),
-      ] as const,
-    ];
+    return [[answer.address, withReplay(timed, addressReplay(answer, cell))] as const];
   });
   return { trial, services, addresses: new Map(addresses) };
 }
 
-const updates: readonly TrialGroup[] = ['new image', 'bad image', 'leader lost during an update'];
-
-function aboutOf({ state }: GridCell, { group }: Trial): Replay['about'] {
-  if (state === 'data is lost') return 'data';
-  return updates.includes(group) ? 'update' : 'tasks';
+function withReplay(cell: GridCell, replay: Replay | undefined): GridCell {
+  return replay === undefined ? cell : { ...cell, replay };
 }
 
 function addressCell(

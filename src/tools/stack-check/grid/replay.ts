@@ -1,33 +1,37 @@
-// A trial as a plan that states what the trial breaks.
+// The replay of a finding or of a cell of the grid: the plan of its trial, with properties that the trial violates.
+// Links, `--play` and the page all show it.
 
-import { propertyLine } from '../../../lab/properties/lines.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import { type DataPlace, withLinesAt } from '../sample-data.ts';
+import type { Finding } from '../finding.ts';
 
-export interface Replay {
+export interface Replay extends Omit<Watched, 'sources'> {
   /** That of the trial, which all of its cells share. */
   readonly plan: Plan;
   /** When the trial starts, in microseconds. */
   readonly from: number;
+  /** Empty for a finding that follows from the files, and that no run shows. */
   readonly properties: readonly string[];
-  /** The full name of the service that the cell is about. Empty for the swarm itself. */
+  /** The command lines of the trial that would hide what the replay is about. */
+  readonly omitted: readonly string[];
+}
+
+/** What the playground shows of a replay. Links store it. */
+export interface Watched {
+  /** The full name of the service that the replay is about. Empty for the swarm itself. */
   readonly service: string;
-  /** The full names of the other services that the cell's address needs. */
+  /** The full names of the other services that the failure involves. */
   readonly route: readonly string[];
   /** What to watch of that service. */
   readonly about: 'data' | 'update' | 'tasks';
+  /** The volumes and directories to which the replay has written data, if it is about data. */
+  readonly sources?: readonly string[] | undefined;
 }
 
-/** What the playground shows of the replay of a cell or a finding. */
-export interface Watched extends Pick<Replay, 'service' | 'route' | 'about'> {
-  /** Where the replay has written data, if it is about data. */
-  readonly written?: readonly DataPlace[] | undefined;
-}
+/** What a replay adds to its trial. */
+export type Staging = Omit<Replay, 'plan' | 'from'>;
 
-export function replayPlan({ plan, from, properties }: Replay): Plan {
-  return withLinesAt(
-    plan,
-    from,
-    properties.map((text) => propertyLine(text)),
-  );
+export const noStaging: Staging = { service: '', route: [], about: 'tasks', properties: [], omitted: [] };
+
+export function findingReplay({ staging, plan, trialStart }: Finding): Replay {
+  return { ...staging, plan, from: trialStart };
 }

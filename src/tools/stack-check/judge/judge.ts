@@ -6,7 +6,6 @@
 // A service is not tested if there is nothing to test (`notApplicable`), if another finding prevents the test
 // (`blocked`), or for any other `reason`. The `cause` of a violation is the path of a key in the stack file.
 
-import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { findingNames } from '../../project/load/finding-records.ts';
@@ -16,8 +15,10 @@ import { ownServices } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
+import { findingStaging } from '../grid/staging.ts';
 import type { Cell, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
+import { startOf } from '../trials/workload.ts';
 import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
 import { dataJudges, splitVolume } from './data.ts';
@@ -138,7 +139,7 @@ export function evaluate(
       );
     }),
   );
-  const findings = rows.flatMap(({ name, trials }) => findingsOf(name, trials));
+  const findings = rows.flatMap(({ name, trials }) => findingsOf(name, trials, base));
   return {
     cells,
     findings: findings.sort((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
@@ -274,7 +275,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
 }
 
 /** One finding per cause. Its example is the first trial that shows it without a guess, else the first. */
-function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly Finding[] {
+function findingsOf(service: string, trials: readonly JudgedTrial[], base: SettledSwarm): readonly Finding[] {
   // A bad image and a lost leader complicate an update, so any other trial is the simpler example.
   const isCompound = ({ result: { trial } }: JudgedTrial): number => Number(/^bad|^leader/.test(trial.group));
   const findings = new Map<string, Finding>();
@@ -282,7 +283,7 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
     for (const violation of judgements.filter(isViolation)) {
       const key = keyOf(violation);
       const earlier = findings.get(key);
-      const current = findingOf(violation, service, result);
+      const current = findingOf(violation, service, result, base);
       const isMoreCertain = earlier?.severity === 'warning' && current.severity === 'error';
       const best = earlier === undefined || isMoreCertain ? current : earlier;
       const shownIn = [
@@ -310,8 +311,10 @@ function keyOf({ name, breaks, cause }: Violation): string {
 function findingOf(
   { guesses = [], ...violation }: Violation,
   service: string,
-  { trial, observed: { plan, took } }: TrialResult,
+  result: TrialResult,
+  base: SettledSwarm,
 ): Finding {
+  const { trial, observed } = result;
   const { breaks, alsoBreaks, why } = violation;
   return {
     ...violation,
@@ -322,8 +325,9 @@ function findingOf(
     service,
     when: trial.name,
     try: trial.name,
-    plan,
-    trialStart: parseDuration(plan.until ?? '0s') - Math.round(took * second),
+    plan: observed.plan,
+    trialStart: startOf(observed),
+    staging: findingStaging(violation, service, result, base),
     also: [],
     sameCause: [],
     messages: { breaks, alsoBreaks, when: trial.message, why, also: [] },

@@ -47,6 +47,7 @@ function findingJson({
   holdsMessage,
   adviceMessage,
   trialStart,
+  staging,
   ...finding
 }: FindingWithFix): object {
   const withoutMessages = {

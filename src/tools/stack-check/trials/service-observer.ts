@@ -108,7 +108,7 @@ export class ServiceObserver {
 
   /** @param all the observed services of the stack */
   constructor(swarm: Swarm, service: StackService, all: readonly StackService[], data: DataObserver) {
-    const { probe, spec, fullName, role, replicas } = service;
+    const { probe, spec, fullName } = service;
     // A container on the host network cannot resolve the names of services.
     const isNeighbour = (other: StackService): boolean =>
       shareNetwork(spec, other.spec) && (other.id === service.id || !other.usesHostNetwork);
@@ -120,7 +120,7 @@ export class ServiceObserver {
       probe && !closedProbePort(service) ? new Clients(swarm, service, probe, neighbours) : undefined;
     this.#began = swarm.world.now;
     this.#backAt = swarm.world.now;
-    const count = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
+    const count = minRunning(service);
     const condition = { kind: 'running', service: fullName, comparison: '>=', count } as const;
     this.#running = runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY);
     this.#downtimes.record(this.#running.holds(), swarm.world.now);
@@ -216,6 +216,11 @@ export class ServiceObserver {
       ...(this.#awaitsSilentManager && { awaitsSilentManager: true }),
     };
   }
+}
+
+/** With fewer running replicas, a service is down. The majority of two members is both, so one is enough there. */
+export function minRunning({ role, replicas }: StackService): number {
+  return role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
 }
 
 /** A source with a template, such as `data-{{.Task.Slot}}`, names other files for each slot or machine. */

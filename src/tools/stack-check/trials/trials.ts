@@ -44,6 +44,8 @@ export interface Trial {
  */
 export type TrialAction = (Pick<PlanLine, 'on' | 'type'> | { readonly faults: string }) & {
   readonly after?: number;
+  /** The full name of the service that the command updates. */
+  readonly updates?: string;
 };
 
 export interface Topology {
@@ -101,15 +103,17 @@ function nextImage(image: string, suffix: string): string {
 }
 
 /** The commands that update all services to another tag, as a deployment with new images does. */
-function updateLines(services: readonly StackService[], tag: string): readonly Pick<PlanLine, 'type'>[] {
+function updateLines(services: readonly StackService[], tag: string): readonly TrialAction[] {
   const lineOf = tag === badTag ? badImageLine : pushLine;
   const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
+  const pushes = new Set(images.map(({ service, image }) => lineOf(image, service.profile)));
   return [
-    ...new Set(images.map(({ service, image }) => lineOf(image, service.profile))),
-    ...images.map(
-      ({ service, image }) => `docker service update -d --image ${quoted(image)} ${service.fullName}`,
-    ),
-  ].map((type) => ({ type }));
+    ...Array.from(pushes, (type) => ({ type })),
+    ...images.map(({ service: { fullName }, image }) => ({
+      type: `docker service update -d --image ${quoted(image)} ${fullName}`,
+      updates: fullName,
+    })),
+  ];
 }
 
 function newImage(topology: Topology): Trial {

@@ -13,7 +13,7 @@ import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { millisecond, second } from '../../../simulation/model/duration.ts';
+import { millisecond, parseDuration, second } from '../../../simulation/model/duration.ts';
 import { sampleInterval, settleTime } from '../../project/deploy/settle.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
@@ -51,6 +51,11 @@ export interface TrialRecord {
   readonly events: number;
   /** All commands since the world was created. */
   readonly plan: Plan;
+}
+
+/** When the trial begins in its plan, in microseconds. */
+export function startOf({ plan, took }: TrialRecord): number {
+  return parseDuration(plan.until ?? '0s') - Math.round(took * second);
 }
 
 /** The longest time for one step, in addition to the startup time of the slowest image. */

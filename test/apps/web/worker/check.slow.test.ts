@@ -1,6 +1,7 @@
 // The stack check of the page: it answers as the command does, and each cell plays what it says.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { assert, expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/apps/cli/check/stack.ts';
 import type { CheckOrder, CheckProgress, CheckReport } from '../../../../src/apps/web/check-protocol.ts';
@@ -9,12 +10,13 @@ import { checkDefinition } from '../../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
 import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
-import { replayPlan } from '../../../../src/tools/stack-check/grid/replay.ts';
+import { stagedPlan } from '../../../../src/tools/stack-check/grid/staged-plan.ts';
 import type { ResultWithFixes } from '../../../../src/tools/stack-check/remedies/fixed-result.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { postgres } from '../../../tools/stack-check/checks.ts';
 import { captured } from '../../cli/captured.ts';
+import { examples } from './finding-examples.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -52,7 +54,7 @@ function cellsOf({ rows, columns }: GridTable, name: string, group: string): rea
 /** The first property that the replay of a cell violates. */
 async function violatedBy({ replay }: Pick<GridCell, 'replay'>): Promise<string | undefined> {
   assert(replay !== undefined);
-  const plan = replayPlan(replay);
+  const { plan } = await stagedPlan(replay);
   const { broken } = await checkDefinition(
     { workload: planWorkload(plan), skipsRepair: true },
     { seed: plan.seed },
@@ -187,6 +189,22 @@ test('answers are written to swarmlab.yml, and the name and the variables reach 
   expect(report.form).toMatchObject({ managers: 1, workers: 1, name: 'shop', unset: [{ name: 'TAG' }] });
   expect(report.addresses[1]?.[0]).toBe('web:81');
 });
+
+test(
+  'a fix that names a network of the stack says that the name of the stack is assumed',
+  inFullRun,
+  async () => {
+    const { files: stack } = examples['proxy-wrong-network'][0];
+    assert(typeof stack === 'string');
+    const files = { 'stack.yml': stack, 'swarmlab.yml': 'managers: 1\nworkers: 0' };
+    const fixOf = async (order: Partial<CheckOrder>) =>
+      JSON.stringify((await inPage(files, { path: 'stack.yml', ...order })).report.findings[0]?.rows);
+    expect(await fixOf({})).toMatch(/network=site_front.*assumed to be named site/);
+    expect(await fixOf({ name: 'shop' })).toMatch(/network=shop_front(?!.*assumed to be named)/);
+    const { out } = await captured(() => stackCommand([join(folderWith(files), 'stack.yml')], {}));
+    expect(out.replace(/\s+/g, ' ')).toMatch(/_front.*if the stack is not named \S+, rerun with --name/);
+  },
+);
 
 test('a file that is rejected for want of a variable names it, and advises no flag', async () => {
   const files = { 'stack.yml': 'services: { web: { image: nginx, networks: [net-$NET] } }\n' };
