@@ -25,7 +25,7 @@ import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
-import { focusOf } from './trial.ts';
+import { focusOf, readWatched, watchedOf } from './trial.ts';
 
 /** A run with its name and origin. */
 export interface PageBranch {
@@ -71,9 +71,10 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
       case 'plan':
         return await openToVerdict(checkPlan(source.plan));
       case 'link': {
-        const { plan, digest, release: by } = await readLink(source.text);
+        const { plan, digest, release: by, watched } = await readLink(source.text);
         const checked = checkPlan(plan);
-        const opened = await openPlan(acceptedOldWords(by) ? currentPlan(checked) : checked);
+        const current = acceptedOldWords(by) ? currentPlan(checked) : checked;
+        const opened = withFocus(await openPlan(current), readWatched(watched));
         const isSame = opened.branches?.[0]?.run.swarm.world.digest === digest;
         return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
       }
@@ -227,8 +228,10 @@ export async function saveWorld(
       return { text: JSON.stringify(savedPage(branches, shown)), digest };
     case 'plan':
       return { text: planText(narrated()), digest };
-    case 'link':
-      return { text: await linkText({ plan: narrated(), digest, release }), digest };
+    case 'link': {
+      const watched = watchedOf(branches[shown]?.trial, run);
+      return { text: await linkText({ plan: narrated(), digest, release, watched }), digest };
+    }
     case 'script':
       return { text: scriptText(planOf(run)), digest };
   }
