@@ -59,6 +59,8 @@ export type ToWorker =
   | { readonly kind: 'slow-elections'; readonly on: boolean }
   /** Whether frames have `network`. */
   | { readonly kind: 'watch-network'; readonly on: boolean }
+  /** Whether frames hide passwords, as they do in a presentation. */
+  | { readonly kind: 'hide-values'; readonly on: boolean }
   /** The language in which commands print help, explanations and findings. */
   | { readonly kind: 'language'; readonly language: Language }
   /** Cancels the what-if branch that is being computed. */

@@ -4,7 +4,6 @@
 // `branches.run.now` is the present of the shown branch. `branches.now` is the shown moment, and can be
 // earlier while `branches.past` is set. A run with `served` mirrors `swarmlab serve`, which sets its pace.
 
-import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
 import {
   clickMark,
@@ -20,6 +19,7 @@ import { bugText } from './bug-text.ts';
 import { type ChapterRequest, playbackOf, slowPeriodsOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { Frames, objectCount } from './frames.ts';
+import type { FrameMasks } from './hidden-values.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
@@ -72,6 +72,7 @@ export class Playground {
   #nextFrameAt = 0;
   readonly #terminals: TerminalFeed;
   readonly #frames = new Frames();
+  #masks: FrameMasks | undefined;
 
   constructor(
     post: (message: ToPage) => void,
@@ -128,6 +129,10 @@ export class Playground {
     if (message.kind === 'speed') this.#pace.speed = message.speed;
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
     if (message.kind === 'watch-network') this.#frames.network.watch(message.on);
+    if (message.kind === 'hide-values') {
+      this.#masks = message.on ? new (await import('./hidden-values.ts')).FrameMasks() : undefined;
+      this.#frames.startOver();
+    }
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' || message.kind === 'step') await this.#lesson?.releaseClock();
     switch (message.kind) {
@@ -145,6 +150,7 @@ export class Playground {
         break;
       case 'slow-elections':
       case 'watch-network':
+      case 'hide-values':
         break;
       case 'seek':
         this.#seek(message.to);
@@ -393,10 +399,8 @@ export class Playground {
 
   /** Replays a trial, one failure test of a stack check. Its branch replaces that of an earlier trial. */
   async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
-    const { withSampleData } = await import('../../../tools/stack-check/show.ts');
-    const sample =
-      replay.about === 'data' ? await withSampleData(replay.plan, replay.service, replay.from) : undefined;
-    const plan = replayPlan({ ...replay, plan: sample?.plan ?? replay.plan });
+    const { stagedPlan } = await import('../../../tools/stack-check/grid/staged-plan.ts');
+    const { plan, watched } = await stagedPlan(replay);
     const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan });
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     if (opened === undefined) return;
@@ -404,7 +408,7 @@ export class Playground {
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
     const { run } = opened;
-    this.#branches.all[index] = { name, run, trial: focusOf({ ...replay, written: sample?.places }, run) };
+    this.#branches.all[index] = { name, run, trial: focusOf(watched, run) };
     this.#comparison = undefined;
     this.#show(index);
     if (skipsWaits) {
@@ -522,7 +526,8 @@ export class Playground {
       behind: this.#isTooSlow,
       ...(this.#comparison && { beside: this.#comparison.frameAt(this.#branches.now) }),
     });
-    if (frame !== undefined) this.#post({ kind: 'frame', frame });
+    if (frame !== undefined)
+      this.#post({ kind: 'frame', frame: this.#masks?.apply(frame, this.#branches.branch) ?? frame });
     const end = this.#clock();
     this.#nextFrameAt = end + Math.max(minFrameGap, end - started);
   }
