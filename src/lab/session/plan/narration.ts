@@ -56,8 +56,8 @@ export type SavedEntry = {
   | ({ readonly what: 'check' } & ChapterCheck)
   /** The end of a chapter whose last seconds have no other entry. */
   | { readonly what: 'end' }
-  /** A line of the story: a request, an explanation, or a step of a node of `lab.raft`. */
-  | { readonly what: 'note'; readonly text: string }
+  /** A line of the story: a request that the plan repeats, an explanation, or a step of a node of `lab.raft`. */
+  | { readonly what: 'note'; readonly text: string; readonly isRequest?: boolean }
 );
 
 export const raftRoles = ['leads', 'follows', 'asks', 'off'] as const;

@@ -67,7 +67,7 @@ const entries: Readonly<Record<SavedEntry['what'], Test>> = {
   task: record({ change: oneOf(taskChanges), task: text, machine: text, error: text }),
   check: record({ text, held: boolean }),
   end: record({}),
-  note: record({ text }),
+  note: record({ text, isRequest: optional(boolean) }),
 };
 
 const entry: Test = (value) =>
