@@ -87,6 +87,12 @@ export class Playthrough {
     return false;
   }
 
+  /** Runs only the setup. @returns whether its commands have ended, without an error that the text does not show */
+  async playSetup(): Promise<boolean> {
+    await this.#player.open({ step: 0 }, { onCommand: (command) => this.#queue([command]) });
+    return this.#verifyIntro();
+  }
+
   #verifyIntro(): boolean {
     const { intro } = this.#player.lesson;
     const expected = commandBlocks(intro).flatMap((block) => block.expected);
