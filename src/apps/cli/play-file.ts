@@ -15,6 +15,8 @@ import { outputKinds } from '../../tools/io/output-kinds.ts';
 import type { Lesson } from '../../tools/lessons/lesson.ts';
 import { translationProblem } from '../../tools/lessons/lint.ts';
 import { LessonError } from '../../tools/lessons/parse.ts';
+import { Playthrough } from '../../tools/lessons/playthrough.ts';
+import { causesOf } from '../../tools/lessons/variant.ts';
 import { readBytes } from '../../tools/project/load/files.ts';
 import { hiddenRecording } from '../../tools/run/hidden-recording.ts';
 import { readPageFile, withStart } from '../serve/page-files.ts';
@@ -48,6 +50,7 @@ export async function writePlayground(
     throw new UsageError('--present shows one run: name one scenario, or remove --present');
   // Lessons are read first, so that a mistake in one is reported before any scenario runs.
   const lessons = lessonsOf(sources, flags);
+  for (const { path, isLesson } of sources) if (isLesson) await checkSetup(path, flags.seed);
   if (sources.length > 1) sources.forEach(checkSyntax);
   const scenarios: Recorded[] = [];
   if (sources.length === 0 && flags.swarm !== undefined)
@@ -129,6 +132,23 @@ function checkedLesson(path: string): Lesson {
     return readLesson(path);
   } catch (error) {
     throw error instanceof LessonError ? new ScenarioFailure(error.message) : error;
+  }
+}
+
+/** Without a seed, the page gives each student any of the causes of an exercise. */
+async function checkSetup(path: string, seed: string | undefined): Promise<void> {
+  const lesson = checkedLesson(path);
+  const variants = Array.from({ length: Math.max(1, causesOf(lesson).length) }, (_, i) => String(i + 1));
+  for (const each of seed === undefined ? variants : [seed]) {
+    let problem = '';
+    const playthrough = new Playthrough(lesson, each, {
+      onProblem: (line, message) => {
+        problem = `${path}:${line}: the setup of the lesson fails with seed ${each}: ${message}`;
+      },
+      onAnswer: () => {},
+      onWarnings: () => {},
+    });
+    if (!(await playthrough.playSetup())) throw new ScenarioFailure(problem);
   }
 }
 
