@@ -19,6 +19,8 @@ export interface NarratedRun {
   readonly verdict: Verdict;
   /** The outcome in one line. */
   readonly summary: string;
+  /** The causes of its failure, each with its outage and its fix. */
+  readonly diagnosis: Content;
   readonly chapters: readonly RecordedChapter[];
   readonly caveats: readonly string[];
   readonly timeline: Content;
@@ -36,8 +38,10 @@ export function storyHtml(file: string, runs: readonly NarratedRun[], t: Chapter
       headline,
       facts: runs.map(({ summary }) => summary),
     },
-    runs.map(({ title, chapters, caveats, timeline }) => [
+    runs.map(({ title, diagnosis, chapters, caveats, timeline }) => [
+      isAlone && diagnosis,
       section(isAlone ? t.headings.timeline : title, plate(timeline)),
+      !isAlone && diagnosis,
       section(
         t.headings.chapters,
         note(t.legend),

@@ -8,6 +8,7 @@ import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
+import { textOf } from '../report/reports.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { write } = temporaryFolder();
@@ -95,6 +96,22 @@ test('the page of a pass has the chapters as text, no password, and a lane for t
   for (const text of ['Second part', 'update of shop', 'ends as completed', '<i class="runs-none">'])
     expect(page).toContain(text);
   expect(page).not.toMatch(/<b>part|kx7Qw9zz41|down to 0|(?:src|href)="http/);
+});
+
+test('the page of a failure has the outage and the fix that the terminal prints, also with --quiet', async () => {
+  const file = write(
+    'story.sh',
+    'lab cluster --managers 1 --workers 2',
+    'docker service create -q --name web --constraint node.role==worker nginx',
+    "lab property 'web.running >= 1 within 10s'",
+  );
+  const run = ['run', file, '--faults', 'crash worker2 at 0s for 30s'];
+  const { err } = await inProcess(run);
+  const [, outage = '', fix = ''] = / outage (.*) fix (.*?\.) /.exec(err.replace(/\s+/g, ' ')) ?? [];
+  expect([outage, fix]).toEqual([expect.stringContaining('heartbeats'), expect.stringContaining('replicas')]);
+  await inProcess([...run, '--quiet', '--html', `${file}.html`]);
+  const text = textOf(readFileSync(`${file}.html`, 'utf8'));
+  expect(text).toContain(`outage ${outage} fix ${fix}`);
 });
 
 test("a campaign's chart goes on until the violation shows", inFullRun, async () => {

@@ -8,7 +8,7 @@ import { checkOf } from '../../../tools/diagnosis/early-check.ts';
 import { causeKey, failureEntry, hasReason } from '../../../tools/report/failure-entry.ts';
 import { heldRows, propertySection } from '../../../tools/report/properties.ts';
 import { namedTogether } from '../../../tools/report/property-names.ts';
-import { atMost, type Entry, numbered, row, verdictTags } from '../../../tools/report/report.ts';
+import { atMost, type Entry, numbered, type Report, row, verdictTags } from '../../../tools/report/report.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import type { CheckedRun } from '../../../tools/run/check-test.ts';
 import type { Judgement } from '../../../tools/sweep/judge.ts';
@@ -18,28 +18,37 @@ import { diagnoseRun, type RunRequest } from './program.ts';
 
 const maxProperties = 3;
 
-/** Returns undefined if there is nothing to add to what the run has printed. */
+/** Returns undefined if the run has not failed. */
 export async function failureReport(
   request: RunRequest,
   checked: CheckedRun,
   { properties }: Judgement,
   flags: RunFlags,
-): Promise<string | undefined> {
-  const { verbose, keepGoing } = flags;
+): Promise<Report | undefined> {
+  const { keepGoing } = flags;
   const { broken, run } = checked;
   if (broken === undefined) return undefined;
   const causes = await causesOf(request, flags, checked);
   const headline = `${request.file}, seed ${run.session.beginning.seed}: ${count(causes.length, 'cause')}`;
-  const report = {
+  return {
     verdict: verdictTags.violated,
     headline,
     entries: numbered(causes.map((cause) => [cause])),
     // Without `--keep-going`, the run has ended before the other properties got a verdict.
     ...(keepGoing && { notes: heldRows(properties), sections: [propertySection(properties, 'seed')] }),
   };
-  const parts = causes.length === 0 ? [] : [reportText(report, textOptionsOf(process.stderr, { verbose }))];
+}
+
+/** Returns undefined if there is nothing to add to what the run has printed. */
+export async function failureText(
+  report: Report,
+  { broken, run }: CheckedRun,
+  { verbose }: RunFlags,
+): Promise<string | undefined> {
+  const parts =
+    report.entries.length === 0 ? [] : [reportText(report, textOptionsOf(process.stderr, { verbose }))];
   // The events belong to the run and not to one cause. The code that explains them is slow to load.
-  if (verbose)
+  if (verbose && broken !== undefined)
     parts.push((await import('../../../tools/report/event-log.ts')).eventLog(run.session, broken.subject));
   return parts.length === 0 ? undefined : parts.join('\n\n');
 }

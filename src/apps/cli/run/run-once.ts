@@ -27,6 +27,7 @@ import { inert, outcomeText, painter, print, printError, StreamWriter } from '..
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
+import type { Report } from '../../../tools/report/report.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
 import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
@@ -51,7 +52,7 @@ import {
   runProgram,
 } from './program.ts';
 import { isScenario, type Runnable } from './programs.ts';
-import { failureReport } from './report.ts';
+import { failureReport, failureText } from './report.ts';
 
 /** A run that has ended, with all that is printed about it. */
 interface FinishedRun {
@@ -105,7 +106,9 @@ export async function runOnce(
   if (!outcome.result.passed && !flags.step) deferSignals();
   const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
   const result = reviewedResult(outcome.result, review);
-  const report = checked && isForReader ? await failureReport(request, checked, review, flags) : undefined;
+  const diagnosis =
+    checked && (isForReader || onPage) && (await failureReport(request, checked, review, flags));
+  const report = diagnosis && isForReader ? await failureText(diagnosis, checked, flags) : undefined;
   const wallMilliseconds = performance.now() - start;
   writer.endLine();
   const chapters = recorder?.chapters(failureLines({ ...outcome, result })) ?? [];
@@ -115,7 +118,7 @@ export async function runOnce(
   if (flags.isTour && result.passed)
     print(textsFor(flags).tourPassed(result.assertions, Math.round(result.time / second)));
   else printOutcome(finished, flags);
-  onPage?.(await pageOf(finished, checked, chapters, flags));
+  onPage?.(await pageOf(finished, checked, diagnosis, chapters, flags));
 
   // The swarm could not be formed, so there is nothing to explain or record.
   if (checked === undefined) return result.exitCode;
@@ -128,6 +131,7 @@ export async function runOnce(
 async function pageOf(
   finished: FinishedRun,
   checked: CheckedRun | undefined,
+  diagnosis: Report | undefined,
   chapters: readonly RecordedChapter[],
   flags: RunFlags,
 ): Promise<NarratedRun> {
@@ -135,11 +139,13 @@ async function pageOf(
   const broken = checked?.broken;
   const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
   const { measurementHtml } = await import('../../../tools/report/html/measurements.ts');
+  const { reportParts } = await import('../../../tools/report/html/report.ts');
   const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
   return {
     title: titleOf(request.program, flags),
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
     summary: summaryText(finished, noColour),
+    diagnosis: diagnosis && (await reportParts(diagnosis)),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
     timeline: [
