@@ -22,6 +22,11 @@ describe('a campaign', () => {
     const { code, out, text, markup } = await campaign(script, lostWorker);
     expect(code).toBe(1);
     expect(text).toMatch(/FAILED \S+pinned.sh: 2 of 2 seeds, 1 cause 2 seeds: 0 passed, 2 failed/);
+    // The table of properties counts runs, and not seeds.
+    const [, failedRuns] = /failed in (\d+) runs/.exec(text) ?? [];
+    expect(text).toMatch(
+      new RegExp(`\\d runs: \\d passed, ${failedRuns} failed \\(one for each seed, and \\d more`),
+    );
     const [run, play] = [/swarmlab run .*/, /swarmlab play .*/].map((command) => command.exec(out)?.[0]);
     for (const part of [`repeat ${run}`, `watch ${play}`, 'The last events']) expect(text).toContain(part);
     expect(text).toMatch(/fault crash of worker1 for 30s .* 10 of 10 reruns/);

@@ -103,7 +103,12 @@ export function campaignReport(
       ...guessRows(caveats, failures),
     ],
     footer: footerOf(tried, caveats, '--verbose, --html FILE'),
-    facts: [withCaveatCount(costText(summary, wall), caveats), ...summary.facts, ...facts],
+    facts: [
+      withCaveatCount(costText(summary, wall), caveats),
+      ...runCounts(summary),
+      ...summary.facts,
+      ...facts,
+    ],
     sections: campaignSections(summary, replayOf),
     hints: row('', hasReplays && exportHint(run?.file)),
   };
@@ -220,6 +225,14 @@ function triedText(summary: CampaignSummary, wall: number | undefined): string {
     ...(faults.length === 0 ? [] : [count(faults.length, 'fault')]),
     ...(wall === undefined ? [] : [`${(wall / 1000).toFixed(1)} s`]),
   ]);
+}
+
+/** The table of properties counts runs, of which there are more than seeds. A pass states its runs in its headline. */
+function runCounts({ outcomes, failed, cases }: CampaignSummary): readonly string[] {
+  if (failed.length === 0 || cases.length === 0) return [];
+  return [
+    `${count(outcomes.length, 'run')}: ${outcomes.length - failed.length} passed, ${failed.length} failed (one for each seed, and ${cases.length} more with chosen faults)`,
+  ];
 }
 
 function costText(summary: CampaignSummary, wall: number | undefined): string {
