@@ -38,7 +38,7 @@ function failureOf({ broken, run }: CheckedRun): string | undefined {
   return JSON.stringify([property.operator, property.condition, broken.verdict]);
 }
 
-function stateDifference(original: CheckedRun, replayed: CheckedRun): string | undefined {
+export function stateDifference(original: CheckedRun, replayed: CheckedRun): string | undefined {
   const [expected, found] = [stateOf(original.run.session.swarm), stateOf(replayed.run.session.swarm)];
   const subject = [...expected.keys(), ...found.keys()].find((key) => expected.get(key) !== found.get(key));
   return subject && `${subject} ends in another state`;

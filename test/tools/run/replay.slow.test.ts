@@ -65,14 +65,35 @@ test('the plan of a scenario has its failed assertion, and keeps its narration',
 test.each([
   ['test 1 = 2', 'it passes, but the run failed'],
   ['docker context use worker1; docker swarm leave; sleep 30', 'worker1 ends in another state'],
-])('`--plan` and `play` warn about `%s`', async (lines, difference) => {
-  const { folder, warnings } = await roundTrip('a.sh', script(lines));
+])('`--plan` warns about `%s`', async (lines, difference) => {
+  const { warnings } = await roundTrip('a.sh', script(lines));
   expect(warnings).toEqual([
     `warning: p.json does not replay the run: ${difference}. To repeat the run exactly: swarmlab run a.sh --seed 1`,
   ]);
-  const { err } = await captured(() => recordFile(join(folder, 'a.sh')).then(() => 0));
-  expect(err).toContain(`the page does not replay the run: ${difference}`);
 });
+
+test.each([
+  ['a.sh', script('test 1 = 2'), undefined],
+  ['a.mjs', scenario("lab.until('the impossible', () => false, '5s');"), undefined],
+  [
+    'a.sh',
+    script('docker context use worker1; docker swarm leave; sleep 30; false'),
+    'worker1 ends in another state',
+  ],
+])(
+  'the page of %s ends with its failure, so `play` warns only of another state',
+  async (name, text, difference) => {
+    let plan = '';
+    const { err } = await captured(async () => {
+      plan = (await recordFile(join(folderWith({ [name]: text }), name))).text;
+      return 0;
+    });
+    expect(/the page does not replay the run: ([^.]*)/.exec(err)?.[1]).toBe(difference);
+    expect(readPlan(plan).narration?.chapters.at(-1)?.entries).toContainEqual(
+      expect.objectContaining({ what: 'check', held: false }),
+    );
+  },
+);
 
 test('the link and the JSON of a campaign say that they lack the check of a script', inFullRun, async () => {
   const folder = folderWith({ 'a.sh': script('lab faults begin; sleep 2; curl -fs -m 2 worker1:8080') });

@@ -16,7 +16,7 @@ import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
 import { stopWatching } from '../../../tools/io/watchdog.ts';
 import { guessLines } from '../../../tools/project/guess-lines.ts';
-import { differenceWarning } from '../../../tools/run/difference.ts';
+import { differenceWarning, stateDifference } from '../../../tools/run/difference.ts';
 import { planToVerdict, replay } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
 import { failureLines, replayOf, runProgram } from './program.ts';
@@ -90,7 +90,10 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
     : recorded;
   // A replay is no scenario, and may take its time.
   stopWatching();
-  const { difference } = await replay(shown, checked, settings);
+  const replayed = await replay(shown, checked, settings);
+  // A story has the failure of the user's own checks and waits in its last chapter, so its commands need not fail.
+  const difference =
+    isStory && replayed.broken === undefined ? stateDifference(checked, replayed) : replayed.difference;
   if (difference !== undefined)
     printError(differenceWarning('the page', difference, replayOf(request, flags)));
   if (!isViolated) return { plan: shown, hasFailed: !result.passed };
