@@ -92,6 +92,7 @@ export class Lab extends LabAssertions {
       this.#session.swarm,
       (who, line) => this.#session.addStoryLine('request', who, line),
       (what, condition, limit) => this.driver.events.whileActing(() => this.until(what, condition, limit)),
+      (options) => this.#session.narrator?.onRequests(options),
     );
   }
 

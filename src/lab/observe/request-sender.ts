@@ -56,16 +56,21 @@ const unlimited = Number.MAX_SAFE_INTEGER;
 
 type Until = (what: string, condition: () => boolean, limit: string) => void;
 
+/** Is told of each request or stream of a scenario. It returns a function to call when no more are sent. */
+type OnSend = (options: TrafficOptions) => (() => void) | undefined;
+
 /** Sends single requests and streams of requests. */
 export class RequestSender {
   readonly #swarm: Swarm;
   readonly #onLine: (who: string, text: string) => void;
   readonly #until: Until;
+  readonly #onSend: OnSend | undefined;
 
-  constructor(swarm: Swarm, onLine: (who: string, text: string) => void, until: Until) {
+  constructor(swarm: Swarm, onLine: (who: string, text: string) => void, until: Until, onSend?: OnSend) {
     this.#swarm = swarm;
     this.#onLine = onLine;
     this.#until = until;
+    this.#onSend = onSend;
   }
 
   /** @param onLost called with the machine that sends, if it fails while the stream runs */
@@ -75,9 +80,13 @@ export class RequestSender {
     const interval = intervalOf(every, perSecond);
     const limit = timeoutOf(timeout);
     const origin = this.#origin(from, to);
+    const onStop = this.#onSend?.(given);
     const traffic = new Traffic(
       to,
-      () => this.#swarm.stopRequests(origin.host, started),
+      () => {
+        onStop?.();
+        this.#swarm.stopRequests(origin.host, started);
+      },
       () => this.#swarm.hasRequestsInFlight(origin.host, started),
       () => {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
@@ -106,6 +115,7 @@ export class RequestSender {
 
   request(to: string, options: RequestOptions): Reply {
     const replyTo = this.send(to, options);
+    this.#onSend?.({ ...options, to })?.();
     this.#until(`a request to ${to} to end`, () => replyTo() !== undefined, '1h');
     const reply = replyTo();
     if (reply === undefined) throw new Error('a request that has ended has a reply');

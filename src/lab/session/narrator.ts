@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { type Check, list, options, text } from '../base/validate.ts';
+import type { TrafficOptions } from '../observe/request-sender.ts';
 import { parseSubject } from '../observe/view-model/subject.ts';
 import type { Caption, RaftLog } from './plan/narration.ts';
 
@@ -26,6 +27,8 @@ export interface Narrator {
   onCommand(machine: string, words: readonly string[]): OnResult;
   /** @param words those of the command that has written the text, if there is one */
   onStderr(text: string, words: readonly string[] | undefined): void;
+  /** Called when a scenario starts to send requests. It calls the result when it stops. */
+  onRequests(options: TrafficOptions): () => void;
   /** Called when `lab.raft` creates nodes outside the swarm. */
   onHarness(readLogs: () => readonly RaftLog[]): void;
   onHarnessLine(text: string): void;

@@ -3,11 +3,14 @@
 // A chapter ends in the same microsecond in which the next one injects its fault or types its command, and the page
 // shows whole microseconds. So each chapter is moved one microsecond further than the chapter before it. Its last
 // moment then shows its own result, and nothing of the next chapter.
+//
+// The requests of a scenario change nothing, so its plan lacks them. They are added too, because the page draws them.
 
+import { quoted } from '../../lab/base/shell-words.ts';
 import type { Chapter } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
-import type { RecordedChapter } from './record.ts';
+import { formatDuration, parseDuration, second } from '../../simulation/model/duration.ts';
+import type { Load, RecordedChapter } from './record.ts';
 
 export function narratedPlan(
   plan: Plan,
@@ -23,21 +26,38 @@ export function narratedPlan(
     return latest;
   });
   const end = Math.max(parseDuration(plan.until ?? '0s'), recorded.at(-1)?.to ?? 0);
-  const chapters = recorded.map(({ picture, linesBefore, updates, entries, ...chapter }, i): Chapter => {
-    const [from, to] = [(starts[i] ?? 0) + i, (starts[i + 1] ?? end) + i + 1];
-    const saved = entries.flatMap((entry) =>
-      entry.what === 'event' ? [] : { ...entry, at: Math.max(from, Math.min(entry.at + i + 1, to)) },
-    );
-    return { ...chapter, from, to, entries: saved };
-  });
+  const chapters = recorded.map(
+    ({ picture, linesBefore, loads, updates, entries, ...chapter }, i): Chapter => {
+      const [from, to] = [(starts[i] ?? 0) + i, (starts[i + 1] ?? end) + i + 1];
+      const saved = entries.flatMap((entry) =>
+        entry.what === 'event' ? [] : { ...entry, at: Math.max(from, Math.min(entry.at + i + 1, to)) },
+      );
+      return { ...chapter, from, to, entries: saved };
+    },
+  );
   const lines = plan.lines.map((line, index) => {
     const chapter = recorded.findLastIndex(({ linesBefore = 0 }) => linesBefore <= index);
     return { ...line, at: formatDuration(parseDuration(line.at) + chapter + 1) };
   });
+  const loads = recorded.flatMap(({ loads }, i) => loads.map((load) => ({ load, shift: i + 1 })));
+  for (const { load, shift } of loads.toReversed())
+    lines.splice(load.linesBefore, 0, { at: formatDuration(load.from + shift), type: loadLine(load, end) });
   return {
     ...plan,
     lines,
     until: formatDuration(end + chapters.length),
     narration: { title, ...(zh && { zh }), chapters },
   };
+}
+
+/** It runs in the background, so that it delays no other line. A load that lasts a microsecond sends one request. */
+function loadLine({ options, from, to }: Load, end: number): string {
+  const { every, perSecond, keepAlive, timeout } = options;
+  const flags = [
+    ['--for', formatDuration(Math.max(1, (to ?? end) - from))],
+    ['--every', every ?? (perSecond && formatDuration(Math.floor(second / perSecond)))],
+    ['--timeout', timeout],
+    ['--from', options.from],
+  ].flatMap(([flag, value]) => (value ? `${flag} ${quoted(value)}` : []));
+  return ['lab load', ...flags, ...(keepAlive ? ['--keep-alive'] : []), quoted(options.to), '&'].join(' ');
 }

@@ -5,6 +5,7 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { faultText as chineseFaultText } from '../../lab/observe/catalogue/zh/faults.ts';
+import type { TrafficOptions } from '../../lab/observe/request-sender.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { SwarmTimeline } from '../../lab/observe/timeline/swarm-timeline.ts';
 import { balancerViews } from '../../lab/observe/view-model/outside-view.ts';
@@ -39,6 +40,18 @@ export interface RecordedChapter extends Caption, Pick<Chapter, 'from' | 'to' | 
   readonly picture: Picture;
   /** How many lines the run's plan had at its start. Undefined if it ran in an earlier world, which the plan lacks. */
   readonly linesBefore: number | undefined;
+  /** The requests that a scenario has begun to send in it. The run's plan lacks them. */
+  readonly loads: readonly Load[];
+}
+
+/** One request, or a stream of them. */
+export interface Load {
+  readonly options: TrafficOptions;
+  readonly from: number;
+  /** Undefined if it was never stopped. */
+  to?: number;
+  /** How many lines the run's plan had at its start. */
+  readonly linesBefore: number;
 }
 
 type Ending = Pick<RecordedChapter, 'to' | 'picture' | 'logs'>;
@@ -53,6 +66,7 @@ interface Draft extends Recording {
   readonly from: number;
   readonly linesBefore: number;
   readonly entries: Entry[];
+  readonly loads: Load[];
   ending?: Ending;
 }
 
@@ -111,7 +125,7 @@ export class ChapterRecorder implements Narrator {
         this.#add({ what: 'note', at, text });
       // A command prints the results of its own requests.
       if (kind === 'request' && session.commands.current === undefined)
-        this.#add({ what: 'note', at, text: `${who} ${text}` });
+        this.#add({ what: 'note', at, text: `${who} ${text}`, isRequest: true });
     });
     // The times of two worlds cannot share a list, so a chapter that has entries ends with its world.
     session.onWorldReplaced(() => {
@@ -146,7 +160,11 @@ export class ChapterRecorder implements Narrator {
       const own = [...this.#ended, this.#current].filter(({ swarm }) => swarm === this.#current.swarm);
       const { ending, ...first } = own[0] ?? this.#current;
       this.#ended = this.#ended.filter((draft) => !own.includes(draft));
-      this.#current = { ...first, entries: own.flatMap(({ entries }) => entries) };
+      this.#current = {
+        ...first,
+        entries: own.flatMap(({ entries }) => entries),
+        loads: own.flatMap(({ loads }) => loads),
+      };
       this.#isNarrated = true;
     }
     this.#end();
@@ -184,6 +202,14 @@ export class ChapterRecorder implements Narrator {
     const command = [...this.#running].findLast((each) => equalData(each.words, words));
     if (command !== undefined) command.stderr += text;
     else for (const line of printedLines(text)) this.#add({ what: 'note', at: this.#now, text: line });
+  }
+
+  onRequests(options: TrafficOptions): () => void {
+    const load: Load = { options, from: this.#now, linesBefore: this.#session.history?.size ?? 0 };
+    this.#current.loads.push(load);
+    return () => {
+      load.to ??= this.#now;
+    };
   }
 
   onHarness(readLogs: () => readonly RaftLog[]): void {
@@ -253,6 +279,7 @@ export class ChapterRecorder implements Narrator {
       ...ending,
       entries,
       updates,
+      loads: swarm === this.#session.swarm ? draft.loads : [],
       linesBefore: swarm === this.#session.swarm ? linesBefore : undefined,
     };
   }
@@ -347,6 +374,7 @@ export class ChapterRecorder implements Narrator {
       from: swarm.world.now,
       linesBefore: this.#session.history?.size ?? 0,
       entries: [],
+      loads: [],
     };
   }
 }

@@ -6,14 +6,15 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { type Write, watchWrites } from '../../../tools/chapters/steps/commands.ts';
 import { refusalsIn } from '../../../tools/chapters/steps/exclusions.ts';
 import { watchElections, watchEntries } from '../../../tools/chapters/steps/raft-events.ts';
+import { watchRequests } from '../../../tools/chapters/steps/request-events.ts';
 import { watchServices } from '../../../tools/chapters/steps/service-events.ts';
 import type { Step, StepEvent } from '../../../tools/chapters/steps/step.ts';
 import { entrySteps, stepsOf } from '../../../tools/chapters/steps/steps.ts';
 import { TaskVersions } from '../../../tools/chapters/versions.ts';
-import { maskedTexts, separateValues } from '../../../tools/io/hiding/masks.ts';
-import { hidePastValuesIn } from '../../../tools/io/hiding/watch.ts';
+import { maskedTexts } from '../../../tools/io/hiding/masks.ts';
 import type { Answers } from '../protocol.ts';
 import type { Branches } from './branches.ts';
+import { valuesOf } from './hidden-values.ts';
 import { replayTo } from './past.ts';
 import type { Run } from './run.ts';
 import { type PageBranch, runOf } from './worlds.ts';
@@ -35,7 +36,8 @@ export async function presentationOf(branches: Branches, entrySince?: number): P
     numbers.watch(swarm);
   });
   const versions = versionsOf(tasks, ({ serviceId, id }) => numbers.of(serviceId, id));
-  return { steps, versions, updates: history?.until(branches.run.now) ?? [] };
+  const updates = history?.until(branches.run.now) ?? [];
+  return { steps, versions, updates: valuesOf(branches.branch)(() => maskedTexts(updates, 'all')) };
 }
 
 export async function stepsOfShown(
@@ -63,14 +65,9 @@ export function stepsOfBranch(
     onReplay?.(replayed);
   });
   const chapters = narration?.chapters ?? [];
-  // A slide is projected, so it hides what a report hides, even where the page is not shared.
-  const steps = separateValues()(() => {
-    const told = chapters.flatMap(({ entries = [] }) =>
-      entries.flatMap((each) => ('line' in each ? each.line : [])),
-    );
-    hidePastValuesIn(run.session, [...told, ...events.flatMap((each) => ('line' in each ? each.line : []))]);
-    return stepsOf(maskedTexts(events, 'all'), maskedTexts(chapters, 'all'), { from, to: run.now }, writes());
-  });
+  const steps = valuesOf({ run, narration })(() =>
+    stepsOf(maskedTexts(events, 'all'), maskedTexts(chapters, 'all'), { from, to: run.now }, writes()),
+  );
   if (!events.some(({ what }) => what === 'pending')) return steps;
   const replayed = run.swarm.at(run.past.at(run.swarm.world, from - 1));
   return steps.map((step) => {
@@ -93,8 +90,10 @@ function eventsOf(run: Run, from: number, onReplay?: OnReplay): readonly StepEve
   const replayed = swarm.at(past.at(swarm.world, from - 1));
   for (const watch of [watchElections, watchEntries, watchServices])
     watch(replayed, (event) => events.push(event));
+  const requests = watchRequests(replayed);
   onReplay?.(replayed);
   replayTo(replayed.world, swarm.world, now);
+  events.push(...requests());
   for (const event of timeline.marks.timelineEvents) {
     if (event.what !== 'property') events.push(event);
     else if (event.verdict === 'violated')

@@ -56,7 +56,7 @@ const dispensable: readonly Kinds[] = [
   ['note', 'object', 'container', 'asks', 'follows'],
   ['stopped', 'excluded', 'checking', 'appended', 'copied'],
   ['placed', 'voted', 'split'],
-  ['started', 'finished', 'timeout', 'result'],
+  ['started', 'finished', 'timeout', 'result', 'request'],
   ['refused', 'committed', 'unhealthy', 'failed', 'outage', 'pending'],
 ];
 
@@ -86,6 +86,8 @@ export function topicOf(event: StepEvent): string {
         return [event.candidate, event.refusal.reason];
       case 'result':
         return event.line;
+      case 'request':
+        return [event.trace.client, event.trace.target, event.trace.outcome];
       case 'tasks-lost':
       case 'timeout':
       case 'split':
@@ -107,6 +109,7 @@ function kindOf(event: StepEvent): string {
   const { what } = event;
   if (faultsAndEffects.includes(what)) return 'fault';
   if (what === 'timeout' || what === 'leads' || what === 'result') return JSON.stringify(event);
+  if (what === 'request') return `${what} ${event.trace.client} ${event.trace.target}`;
   const isAnyService = [
     'checking',
     'started',

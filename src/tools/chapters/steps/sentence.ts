@@ -3,6 +3,7 @@
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { plain } from '../../../lab/base/sentence.ts';
 import type { SwarmEvent } from '../../../lab/observe/timeline/swarm-event.ts';
+import { isSuccess, type RequestTrace } from '../../../lab/observe/view-model/network/network-view.ts';
 import { isInProgress } from '../../../lab/observe/view-model/update-view.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import type { ChapterTexts } from '../catalogue/en/chapters.ts';
@@ -81,6 +82,18 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
       return t.power(machines, event.what === 'power-back');
     case 'believed':
       return t.believed(machines, event.belief === 'down');
+    case 'request':
+      return requestSentence(
+        events.flatMap((each) => (each.what === 'request' ? each.trace : [])),
+        event.trace,
+        t,
+      );
+    case 'load':
+      return t.load(
+        event.trace,
+        event.sent,
+        event.totals.filter(([outcome]) => !isSuccess(outcome)),
+      );
     case 'opening':
     case 'caption':
       return t.chapters.translated(event) ?? event.text;
@@ -97,6 +110,19 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     default:
       return timelineSentences(event, machines, t);
   }
+}
+
+/** @param all requests with the client, the target and the outcome of `last` */
+function requestSentence(all: readonly RequestTrace[], last: RequestTrace, t: Texts): string {
+  if (last.outcome === undefined || !isSuccess(last.outcome)) return t.requestsFail(last, all.length);
+  const servers = all.flatMap(({ steps }) => steps.find(({ kind }) => kind === 'accept')?.to ?? []);
+  const tasks = groupsOf(
+    servers.filter((stop) => stop.kind === 'container'),
+    ({ name, host }) => [name, host],
+  )
+    .map((same) => ({ task: same[0].name, machine: same[0].host, requests: same.length }))
+    .sort((a, b) => compareNatural(a.task, b.task));
+  return t.requestsAnswered(last, all.length, tasks);
 }
 
 /** @param machines those to which the same has happened, including that of `event` */

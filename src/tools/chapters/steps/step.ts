@@ -1,9 +1,10 @@
 // A step is an event of a run that a teacher would stop at. The presentation and the lessons show one sentence for it.
 // Times are virtual, in microseconds.
 
-import type { Group } from '../../../lab/base/groups.ts';
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import type { machineOutage } from '../../../lab/observe/cause/outages.ts';
 import type { SwarmEvent } from '../../../lab/observe/timeline/swarm-event.ts';
+import type { RequestTrace, TraceOutcome } from '../../../lab/observe/view-model/network/network-view.ts';
 import type { DiagramSubject } from '../../../lab/observe/view-model/subject.ts';
 import type { Caption, SavedEntry } from '../../../lab/session/plan/narration.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
@@ -27,7 +28,7 @@ export interface Step {
   readonly waiting?: readonly Refusal[];
 }
 
-export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | NarrationEvent;
+export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | RequestEvent | NarrationEvent;
 
 /** The details of Raft that the timeline leaves out. */
 export type RaftEvent = { readonly at: number; readonly machine: string; readonly term: number } & (
@@ -149,6 +150,19 @@ export interface Spread {
   readonly shares: readonly { readonly value: string; readonly tasks: number }[];
 }
 
+export type RequestEvent = { readonly at: number; readonly trace: RequestTrace } & (
+  | { readonly what: 'request' }
+  | LoadEnd
+);
+
+/** A stream has sent its last request. `trace` and `others` are its latest requests with each outcome. */
+interface LoadEnd {
+  readonly what: 'load';
+  readonly others: readonly RequestTrace[];
+  readonly sent: number;
+  readonly totals: readonly (readonly [outcome: TraceOutcome, requests: number])[];
+}
+
 type NarrationEvent =
   | Extract<SavedEntry, { readonly what: 'result' | 'note' }>
   | ({ readonly at: number } & (
@@ -184,6 +198,13 @@ export function printedBy(event: StepEvent): string | undefined {
   if (event.what === 'result') return `$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`;
   if (event.what === 'end' && event.failures.length > 0) return event.failures.join('\n');
   return event.what === 'note' && event.text.length > maxNote ? event.text : undefined;
+}
+
+/** The requests that the picture of a step draws. Those with the same path are drawn as one, with their number. */
+export function requestsOf({ event, merged }: Step): readonly RequestTrace[] {
+  if (event.what === 'load') return [event.trace, ...event.others];
+  const traces = merged.flatMap((each) => (each.what === 'request' ? each.trace : []));
+  return groupsOf(traces, ({ steps }) => steps).map((same) => ({ ...same[0], count: same.length }));
 }
 
 /** The machines that the sentence of a step names or counts. */

@@ -96,10 +96,12 @@ function chapterSteps(
   const hasChanged = (line: string, end: number): boolean =>
     !entries.some((entry) => entry.what === 'command' && entry.line === line && entry.isRead) &&
     events.some(({ what, at }) => (what === 'scaled' || what === 'role') && at <= end && end - at < second);
+  // The requests of a large swarm are not traced, so only their notes tell of them.
+  const hasTraces = ofRun.some(({ what }) => what === 'request');
   const printed = entries.flatMap((entry) =>
     entry.at > from &&
     ((entry.what === 'result' && (entry.hasFailed || !hasChanged(entry.line, entry.at))) ||
-      entry.what === 'note')
+      (entry.what === 'note' && !(entry.isRequest && hasTraces)))
       ? entry
       : [],
   );

@@ -60,6 +60,7 @@ function ownSubjects(group: Group<StepEvent>, earlier: readonly StepEvent[]): Su
   if (group.some(({ what }) => what === 'quorum-lost' || what === 'quorum-back'))
     return [{ kind: 'quorum', name: '' }, ...services];
   if (group.some(({ what }) => elections.includes(what))) return [{ kind: 'vote', name: '' }];
+  if ('trace' in event) return [{ kind: 'request', name: '' }];
   if (isEntryEvent(event)) return [{ kind: 'entry', name: `#${event.index}` }];
   if (event.what === 'discarded') return [{ kind: 'entry', name: `#${event.first}` }];
   if (event.what === 'update-ended' || (event.what === 'rolled-back' && event.by === 'updater'))

@@ -2,13 +2,14 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { machinesOf, requestsOf, type Step } from '../../../../tools/chapters/steps/step.ts';
 import type { Answers } from '../../protocol.ts';
 import { showScenarios } from '../panels/dialogs.tsx';
 import { Notices } from '../panels/notices.tsx';
 import { narration, nextScenario, showScenario, stepSubjects } from '../state/chapters.ts';
 import { compareWith } from '../state/comparison.ts';
 import { namedInLesson, showLessons } from '../state/lesson.ts';
+import { presentedRequests } from '../state/network.ts';
 import { notify } from '../state/notices.ts';
 import { phone } from '../state/preferences.ts';
 import { presentation, taskVersions } from '../state/presentation.ts';
@@ -58,10 +59,13 @@ export function Presentation({ children }: { readonly children: ComponentChildre
   useKeys(move, leave);
   useLayoutEffect(() => {
     const named = namedInLesson.peek();
+    tell({ kind: 'hide-values', on: true });
     return () => {
+      tell({ kind: 'hide-values', on: false });
       stepSubjects.value = undefined;
       namedInLesson.value = named;
       taskVersions.value = new Map();
+      presentedRequests.value = [];
     };
   }, []);
   useCondensed('.presentation > :is(header, .command)');
@@ -130,6 +134,7 @@ function load(onLoad: (position: Position) => void): () => void {
 function show(position: Position, previous?: Step): Position {
   const step = position.steps[position.index];
   if (step === undefined) return position;
+  presentedRequests.value = requestsOf(step);
   showStep(step, previous);
   namedInLesson.value = new Set(machinesOf(step));
   return position;

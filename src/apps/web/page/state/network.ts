@@ -31,10 +31,14 @@ const stepStart = computed(() => {
   return isUntouched ? undefined : (state?.startedAt ?? chapter.value?.from ?? 0);
 });
 
-/** The requests that were sent during the lesson step. */
-export const stepRequests = computed(() =>
-  stepStart.value === undefined ? [] : requestsSince(network.value?.requests ?? [], stepStart.value),
-);
+/** The requests of the step that is presented. Empty if it is about none. */
+export const presentedRequests = signal<readonly RequestTrace[]>([]);
+
+/** The requests of that step, or else those that were sent during the lesson step or the chapter. */
+export const stepRequests = computed(() => {
+  if (presentedRequests.value.length > 0) return presentedRequests.value;
+  return stepStart.value === undefined ? [] : requestsSince(network.value?.requests ?? [], stepStart.value);
+});
 
 /** The request and trace step that the user chose. Reset when another stream or session sends a request. */
 export const requestChoice = signal<{ readonly id: string; readonly step?: number } | undefined>(undefined);

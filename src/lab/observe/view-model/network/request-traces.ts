@@ -50,6 +50,8 @@ interface KeptTrace {
 const recorders = new WeakMap<SwarmWorld, RequestTraces>();
 
 export class RequestTraces implements Watcher<SwarmTypes> {
+  /** Receives each request that was followed, when it has ended. */
+  onEnd: ((trace: RequestTrace) => void) | undefined;
   readonly #world: SwarmWorld;
   /** What the present event has done. A command reports its connection only after it has sent the request. */
   #seen: (Noted | Sent)[] = [];
@@ -248,6 +250,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
     this.#open.delete(open);
     for (const key of [root.opening.key, ...calls]) this.#exchanges.delete(key);
     const trace = traceOf(open, outcome);
+    this.onEnd?.(trace);
     const path = JSON.stringify(trace.steps);
     const same = this.#kept.findLast((each) => each.trace.source === source && each.path === path);
     if (same !== undefined && at - same.trace.at < repeatTime) same.repeats.push({ id: trace.id, at });
@@ -271,7 +274,7 @@ function traceOf({ root, at, source }: OpenTrace, outcome: TraceOutcome | undefi
   };
 }
 
-function outcomeOf(
+export function outcomeOf(
   ending:
     | Extract<Note, { readonly kind: 'request.ended' }>['ending']
     | NonNullable<ConnectionNote['outcome']>,

@@ -2,6 +2,8 @@
 
 import { timeText } from '../../../../lab/base/time.ts';
 import { count, listOf } from '../../../../lab/base/wording.ts';
+import { networkLabels } from '../../../../lab/observe/catalogue/en/network.ts';
+import type { RequestTrace, TraceOutcome } from '../../../../lab/observe/view-model/network/network-view.ts';
 import { defaultUpdateMonitor } from '../../../../simulation/model/defaults.ts';
 import type { UpdateConfig } from '../../../../simulation/model/spec.ts';
 import type { EntryEvent, Exclusion, Spread, TaskEvent, TimeoutEvent } from '../../steps/step.ts';
@@ -14,6 +16,13 @@ export type TaskGroup = TaskEvent & {
   readonly names: Names;
   readonly machines: Names;
 };
+
+/** A task, with the number of requests that it has answered. */
+type Server = { readonly task: string; readonly machine: string; readonly requests: number };
+type Totals = readonly (readonly [outcome: TraceOutcome, requests: number])[];
+
+const requestsText = ({ client, target }: RequestTrace, number: number) =>
+  `${number === 1 ? 'A request' : `${number} requests`} from ${client} to ${target}`;
 
 const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => string>> = {
   ready: () => 'not marked as ready',
@@ -133,6 +142,19 @@ export const stepTexts = {
     `${listOf(machines)} ${be(machines)} ${isOff ? 'off' : 'unreachable'}, but not marked as down yet, so ${listOf(names)} cannot start there.`,
   duplicates: (tasks: Names, machines: Names) =>
     `${listOf(tasks)} now ${verb(tasks, 'runs', 'run')} twice: ${listOf(machines)} ${be(machines)} marked as down, but ${verb(machines, 'has', 'have')} not heard of that, and still ${verb(machines, 'runs', 'run')} the old ${verb(tasks, 'task', 'tasks')}.`,
+  requestsAnswered: (trace: RequestTrace, number: number, servers: readonly Server[]) => {
+    const names = servers.map(
+      ({ task, machine, requests }) => `${task} on ${machine}${servers.length > 1 ? ` (${requests})` : ''}`,
+    );
+    return `${requestsText(trace, number)} ${number === 1 ? 'is' : 'are'} answered${names.length > 0 ? ` by ${listOf(names, 4)}` : ''}.`;
+  },
+  requestsFail: (trace: RequestTrace, number: number) =>
+    `${requestsText(trace, number)} ${number === 1 ? 'fails' : 'fail'}: ${networkLabels.outcome(trace.outcome)}.`,
+  load: ({ client, target }: RequestTrace, sent: number, failures: Totals) => {
+    const requests = `${sent} requests from ${client} to ${target}`;
+    if (failures.length === 0) return `All ${requests} were answered.`;
+    return `Of ${requests}, ${listOf(failures.map(([outcome, number]) => `${number} failed (${networkLabels.outcome(outcome)})`))}.`;
+  },
   tasks: {
     placed: placement,
     checking: (group: TaskGroup) =>

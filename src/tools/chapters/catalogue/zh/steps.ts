@@ -2,6 +2,7 @@
 
 import { timeText } from '../../../../lab/base/time.ts';
 import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
+import { networkLabels } from '../../../../lab/observe/catalogue/zh/network.ts';
 import { defaultUpdateMonitor } from '../../../../simulation/model/defaults.ts';
 import type { Exclusion } from '../../steps/step.ts';
 import type { StepTexts, TaskGroup } from '../en/steps.ts';
@@ -106,6 +107,20 @@ export const stepTexts: StepTexts = {
     `${list(machines)} 已经${isOff ? '断电' : '失联'}，但还没有被标记为下线，所以 ${list(names)} 无法在那里启动。`,
   duplicates: (tasks, machines) =>
     `${list(tasks)} 现在有两份在运行：${list(machines)} 已被标记为下线，但自己并不知道，仍在运行旧任务。`,
+  requestsAnswered: ({ client, target }, number, servers) => {
+    const names = servers.map(
+      ({ task, machine, requests }) =>
+        `${machine} 上的 ${task}${servers.length > 1 ? `（${requests} 个）` : ''}`,
+    );
+    return `${client} 发往 ${target} 的 ${number} 个请求得到应答${names.length > 0 ? `，应答者是 ${list(names)}` : ''}。`;
+  },
+  requestsFail: ({ client, target, outcome }, number) =>
+    `${client} 发往 ${target} 的 ${number} 个请求失败了：${networkLabels.outcome(outcome)}。`,
+  load: ({ client, target }, sent, failures) => {
+    const requests = `${client} 发往 ${target} 的 ${sent} 个请求`;
+    if (failures.length === 0) return `${requests}全部得到应答。`;
+    return `${requests}中，${failures.map(([outcome, number]) => `${number} 个失败（${networkLabels.outcome(outcome)}）`).join('，')}。`;
+  },
   tasks: {
     placed: placement,
     checking: (group) =>

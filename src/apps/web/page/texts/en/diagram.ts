@@ -208,7 +208,7 @@ export const diagramTexts = {
     output: 'Last printed',
     time: 'When it ran →',
   },
-  reconnects: 'not connected to the leader yet',
+  reconnects: 'agent not reconnected yet',
   client: 'client',
   updateResult: (service: string, image: string, isRollback: boolean) =>
     `${service} is ${isRollback ? 'rolled back' : 'updated'} to ${image}.`,

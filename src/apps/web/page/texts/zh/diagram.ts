@@ -214,7 +214,7 @@ export const diagramTexts: typeof english = {
   doesNotExist: '不存在',
   noSuchService: (hasContainers) => `没有服务，${hasContainers ? '但仍有容器' : '也没有容器'}`,
   taskColumns: { task: '任务', machine: '机器', container: '容器', output: '最近的输出', time: '运行时段 →' },
-  reconnects: '还没有连上领导者',
+  reconnects: 'agent 尚未重连',
   client: '客户端',
   updateResult: (service, image, isRollback) => `${service} 已${isRollback ? '回滚' : '更新'}到 ${image}。`,
   leaderResult: (machine, term) => `${machine} 现在是任期 ${term} 的领导者。`,
