@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import { basename } from 'node:path';
 import openInBrowser from 'open';
-import { UsageError } from '../../lab/base/failure.ts';
+import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { rejectionReason } from '../serve/guard.ts';
@@ -65,10 +65,28 @@ export function playCommand(
     if (path === undefined) return await servePlayground(undefined, { port, open });
     const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
     return await servePlayground(
-      { name: basename(path), text, isPaused: hasFailed },
+      { name: basename(path), text: present ? await forAudience(text, path) : text, isPaused: hasFailed },
       { port, open, present },
     );
   });
+}
+
+/**
+ * Slides always hide passwords. A talk also shows the terminal, the story and the explanations of the sandbox, so the
+ * recording itself loses them, unless its run needs them.
+ */
+export async function forAudience(recording: string, path: string): Promise<string> {
+  const { hiddenRecording } = await import('../../tools/run/hidden-recording.ts');
+  try {
+    const { text, difference } = await hiddenRecording(recording);
+    if (difference === undefined) return text;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+  }
+  printError(
+    `warning: ${path} cannot be replayed without its passwords: the slides hide them, but the sandbox shows them`,
+  );
+  return recording;
 }
 
 /**

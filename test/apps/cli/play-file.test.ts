@@ -1,10 +1,12 @@
-// `swarmlab play --html` checks a lesson before it writes the file.
+// What `swarmlab play` does to a file before a class sees it.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { forAudience } from '../../../src/apps/cli/play.ts';
 import { writePlayground } from '../../../src/apps/cli/play-file.ts';
 import { folderWith } from '../../tools/project/folders.ts';
+import { captured } from './captured.ts';
 
 const block = (kind: string, ...lines: string[]) => [`\`\`\`${kind}`, ...lines, '```'].join('\n');
 
@@ -21,4 +23,22 @@ test('a lesson whose setup fails is refused, with the line of the command', asyn
     /week1.md:5: the setup of the lesson fails with seed 1: the command fails with exit code 1.*web/s,
   );
   expect(existsSync(target)).toBe(false);
+});
+
+test.each([
+  ['true', false],
+  ['docker config inspect --pretty app.env | grep -q 2345 && docker network create -d overlay found', true],
+])('the recording of a talk that runs `%s` keeps its password: %s', async (last, isKept) => {
+  const lines = ['echo DB_PASSWORD=abc12345 | docker config create app.env -', last].map((type) => ({
+    at: '3s',
+    type,
+  }));
+  const plan = JSON.stringify({ swarmlab: 'plan', version: 1, seed: '1', cluster: { managers: 1 }, lines });
+  let shown = '';
+  const { err } = await captured(async () => {
+    shown = await forAudience(plan, 'talk.json');
+    return 0;
+  });
+  expect([shown.includes('abc12345'), err.includes('the sandbox shows them')]).toEqual([isKept, isKept]);
+  expect(shown).toContain('config create app.env');
 });

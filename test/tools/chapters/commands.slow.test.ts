@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
@@ -106,10 +106,10 @@ test('the page of a failure has the outage and the fix that the terminal prints,
     "lab property 'web.running >= 1 within 10s'",
   );
   const run = ['run', file, '--faults', 'crash worker2 at 0s for 30s'];
-  const { err } = await inProcess(run);
+  const { err } = await inProcessWith('fix')(run);
   const [, outage = '', fix = ''] = / outage (.*) fix (.*?\.) /.exec(err.replace(/\s+/g, ' ')) ?? [];
   expect([outage, fix]).toEqual([expect.stringContaining('heartbeats'), expect.stringContaining('replicas')]);
-  await inProcess([...run, '--quiet', '--html', `${file}.html`]);
+  await inProcessWith('fix')([...run, '--quiet', '--html', `${file}.html`]);
   const text = textOf(readFileSync(`${file}.html`, 'utf8'));
   expect(text).toContain(`outage ${outage} fix ${fix}`);
 });

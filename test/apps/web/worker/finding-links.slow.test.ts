@@ -105,7 +105,7 @@ test('the cell of a port shows the new container that does not answer, and not t
   expect(shownIn(page).failure).toMatch(/Failed to connect/);
   const images = page.machines.flatMap(({ tasks }) => tasks.map(({ image }) => image));
   expect(new Set(images)).toEqual(
-    new Set(['example/app:1', 'example/app:1-swarmlab-next', 'postgres:16', 'redis']),
+    new Set(['example/app:1', 'example/app:1-swarmlab-next', 'postgres:16', 'redis:latest']),
   );
 });
 
