@@ -6,6 +6,7 @@ import { listOf } from '../../lab/base/wording.ts';
 import { linkText } from '../../lab/session/plan/link.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { maskedTexts } from '../../tools/io/hiding/masks.ts';
 import { watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
 import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
@@ -64,7 +65,7 @@ export async function linkToPlan(
     if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
     if (difference !== undefined || Math.abs((broken?.at ?? 0) - (whole.broken?.at ?? 0)) >= second)
       return { missing: 'the run takes another course without the values of its files and variables' };
-    const url = `${address}#${await linkText({ plan, digest, release, watched })}`;
+    const url = `${address}#${await linkText({ plan, digest, release, watched: watched && maskedTexts(watched, 'link') })}`;
     if (original === undefined || whole.difference === undefined) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { pageAddress } from '../../../src/apps/cli/flag-values.ts';
 import { linkToPlan } from '../../../src/apps/cli/links.ts';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
+import { violationsIn } from '../../../src/apps/web/property-view.ts';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
 import { readLink } from '../../../src/lab/session/plan/link.ts';
 import type { Plan } from '../../../src/lab/session/plan/plan.ts';
@@ -28,7 +29,11 @@ async function follow({ out, markup }: { readonly out: string; readonly markup: 
   expect(markup.includes(`<a href="${url}"`), out).toBe(true);
   const page = await Visit.of({ kind: 'link', text });
   expect(page.notices).toEqual([]);
-  return { violated: page.pausedAt?.property, content: JSON.stringify((await readLink(text)).plan) };
+  // A replay of lost data pauses a little later, when the service runs without its data.
+  const { marks, now, speed } = page.frame;
+  const [violation] = violationsIn(marks?.properties);
+  expect([now, speed]).toEqual([page.trial?.loss?.at ?? violation?.at, 0]);
+  return { violated: violation?.property, content: JSON.stringify((await readLink(text)).plan) };
 }
 
 const stack = `# the old password was Hidden-0

@@ -9,6 +9,8 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
 import { presentationTexts as w } from '../../../../src/apps/web/page/texts/en/presentation.ts';
+import { release } from '../../../../src/lab/base/release.ts';
+import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { cli } from '../../../support/built.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
@@ -30,6 +32,46 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     );
     return open(pathToFileURL(file).href, { viewport: { width: 1366, height: 768 }, offline: true });
   }
+
+  test(
+    'draws the path of a request, and hides a password that was typed in the sandbox',
+    inFullRun,
+    async () => {
+      const lines = [
+        'echo DB_PASSWORD=abc12345 | docker config create app.env -',
+        'docker service create -q --name web -p 8080:80 nginx',
+        'lab load --for 50ms manager1:8080',
+      ].map((type) => ({ at: '3s', type }));
+      const plan = {
+        swarmlab: 'plan',
+        version: 1,
+        seed: '1',
+        cluster: { managers: 1 },
+        lines,
+        until: '20s',
+      } as const;
+      const page = await open(`#${await linkText({ plan, digest: '', release })}`, {
+        reducedMotion: 'reduce',
+      });
+      const preview = page.locator('.objects code');
+      await preview.getByText('abc12345').waitFor();
+      await page.keyboard.press('p');
+      const total = await arrivalAt(page, 1);
+      const seen = new Set<string | null>();
+      for (let step = 2; step <= total; step++) {
+        await page.keyboard.press('ArrowRight');
+        await arrivalAt(page, step);
+        expect(await page.content()).not.toContain('abc12345');
+        const kind = await page.locator('.presentation').getAttribute('data-step');
+        seen.add(kind);
+        if (kind === 'object') expect(await preview.textContent()).toBe('DB_PASSWORD=redacted');
+        if (kind === 'request') await page.getByText('client → manager1:8080 → web.1').waitFor();
+      }
+      expect([...seen]).toEqual(expect.arrayContaining(['object', 'request']));
+      await page.keyboard.press('Escape');
+      await preview.getByText('abc12345').waitFor();
+    },
+  );
 
   test('shows the tour to its end and back, on a laptop, a projector and a phone', async () => {
     const page = await present();

@@ -91,11 +91,11 @@ async function expectReplays(name: FindingName, example: Example): Promise<void>
 }
 
 const inGate: readonly FindingName[] = ['update-loses', 'data-left-behind'];
-const rows = tierItems(findingNames, { inGate: (name) => inGate.includes(name) }).flatMap((name) =>
+const ofTier = tierItems(findingNames, { inGate: (name) => inGate.includes(name) }).flatMap((name) =>
   examples[name].map((example) => [name, example] as const),
 );
 
-test.each(rows)('%s is replayed on its service', inBothTiers, expectReplays);
+test.each(ofTier)('%s is replayed on its service', inBothTiers, expectReplays);
 
 test('the cell of a port shows the new container that does not answer, and not the update of its database', async () => {
   const { cells } = await checked('update-loses', examples['update-loses'][0]);
