@@ -5,7 +5,6 @@
 // earlier while `branches.past` is set. A run with `served` mirrors `swarmlab serve`, which sets its pace.
 
 import { interruptLine } from '../../../lab/session/plan/command-history.ts';
-import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
 import {
   type BeginOutcome,
@@ -21,6 +20,7 @@ import { bugText } from './bug-text.ts';
 import { type ChapterRequest, playbackOf, slowPeriodsOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { Frames, objectCount } from './frames.ts';
+import type { FrameMasks } from './hidden-values.ts';
 import { LessonRecorder, withoutLesson } from './lesson-record.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { Pace } from './pace.ts';
@@ -97,6 +97,7 @@ export class Playground {
   #nextFrameAt = 0;
   readonly #terminals: TerminalFeed;
   readonly #frames = new Frames();
+  #masks: FrameMasks | undefined;
 
   constructor(
     post: (message: ToPage) => void,
@@ -157,6 +158,10 @@ export class Playground {
     if (message.kind === 'speed') this.#pace.speed = message.speed;
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
     if (message.kind === 'watch-network') this.#frames.network.watch(message.on);
+    if (message.kind === 'hide-values') {
+      this.#masks = message.on ? new (await import('./hidden-values.ts')).FrameMasks() : undefined;
+      this.#frames.startOver();
+    }
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' && this.#shownLesson !== undefined) this.#recorder.add(message);
     if (message.kind === 'speed' || message.kind === 'step') await this.#lesson?.releaseClock();
@@ -178,6 +183,7 @@ export class Playground {
         break;
       case 'slow-elections':
       case 'watch-network':
+      case 'hide-values':
         break;
       case 'seek':
         this.#seek(message.to);
@@ -433,21 +439,15 @@ export class Playground {
 
   /** Replays a trial, one failure test of a stack check. Its branch replaces that of an earlier trial. */
   async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
-    const { withSampleData } = await import('../../../tools/stack-check/show.ts');
-    const sample =
-      replay.about === 'data' ? await withSampleData(replay.plan, replay.service, replay.from) : undefined;
-    const plan = replayPlan({ ...replay, plan: sample?.plan ?? replay.plan });
+    const { stagedPlan } = await import('../../../tools/stack-check/grid/staged-plan.ts');
+    const { plan, watched } = await stagedPlan(replay);
     const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan });
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     if (opened === undefined) return;
     const index = trialIndex(this.#branches.all);
     this.#questions.cancelWhatIf();
     const { run } = opened;
-    this.#branches.all[index] = {
-      ...opened,
-      name,
-      trial: focusOf({ ...replay, written: sample?.places }, run),
-    };
+    this.#branches.all[index] = { ...opened, name, trial: focusOf(watched, run) };
     this.#comparison = undefined;
     this.#show(index);
     if (skipsWaits) {
@@ -592,7 +592,8 @@ export class Playground {
       behind: this.#isTooSlow,
       ...(this.#comparison && { beside: this.#comparison.frameBeside(run, view) }),
     });
-    if (frame !== undefined) this.#post({ kind: 'frame', frame });
+    if (frame !== undefined)
+      this.#post({ kind: 'frame', frame: this.#masks?.apply(frame, this.#branches.branch) ?? frame });
     const end = this.#clock();
     this.#nextFrameAt = end + Math.max(minFrameGap, end - started);
   }

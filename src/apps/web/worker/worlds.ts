@@ -28,7 +28,7 @@ import type { Answers, Notice, Question, UserFile, WorldSource } from '../protoc
 import type { TrialFocus } from '../trial-focus.ts';
 import type { Branches } from './branches.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
-import { focusOf } from './trial.ts';
+import { focusOf, readWatched, watchedOf } from './trial.ts';
 import { asGiven, hasWork } from './work.ts';
 import { workspaceOf } from './workspace.ts';
 
@@ -83,9 +83,10 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
       case 'plan':
         return await openToVerdict(checkPlan(source.plan));
       case 'link': {
-        const { plan, digest, release: by } = await readLink(source.text);
+        const { plan, digest, release: by, watched } = await readLink(source.text);
         const checked = checkPlan(plan);
-        const opened = await openPlan(acceptedOldWords(by) ? currentPlan(checked) : checked);
+        const current = acceptedOldWords(by) ? currentPlan(checked) : checked;
+        const opened = withFocus(await openPlan(current), readWatched(watched));
         const isSame = opened.branches?.[0]?.run.swarm.world.digest === digest;
         return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
       }
@@ -279,8 +280,10 @@ export async function saveWorld(
       return { text: sessionOf(run, isPaused, narration), digest };
     case 'plan':
       return { text: planText(narrated()), digest };
-    case 'link':
-      return { text: await linkText({ plan: narrated(), digest, release }), digest };
+    case 'link': {
+      const watched = watchedOf(branch.trial, run);
+      return { text: await linkText({ plan: narrated(), digest, release, watched }), digest };
+    }
     case 'script':
       return { text: scriptText(planOf(run)), digest };
   }
