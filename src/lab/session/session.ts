@@ -32,6 +32,7 @@ import type { PropertyHost } from '../properties/host.ts';
 import { PortableProperties } from '../properties/portable-properties.ts';
 import { type ClusterRequest, clusterShape } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
+import type { SettingEffect } from '../setup/settings.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Check } from './checks.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
@@ -42,6 +43,7 @@ import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, sessionText } from './saved-session.ts';
 import { chosenSeed } from './seed-format.ts';
+import { withSettingsOf } from './settings.ts';
 import { StoryLog } from './story-log.ts';
 import type { ValueWatcher } from './value-watcher.ts';
 
@@ -66,11 +68,10 @@ export interface SessionOptions {
   readonly amendService?: ServiceAmendment | undefined;
 }
 
-/** @param occasion `definition`: the workload creates the service, or deploys it from a stack file */
-export type ServiceAmendment = (
-  spec: ServiceSpec,
-  occasion: 'saved swarm' | 'definition' | 'update',
-) => ServiceSpec;
+/** `definition`: the workload creates the service, or deploys it from a stack file. */
+export type ServiceOccasion = 'saved swarm' | 'definition' | 'update';
+
+export type ServiceAmendment = (spec: ServiceSpec, occasion: ServiceOccasion) => ServiceSpec;
 
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
@@ -79,6 +80,8 @@ export class Session implements PropertyHost {
   amendCluster: (cluster: ClusterRequest) => ClusterRequest = (cluster) => cluster;
   /** Changes each service that a client creates or updates, to try out a fix. */
   amendService: ServiceAmendment | undefined;
+  /** What each of `beginning.set` has done so far. */
+  readonly settingEffects = new Map<string, SettingEffect>();
   /** The services that `lab.service.create` has created. Their fixes are printed as its options. */
   readonly typedServices = new Set<string>();
   valueWatcher: ValueWatcher | undefined;
@@ -341,6 +344,7 @@ export class Session implements PropertyHost {
     this.#beginning = other.#beginning;
     this.#isPastConcealed = other.#isPastConcealed;
     this.explanations = other.explanations;
+    for (const [text, effect] of other.settingEffects) this.settingEffects.set(text, effect);
     this.#history = other.#history && new CommandHistory(other.#history.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.writer.resume(swarm);
@@ -480,11 +484,12 @@ export class Session implements PropertyHost {
 
   #watch(swarm: Swarm, original?: NotSimulatedList): void {
     this.notSimulated.watch(swarm, original);
-    swarm.amendService = (spec, isNew) => {
+    swarm.amendService = (given, isNew) => {
       const isForming = swarm !== this.#swarm;
-      if (isNew && !isForming) this.#subjects.state.attempted.add(spec.name);
+      if (isNew && !isForming) this.#subjects.state.attempted.add(given.name);
       const isDeploy = this.commands.current?.words.includes('stack') === true;
       const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
+      const spec = withSettingsOf(this, swarm, given, occasion);
       return this.amendService?.(spec, occasion) ?? spec;
     };
     watchFirstTasks(swarm);

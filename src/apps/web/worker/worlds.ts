@@ -16,6 +16,7 @@ import { currentLines, currentPlan } from '../../../lab/session/stored/current-c
 import { acceptedOldWords } from '../../../lab/session/stored/old-words.ts';
 import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
+import { setMember } from '../../../lab/setup/settings.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
@@ -275,6 +276,7 @@ function planOf({ base, lines, now, session }: Run): Plan {
     cluster,
     ...(fresh && { fresh }),
     ...racesMember(base.beginning),
+    ...setMember(base.beginning),
     lines: lines.map(({ at, machine, text }) => ({ at: formatDuration(at), on: machine, type: text })),
     until: formatDuration(now),
   };
