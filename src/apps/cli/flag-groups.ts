@@ -6,7 +6,17 @@ const commonHeading = 'Options:';
 
 /** By the name of the command, in the order of its help. */
 const commonFlags: Readonly<Record<string, readonly string[]>> = {
-  run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet', '--help-all'],
+  run: [
+    '--seed',
+    '--seeds',
+    '--faults',
+    '--property',
+    '--set',
+    '--vary',
+    '--verbose',
+    '--quiet',
+    '--help-all',
+  ],
   check: ['--diff', '--show', '--env-file', '--swarm', '--verbose', '--html'],
   tolerance: ['--up-to', '--property', '--require', '--fault', '--verbose', '--html'],
   campaign: ['--seeds', '--for', '--property', '--fault-kinds', '--verbose', '--html'],
@@ -15,6 +25,7 @@ const commonFlags: Readonly<Record<string, readonly string[]>> = {
 };
 
 const groups: Readonly<Record<string, readonly string[]>> = {
+  'Trying changes:': ['--set', '--vary'],
   'Stacks and swarm:': [
     '--compose-file',
     '--project',

@@ -8,13 +8,18 @@ import { runValues } from '../../tools/io/hiding/masks.ts';
 import type { Job } from '../../tools/jobs/job.ts';
 import type { JobMessage, JobReply } from '../../tools/jobs/job-process.ts';
 import type { SearchSpec } from '../../tools/tolerance/runs.ts';
+import type { Variant } from './compare/variant.ts';
 
 /** The self-test has options, but no workload or project. */
-type AnyJob = Job<CampaignSpec | SearchSpec | CampaignOptions>;
+type AnyJob = Job<CampaignSpec | SearchSpec | CampaignOptions | Variant>;
 
 async function replyTo(job: AnyJob): Promise<JobReply<unknown>> {
   try {
     const { spec } = job;
+    if ('command' in spec) {
+      const { runVariant } = await import('./compare/variant.ts');
+      return { outcomes: [await runVariant(spec, send)] };
+    }
     if ('added' in spec) {
       const { runSearchJob } = await import('../../tools/tolerance/runs.ts');
       return { outcomes: await runSearchJob({ ...job, spec }) };
@@ -28,6 +33,11 @@ async function replyTo(job: AnyJob): Promise<JobReply<unknown>> {
   }
 }
 
+function send(message: JobMessage<unknown> | number): void {
+  // The parent process may be gone.
+  if (process.connected) process.send?.(message, undefined, undefined, () => {});
+}
+
 let sentValues = 0;
 let previous = Promise.resolve();
 process.on('message', (job: AnyJob) => {
@@ -35,8 +45,7 @@ process.on('message', (job: AnyJob) => {
     const reply = await replyTo(job);
     const message: JobMessage<unknown> = { reply, values: runValues().slice(sentValues) };
     sentValues += message.values.length;
-    // The parent process may be gone.
-    if (process.connected) process.send?.(message, undefined, undefined, () => {});
+    send(message);
   });
 });
 // Ignore these signals, which may reach every process of a terminal or a service. The parent ends this

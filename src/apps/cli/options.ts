@@ -127,6 +127,11 @@ export function addStackOptions(command: Command): Command {
       'replace a command or a host of a script, such as git, "git rev-parse=echo 1a2b" or @example.com=manager1; repeatable',
       collect,
     )
+    .option(
+      '--set <name=value>',
+      'change the test without editing it: managers=N, workers=N, or a flag of docker service update as SERVICE.FLAG=VALUE, such as web.replicas=3; repeatable',
+      collect,
+    )
     .option('--arg <word>', 'pass an argument to a script; repeatable', collect)
     .option('--fresh', 'start a script on machines that have not joined a swarm')
     .option('--name <stack>', 'the name of the stack of a stack file')
@@ -136,6 +141,32 @@ export function addStackOptions(command: Command): Command {
       collect,
     )
     .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
+}
+
+/** The flags that need one test, or that would give the variants different runs. */
+const notWithVary = [
+  'shard',
+  'for',
+  'bail',
+  'regressions',
+  'junit',
+  'playground',
+  'plan',
+  'export',
+  'trace',
+  'explain',
+  'chapters',
+  'step',
+  'lang',
+];
+
+export function varyOption(): Option {
+  return new Option(
+    '--vary <name=values>',
+    'compare values of a setting in one table, such as workers=2..6 or web.update-order=stop-first,start-first; repeatable',
+  )
+    .argParser(collect)
+    .conflicts(notWithVary);
 }
 
 /** The flags of `swarmlab run` that decide what happens in the run, besides its seed and those of `addStackOptions`. */

@@ -12,6 +12,7 @@ import type { StepOptions } from '../../tools/run/report-steps.ts';
 import type { CampaignFlags } from './campaign/flags.ts';
 import { addProgramOptions, programOf } from './campaign/program-options.ts';
 import type { StackFlags } from './check/stack.ts';
+import type { ComparedTest } from './compare/variant.ts';
 import { allowClosedOutput, deferSignals, runToEnd } from './ending.ts';
 import { collect, maxSeeds, seedList, seedText, serverSpeed, speed, wholeNumber } from './flag-values.ts';
 import { arrangeHelp } from './help.ts';
@@ -38,6 +39,7 @@ import {
   type SwarmFlags,
   spareOption,
   strictOption,
+  varyOption,
   warnAboutIgnored,
 } from './options.ts';
 import { OutputOption, OutputRefused } from './output-option.ts';
@@ -81,6 +83,12 @@ function noteSingleSeed(command: Command): void {
 async function search(command: () => Promise<number>): Promise<void> {
   (await import('../../tools/jobs/compiler-flags.ts')).useSearchFlags();
   exitCode = await command();
+}
+
+/** Runs a command with `--vary`. */
+async function compare(test: ComparedTest, command: Command): Promise<void> {
+  const { compareCommand } = await import('./compare/compare.ts');
+  await search(() => compareCommand(test, command.args, args));
 }
 
 function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
@@ -162,6 +170,7 @@ const run = program
   )
   .option('--allow-unsafe', 'with --export: also export lines that can change the computer that runs them');
 addReplayOptions(run)
+  .addOption(varyOption())
   .addOption(failOnOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
@@ -174,9 +183,11 @@ addReplayOptions(run)
         "error: too many arguments for 'run'. Name one file, and put --arg before each argument of a script.",
       );
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
+    const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
+    if (flags.vary !== undefined)
+      return await compare({ command: 'run', flags: { ...flags, seed } }, command);
     if (flags.seeds !== undefined && flags.html !== undefined && flags.measure === undefined)
       command.error('error: with --seeds, --html draws only measurements: add --measure, or run one seed');
-    const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
     const { runCommand } = await import('./run/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });
   });
@@ -195,6 +206,7 @@ const campaign = program
   .addOption(strictOption())
   .addOption(failOnOption())
   .addOption(bailOption())
+  .addOption(varyOption())
   .option(
     '--verbose',
     'also print the events before each failure, every property and caveat, and which faults were tried',
@@ -206,6 +218,7 @@ const campaign = program
       return await search(() => programCampaign(given.setup, given.command, given.flags));
     }
     if ((file ?? flags.swarm) === undefined) command.error('error: give a file, or --swarm');
+    if (flags.vary !== undefined) return await compare({ command: 'campaign', flags }, command);
     const { campaignCommand } = await import('./campaign/campaign.ts');
     await search(() => campaignCommand(file, flags));
   });
@@ -309,6 +322,7 @@ const tolerance = program
   )
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
   .addOption(bailOption())
+  .addOption(varyOption())
   .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
   .addOption(new OutputOption('--html', outputKinds.html, 'write a self-contained HTML report'))
@@ -320,6 +334,7 @@ const tolerance = program
   )
   .action(async (files: readonly string[], flags: ToleranceFlags, command: Command) => {
     if (files.length === 0 && flags.swarm === undefined) command.error('error: give a file, or --swarm');
+    if (flags.vary !== undefined) return await compare({ command: 'tolerance', flags }, command);
     const { toleranceCommand } = await import('./tolerance.ts');
     await search(() => toleranceCommand(files, flags));
   });

@@ -22,6 +22,8 @@ export interface SweepFlags {
   readonly queue?: string;
   /** Stops at the first violation. */
   readonly bail?: boolean;
+  /** Set if the sweep is one variant of a comparison, which announces no violation. */
+  readonly isVariant?: boolean;
 }
 
 export interface SweepOptions<O> extends SweepFlags {
@@ -67,6 +69,7 @@ export async function runSweep<O extends RunOutcome>(
     queue,
     processes: workers,
     bail,
+    isVariant,
     bails = atFirstFailure,
     timeUp,
     size,
@@ -111,7 +114,7 @@ export async function runSweep<O extends RunOutcome>(
       message,
       pause,
     } = onOutcome?.(outcome, outcomes.length, wall()) ?? {};
-    if (message !== undefined) onMessage(message);
+    if (message !== undefined && !isVariant) onMessage(message);
     if (pause !== undefined) pauses.push(pause);
     sweep.isPaused = pauses.length > 0;
     if (progress !== false) bar.draw(share(), progress);

@@ -29,6 +29,7 @@ import { caveatOptionsOf } from './caveat-flags.ts';
 import { deferSignals, mayDiagnose } from './ending.ts';
 import { type HtmlFile, type HtmlFlags, withHtmlFile } from './html-file.ts';
 import { causeLinks } from './links.ts';
+import { announceSettings } from './run/programs.ts';
 import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
 import { textOptionsOf } from './text-options.ts';
@@ -42,6 +43,7 @@ export interface ToleranceFlags
   readonly property?: readonly string[];
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;
+  readonly vary?: readonly string[];
   readonly json?: boolean;
   readonly verbose?: boolean;
 }
@@ -49,15 +51,13 @@ export interface ToleranceFlags
 /** @returns the exit code */
 export function toleranceCommand(files: readonly string[], flags: ToleranceFlags): Promise<number> {
   return withHtmlFile(flags, ['tolerance', ...files], async (html) => {
-    const { require: required = 0, upTo = Math.max(defaultUpTo, required), shard } = flags;
-    if (required > upTo)
-      throw new UsageError(
-        `--up-to ${upTo} cannot show that ${required} failures are tolerated: raise it, or lower --require`,
-      );
+    const { shard } = flags;
+    const searchOptions = searchOptionsOf(flags);
     const prepared: PreparedSearch[] = [];
     const options: CaveatOptions[] = [];
     for (const file of files.length === 0 ? [undefined] : files) {
-      prepared.push(await prepareSearch(file, { ...flags, upTo, properties: flags.property }, true));
+      await announceSettings(file, flags);
+      prepared.push(await prepareSearch(file, searchOptions, true));
       options.push(await caveatOptionsOf(file, flags));
     }
     if (flags.momentSeeds !== undefined && !prepared.some(({ hasMoments }) => hasMoments))
@@ -91,6 +91,15 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
       ? exitCodes.passed
       : exitCodes.failed;
   });
+}
+
+/** @throws UsageError if `--up-to` is too low for `--require` */
+export function searchOptionsOf(flags: ToleranceFlags): SearchOptions {
+  const { require: required = 0, upTo = Math.max(defaultUpTo, required) } = flags;
+  if (required <= upTo) return { ...flags, upTo, properties: flags.property };
+  throw new UsageError(
+    `--up-to ${upTo} cannot show that ${required} failures are tolerated: raise it, or lower --require`,
+  );
 }
 
 /**
@@ -130,7 +139,7 @@ type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan' | 'spec' |
 /** The least time between two lines of progress in a log, in milliseconds. */
 const progressInterval = 60_000;
 
-async function runSearch(
+export async function runSearch(
   { plan, spec, files, options }: PreparedSearch,
   strategy: EverySet,
   flags: ToleranceFlags & { readonly bails: Bails },
@@ -179,6 +188,7 @@ class ReportPrinter {
     const scope = {
       require: this.#flags.require ?? 0,
       skipsFixes: skipsFixes(this.#flags),
+      takesSet: true,
       onOutage: this.#begin,
       ...stepOptionsOf(this.#flags),
       mayFix: mayDiagnose,

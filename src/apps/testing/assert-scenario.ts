@@ -42,12 +42,21 @@ import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
 import { printCaveats, problemsText } from '../library/review-text.ts';
 import { awaitedTest } from './awaited.ts';
 import { errorText, runReport, withPage } from './error-text.ts';
-import { type AbortOptions, checkSignal, namedTarget, openSystem, type TestTarget } from './open-system.ts';
+import {
+  type AbortOptions,
+  announceSettings,
+  type ChangeOptions,
+  changeChecks,
+  checkSignal,
+  namedTarget,
+  openSystem,
+  type TestTarget,
+} from './open-system.ts';
 import { TestProgress } from './progress.ts';
 import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 
-export interface ScenarioOptions extends SystemOptions, CaveatOptions, AbortOptions {
+export interface ScenarioOptions extends SystemOptions, ChangeOptions, CaveatOptions, AbortOptions {
   /** The scenario runs once with each seed. Default: `[1]`, or the seed of a saved plan. */
   readonly seeds?: readonly Seed[];
   /** Properties to check from the start of the run, in addition to the script's own properties. */
@@ -79,6 +88,7 @@ const checkOptions = options<ScenarioOptions>({
   },
   faults: checkedLater,
   ...systemChecks,
+  ...changeChecks,
   signal: checkSignal,
   repair: boolean,
   keepGoing: boolean,
@@ -139,6 +149,7 @@ async function assertSeeds<Result>(
   const { seeds = [spec.workload?.kind === 'plan' ? spec.workload.plan.seed : 1] } = given;
   const guesses = source.deployments?.guesses();
   const unmeasured = source.subject(properties);
+  await announceSettings(unmeasured.workload, seeds[0] ?? 1, given.set);
   const test = {
     ...unmeasured,
     workload: measuring(unmeasured.workload, measured, source.deployments),

@@ -2,11 +2,15 @@
 
 import type { Script, TestScenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { list, type Seed, type Shape, text } from '../../lab/base/validate.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
+import { fileKindOf } from '../../tools/io/file-kind.ts';
+import { printErrorOnce } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
+import { isProject } from '../../tools/project/load/files.ts';
 import { type ChosenSwarm, onSwarm } from '../../tools/project/project.ts';
 import {
   openSource,
@@ -17,7 +21,42 @@ import {
 } from '../../tools/project/source.ts';
 import { requireProjectFor, type SystemOptions, stackOptionsIn } from '../../tools/project/system.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
+import { checkSettings, readSettings } from '../../tools/run/settings.ts';
 import type { Execution, Workload } from '../../tools/run/workload.ts';
+import { workloadOf } from '../../tools/run/workload-file.ts';
+
+/** What changes a test without an edit of its code. */
+export interface ChangeOptions {
+  /** Settings as `--set` takes them, such as `['workers=5', 'web.replicas=3']`. */
+  readonly set?: readonly string[] | undefined;
+  /** The arguments of a bash script. */
+  readonly args?: readonly string[] | undefined;
+}
+
+/** @internal */
+export const changeChecks: Shape<ChangeOptions> = {
+  set: list((what, value) => {
+    text(what, value);
+    readSettings([String(value)]);
+  }),
+  args: list(text),
+};
+
+/**
+ * Prints where the settings add machines, and which of them the workload overrides.
+ * @throws ScenarioFailure as `checkSettings`
+ * @internal
+ */
+export async function announceSettings(
+  workload: Workload,
+  seed: Seed,
+  set: readonly string[] = [],
+  mayBeOwn?: readonly string[],
+): Promise<void> {
+  if (set.length === 0) return;
+  for (const note of (await checkSettings([workload], String(seed), set, mayBeOwn)).notes)
+    printErrorOnce(`note: ${note}`);
+}
 
 export interface AbortOptions {
   /** Ends the test before its next run. The call then rejects with the signal's reason. */
@@ -66,25 +105,42 @@ interface OpenSystem {
  */
 export function openSystem(
   target: string | Workload | undefined,
-  given: SystemOptions & ChosenSwarm & AbortOptions,
+  given: SystemOptions & ChosenSwarm & ChangeOptions & AbortOptions,
 ): OpenSystem {
   const { source, spec } = open(target, given);
-  const { cluster, engine, signal } = given;
   const subject: Source['subject'] = (properties) => {
     const own = source.subject(properties);
-    const needsMachines = cluster !== undefined && source.deployments === undefined;
-    const workload = needsMachines ? inCluster(own.workload, withEngine(cluster, engine)) : own.workload;
-    return { ...own, workload: abortable(workload, signal) };
+    return { ...own, workload: abortable(own.workload, given.signal) };
   };
   return { source: { ...source, subject }, spec };
 }
 
-function open(target: string | Workload | undefined, given: SystemOptions & ChosenSwarm): OpenSystem {
-  const options = stackOptionsIn(given);
-  if (typeof target === 'object') return { source: sourceOfWorkload(target, options, given), spec: {} };
-  const { spec: read, files } = readSource(target, options);
-  const spec = read.project === undefined ? read : { ...read, project: onSwarm(read.project, given) };
+function open(
+  target: string | Workload | undefined,
+  given: SystemOptions & ChosenSwarm & ChangeOptions,
+): OpenSystem {
+  const { cluster, engine, project, set, args } = given;
+  const options = { ...stackOptionsIn(given), set };
+  const sourceOf = (workload: Workload): Source => {
+    const needsMachines = cluster !== undefined && project === undefined;
+    return sourceOfWorkload(
+      needsMachines ? inCluster(workload, withEngine(cluster, engine)) : workload,
+      options,
+      given,
+    );
+  };
+  requireScriptFor(args, typeof target === 'string' ? target : undefined);
+  if (typeof target === 'object') return { source: sourceOf(target), spec: {} };
+  const { spec: read, files } = readSource(target, { ...options, arg: args });
+  if (read.project === undefined) return { source: sourceOf(workloadOf(read.workload, files)), spec: read };
+  const spec = { ...read, project: onSwarm(read.project, given) };
   return { source: openSource(spec, files, false), spec };
+}
+
+/** @throws ScenarioFailure if there are arguments, and the file is no bash script */
+export function requireScriptFor(args: ChangeOptions['args'], file: string | undefined): void {
+  if (args !== undefined && (file === undefined || isProject(file) || fileKindOf(file) !== 'script'))
+    throw new ScenarioFailure('only a bash script takes `args`: name one, or remove the option');
 }
 
 function inCluster(workload: Workload, cluster: ClusterRequest): Workload {
@@ -97,8 +153,12 @@ function inCluster(workload: Workload, cluster: ClusterRequest): Workload {
   });
 }
 
-export function hasMachines({ beginning: { cluster } }: Session, machines: Partial<ClusterRequest>): boolean {
-  return equalData(clusterShape(withMachines(cluster, machines)), clusterShape(cluster));
+/** Whether a run has these machines, apart from what settings or a fix change. */
+export function hasMachines(
+  { beginning: { cluster }, amendCluster }: Session,
+  machines: Partial<ClusterRequest>,
+): boolean {
+  return equalData(clusterShape(amendCluster(withMachines(cluster, machines))), clusterShape(cluster));
 }
 
 /** Checks the signal before each run, and yields after it so that a test runner's timeout can fire. */

@@ -24,6 +24,7 @@ import {
   wholeNumber,
 } from '../../tools/search/fault-options.ts';
 import type { Round } from '../../tools/search/random/rounds.ts';
+import { type ChangeOptions, changeChecks } from './open-system.ts';
 import type { LinesReplay, Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
 
@@ -38,7 +39,11 @@ export interface ClusterOptions {
   readonly cluster?: ClusterRequest;
 }
 
-export interface PlanOptions<Result = void> extends SystemOptions, ClusterOptions, ClientOptions {
+export interface PlanOptions<Result = void>
+  extends SystemOptions,
+    ChangeOptions,
+    ClusterOptions,
+    ClientOptions {
   /**
    * What runs before the first fault: a function, like the script of a scenario, or command lines. They can read the
    * files of the current folder.
@@ -68,7 +73,7 @@ export interface GeneratedFaults {
 }
 
 /** A plan with all that `holds` needs to know about it, so that a copy is the same test. */
-export interface TestPlan extends Plan, StackOptions, ClientOptions {
+export interface TestPlan extends Plan, StackOptions, Pick<ChangeOptions, 'args'>, ClientOptions {
   /** The user's options for the swarm of the project. That swarm is used instead of `cluster`. */
   readonly projectSwarm?: ChosenSwarm;
   /** The lines or the scenario deploy the project, in `cluster`. */
@@ -137,6 +142,7 @@ const checkPlanOptions = options<PlanOptions>({
   workers: choices(wholeNumber(0)),
   nodes: anObject,
   ...systemChecks,
+  ...changeChecks,
   file: (what, value) => {
     if (isRecord(value))
       throw new ScenarioFailure(`${what} must be a path: give a scenario object as \`scenario\``);

@@ -8,10 +8,13 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { disk, isProject, isWholeProject, type StackOptions } from '../../tools/project/load/files.ts';
 import { requireProjectFor, stackOptionsIn } from '../../tools/project/system.ts';
+import { requireScriptFor } from './open-system.ts';
 import type { PlanOptions, TestPlan } from './plan-options.ts';
 
 /** What a plan runs before its first fault. */
-export interface Setup extends StackOptions, Pick<TestPlan, 'file' | 'scenario' | 'deploysProject'> {
+export interface Setup
+  extends StackOptions,
+    Pick<TestPlan, 'file' | 'scenario' | 'deploysProject' | 'set' | 'args'> {
   readonly lines: readonly string[];
 }
 
@@ -20,7 +23,14 @@ type Steps = NonNullable<PlanOptions['setup']>;
 
 /** @throws ScenarioFailure if two options exclude each other */
 export function setupOf(given: PlanOptions): Setup {
-  const setup = { ...stackOptionsIn(given), ...workloadOf(given) };
+  const { set, args } = given;
+  const setup = {
+    ...stackOptionsIn(given),
+    ...workloadOf(given),
+    ...(set && { set }),
+    ...(args && { args }),
+  };
+  requireScriptFor(args, setup.file);
   requireProjectFor('plans', setup);
   return setup;
 }

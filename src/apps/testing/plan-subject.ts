@@ -77,25 +77,25 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
 
 /** Combines the setup with the project: there is none, it runs already, or the setup deploys it. */
 function sourceOf(plan: TestPlan, setup: Workload, signal: AbortSignal | undefined): Source {
-  const { project, file, cluster, engine, name, projectSwarm } = plan;
-  if (project === undefined) return openSystem(setup, { engine, signal }).source;
+  const { project, file, cluster, engine, name, projectSwarm, set, args } = plan;
+  if (project === undefined) return openSystem(setup, { engine, set, signal }).source;
   if (isDeployedFirst(plan))
-    return openSystem(file ?? setup, { ...stackOptionsIn(plan), ...projectSwarm, signal }).source;
+    return openSystem(file ?? setup, { ...stackOptionsIn(plan), ...projectSwarm, set, args, signal }).source;
 
-  const { deployments } = openSystem(project, { name, cluster }).source;
+  const { deployments } = openSystem(project, { name, cluster, set }).source;
   assert(deployments !== undefined, 'a stack file is a project');
   const prepared = aroundRun(setup, (run, session) => {
     deployments.prepare(session);
     return run();
   });
-  return { ...openSystem(prepared, { engine, signal }).source, deployments };
+  return { ...openSystem(prepared, { engine, set, signal }).source, deployments };
 }
 
-/** The workload before any client: the plan's file, else its scenario, else its command lines. */
+/** The workload before any client or setting: the plan's file, else its scenario, else its command lines. */
 function setupOf(plan: TestPlan, { fill }: WorkloadFiles): Workload {
-  const { file, scenario, cluster, machines } = plan;
+  const { file, scenario, cluster, machines, args } = plan;
   if (file === undefined) {
-    if (scenario === undefined) return planWorkload(plan, fill);
+    if (scenario === undefined) return planWorkload({ ...plan, set: undefined }, fill);
     if (plan.lines.length > 0)
       throw new ScenarioFailure(
         'a plan with a function or a scenario runs no lines: make those calls in the function',
@@ -103,7 +103,7 @@ function setupOf(plan: TestPlan, { fill }: WorkloadFiles): Workload {
     return scenarioWorkload(isDeployedFirst(plan) ? scenario : { ...scenario, cluster }, inUserCode);
   }
   const [spec, files] = [readWorkload(file), filesBeside(file)];
-  if (spec.kind === 'script') return workloadOf({ ...spec, cluster }, files);
+  if (spec.kind === 'script') return workloadOf({ ...spec, cluster, ...(args && { arg: args }) }, files);
   const workload = workloadOf(spec, files);
   if (spec.kind !== 'scenario' || machines === undefined) return workload;
   return {

@@ -6,6 +6,7 @@ import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { raceLine } from '../../lab/session/races.ts';
+import { parseSetting } from '../../lab/setup/settings.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
@@ -15,7 +16,7 @@ import { Sweep } from '../../tools/sweep/sweep.ts';
 import type { Finding } from '../client/findings.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
 import { withPage } from './error-text.ts';
-import { hasMachines } from './open-system.ts';
+import { announceSettings, hasMachines } from './open-system.ts';
 import { planToRun, withFaultsBeside } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { planError } from './plan-report.ts';
@@ -38,6 +39,7 @@ export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
 export async function testPlan(given: TestPlan, expectations: Expectations): Promise<PlanVerdict> {
   const plan = planToRun(given);
   const subject = await subjectOf(plan, expectations);
+  await checkSettingsOnce(plan, subject);
   const { deployments } = subject;
   const forks: Fork[] = [];
   const checked = await runPlanOnce(plan, subject, (fork) => forks.push(fork));
@@ -58,6 +60,21 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   if (checked.broken === undefined && !checked.run.session.faults.hasSource)
     return await tryHarmfulLines(plan, subject, checked);
   return { ...verdictOf(plan, subject, checked), fork: forks[0] };
+}
+
+/** The options `set` that have been checked. All plans of one generator share the list. */
+const checkedSettings = new WeakSet<readonly string[]>();
+
+async function checkSettingsOnce({ set, seed }: TestPlan, { workload }: PlanSubject): Promise<void> {
+  if (set === undefined || checkedSettings.has(set)) return;
+  // A generated swarm may happen to have the size of a setting.
+  await announceSettings(
+    workload,
+    seed,
+    set,
+    set.filter((text) => 'role' in parseSetting(text)),
+  );
+  checkedSettings.add(set);
 }
 
 /** As `tryHarmfulSides`, for a plan without a schedule. Its report repeats only lines, so a line sets the race. */

@@ -7,6 +7,7 @@ import { distinctBy } from '../../lab/base/groups.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
 import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
+import { clusterWith } from '../../lab/setup/settings.ts';
 import { isWholeProject } from '../../tools/project/load/files.ts';
 import type { ChosenSwarm } from '../../tools/project/project.ts';
 import type { FaultOptions } from '../../tools/search/fault-options.ts';
@@ -92,7 +93,8 @@ function dependOnRun({ targets, spare, by, kinds = [] }: FaultOptions): boolean 
 function mostMachines(given: PlanOptions, { file, project }: Setup, options: FaultOptions): number {
   const { managers, workers } = sizesOf(given);
   const sizeOf = (cluster: ClusterRequest): number => clusterShape(cluster).machines.length;
-  const generated = given.cluster ? sizeOf(given.cluster) : Math.max(...managers) + Math.max(...workers);
+  const largest = given.cluster ?? { managers: Math.max(...managers), workers: Math.max(...workers) };
+  const generated = sizeOf(clusterWith(largest, given.set ?? []));
   if (given.scenario?.cluster !== undefined) return Math.max(generated, sizeOf(given.scenario.cluster));
   // A file may bring a swarm of any size.
   if ((file ?? project) !== undefined) return Math.max(generated, options.concurrent ?? 0);

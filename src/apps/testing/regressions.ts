@@ -5,7 +5,12 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import { withMeaning } from '../../tools/campaign/counterexample.ts';
 import { Regressions } from '../../tools/campaign/regressions.ts';
-import { harmfulRaces, type SavedCounterexample, withSelectors } from '../../tools/campaign/saved.ts';
+import {
+  harmfulRaces,
+  lackingSettings,
+  type SavedCounterexample,
+  withSelectors,
+} from '../../tools/campaign/saved.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { SetupKeys } from './setup-key.ts';
@@ -32,7 +37,9 @@ export class RegressionFiles {
       const swarm = plan.swarms?.find(
         ({ cluster: { managers, workers = 0 } }) => managers === saved.managers && workers === saved.workers,
       );
-      return [{ ...plan, ...swarm, seed: saved.seed }, saved];
+      const lacking = lackingSettings(saved, plan.set);
+      const set = lacking.length > 0 && { set: [...(plan.set ?? []), ...lacking] };
+      return [{ ...plan, ...swarm, ...set, seed: saved.seed }, saved];
     });
   }
 
@@ -70,11 +77,11 @@ export class RegressionFiles {
   }
 
   #fileOf(plan: TestPlan): Regressions | undefined {
-    const { regressions, file, project } = plan;
+    const { regressions, file, project, set } = plan;
     if (regressions === undefined) return undefined;
     return (
       this.#withDrafts.get(keyOf(plan)) ??
-      new Regressions(regressions, file ?? project ?? regressions, 'plans.regressions')
+      new Regressions(regressions, file ?? project ?? regressions, set, 'plans.regressions')
     );
   }
 }

@@ -43,6 +43,9 @@ import { awaitedTest } from './awaited.ts';
 import { errorText, errorTextOptions, runReport, withPage } from './error-text.ts';
 import {
   type AbortOptions,
+  announceSettings,
+  type ChangeOptions,
+  changeChecks,
   checkSignal,
   type NamedTarget,
   namedTarget,
@@ -56,6 +59,7 @@ import { checkReplay } from './replay.ts';
 export interface ToleranceOptions
   extends Omit<SearchOptions, 'properties'>,
     SystemOptions,
+    ChangeOptions,
     CaveatOptions,
     AbortOptions {
   /** Strings, or conditions in TypeScript. Default: the workload's properties, or else built-in ones. */
@@ -88,6 +92,7 @@ const checkOptions = options<ToleranceOptions>({
   maxRuns: wholeNumber(1),
   signal: checkSignal,
   ...systemChecks,
+  ...changeChecks,
   ...caveatChecks,
 });
 
@@ -166,6 +171,7 @@ async function search(
     typeof each === 'string' ? [] : Lab.propertyOf(each),
   );
   const { source, spec } = openSystem(workload ?? file, searchOptions);
+  await announceSettings(source.subject([]).workload, rest.seeds?.[0] ?? 1, rest.set);
   const planned = await planSearch(source, spec, searchOptions, customProperties);
   const { runner } = planned;
   if (replay !== undefined) await repeat(runner, replay);

@@ -1,16 +1,20 @@
-// Writes a change of a service in the form that the user works in: a command, flags, options of the lab object,
-// or keys of a stack file. Every form derives from the difference between the two specs.
+// Writes a change of a service in the form that the user works in: a command, flags, settings, options of the
+// lab object, or keys of a stack file. Every form derives from the difference between the two specs.
 
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import { attempt } from '../../simulation/model/failure.ts';
 import { parseImage } from '../../simulation/model/images/image.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { NodeSpec, ServiceSpec } from '../../simulation/model/spec.ts';
+import { ScenarioFailure } from '../base/failure.ts';
 import { groupsOf } from '../base/groups.ts';
 import { quoted } from '../base/shell-words.ts';
 import { type Content, type Setting, serviceSettings } from '../observe/service-settings.ts';
 import type { SpecEdit } from './catalogue.ts';
 import type { Change } from './change.ts';
+import { withSetting } from './service-setting.ts';
 import { type Fragment, fragmentOf, pairText } from './yaml-fragment.ts';
 
 const settingsByKey = new Map(Object.entries(serviceSettings));
@@ -65,7 +69,33 @@ export function updateLine(changes: readonly Change[], service: string): string 
 }
 
 function updateFlag(change: Change): string | undefined {
-  return flagOf(change, change.adds ? '-add' : change.removes ? '-rm' : '');
+  return flagOf(change, updateSuffix(change));
+}
+
+function updateSuffix({ adds, removes }: Change): string {
+  return adds ? '-add' : removes ? '-rm' : '';
+}
+
+/**
+ * An edit as settings, such as `web.replicas=2`, with the edit that those make.
+ * @returns undefined if no settings give the same spec
+ */
+export function settingsFor(
+  spec: ServiceSpec,
+  wanted: SpecEdit,
+  swarm: Swarm,
+): { readonly set: readonly string[]; readonly edit: SpecEdit } | undefined {
+  const settings = fileChanges(spec, wanted).map((change) => {
+    const [flag = '', value = 'true'] = flagWords(change, updateSuffix(change)) ?? [];
+    return { service: spec.name, flag: flag.slice('--'.length), value };
+  });
+  const edit: SpecEdit = (given) =>
+    settings.reduce(
+      (all, each) => attempt(ScenarioFailure, () => withSetting(all, each, swarm)) ?? all,
+      given,
+    );
+  if (differences(edit(spec), () => wanted(spec)).length > 0) return undefined;
+  return { set: settings.map(({ service, flag, value }) => `${service}.${flag}=${value}`), edit };
 }
 
 /** The flags to change in `docker service create`. */
@@ -80,15 +110,19 @@ export function createFlags(spec: ServiceSpec, edit: SpecEdit): string {
   return added === '' ? `remove ${removed}` : `${added} instead of ${removed}`;
 }
 
-function flagOf({ at, value }: Change, suffix: string): string | undefined {
+function flagOf(change: Change, suffix: string): string | undefined {
+  return flagWords(change, suffix)?.map(quoted).join(' ');
+}
+
+function flagWords({ at, value }: Change, suffix: string): readonly string[] | undefined {
   const key = at.slice(2).join('.');
-  if (key === 'healthcheck.test' && String(value) === 'NONE') return '--no-healthcheck';
+  if (key === 'healthcheck.test' && String(value) === 'NONE') return ['--no-healthcheck'];
   // No flag sets a test that runs without a shell.
   if (key === 'healthcheck.test' && Array.isArray(value)) return undefined;
   const flag = settingsByKey.get(key)?.flag;
   const [source = '', target = source] = String(value).split(':');
   const mount = suffix === '-rm' ? target : { type: 'volume', source, target };
-  return flag && `${flag}${suffix} ${quoted(argumentOf(key === 'volumes' ? mount : value))}`;
+  return flag === undefined ? undefined : [flag + suffix, argumentOf(key === 'volumes' ? mount : value)];
 }
 
 /** A mapping becomes `key=value,key=value`. */

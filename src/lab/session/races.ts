@@ -67,8 +67,14 @@ export function harmlessExcept(random: readonly SavedRace[] = savedRaces): reado
 }
 
 /** A plan that lists no races was written before they existed, and so takes their harmless sides. */
-export function setupOfPlan({ seed, cluster, fresh = false, races }: Plan): WorldSetup {
-  return { seed, cluster, fresh, ...((races ?? seed !== harmlessSeed) && { races: races ?? [] }) };
+export function setupOfPlan({ seed, cluster, fresh = false, races, set }: Plan): WorldSetup {
+  return {
+    seed,
+    cluster,
+    fresh,
+    ...((races ?? seed !== harmlessSeed) && { races: races ?? [] }),
+    ...(set && { set }),
+  };
 }
 
 /** The member with which a plan repeats the races of a world. */

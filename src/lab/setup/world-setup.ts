@@ -10,4 +10,6 @@ export interface WorldSetup {
   readonly fresh: boolean;
   /** The saved races that the seed decides. The others take their harmless side. Default: all. */
   readonly races?: readonly SavedRace[];
+  /** Settings (settings.ts). Services get theirs when they are defined, and `cluster` has the others already. */
+  readonly set?: readonly string[];
 }

@@ -126,7 +126,7 @@ export function handlePull(
 
 /** The digest and platforms of an image, or an error. */
 export function answerLookUp(
-  context: RegistryContext,
+  context: Pick<RegistryContext, 'behaviour' | 'isDeclared' | 'isMachine'>,
   state: RegistryState,
   from: string,
   lookUp: LookUpMessage,
@@ -253,7 +253,7 @@ function absenceOf(
 
 /** The error if the image is unavailable to this client; otherwise empty. */
 function lookupError(
-  context: RegistryContext,
+  context: Pick<RegistryContext, 'isDeclared' | 'isMachine'>,
   state: RegistryState,
   behaviour: ImageBehaviour,
   { image, auth }: LookUpMessage | PullMessage,

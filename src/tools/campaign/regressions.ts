@@ -6,6 +6,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
 import { distinctBy } from '../../lab/base/groups.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
+import { text as checkText, list } from '../../lab/base/validate.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../../lab/session/seed-format.ts';
 import { currentProperty } from '../../lab/session/stored/old-words.ts';
@@ -28,6 +29,7 @@ interface Regression extends SavedCounterexample {
 export class Regressions {
   readonly #file: OutputFile;
   readonly #workload: string;
+  readonly #set: Pick<Regression, 'set'>;
   /** The option and the path, for messages. */
   readonly #name: string;
   /** As they were when the file was opened. */
@@ -35,8 +37,12 @@ export class Regressions {
   /** The entries that `saveDraft` has added, and that have yet to be replaced. */
   #drafts: readonly SavedCounterexample[] = [];
 
-  /** @throws ScenarioFailure if the file is something else, or cannot be written */
-  constructor(path: string, workload: string, option = '--regressions') {
+  /**
+   * @param set the settings of the test, which its new entries get
+   * @throws ScenarioFailure if the file is something else, or cannot be written
+   */
+  constructor(path: string, workload: string, set: readonly string[] = [], option = '--regressions') {
+    this.#set = set.length === 0 ? {} : { set };
     this.#file = new OutputFile(option, path, outputKinds.regressions);
     this.#workload = relative(dirname(path), workload).replaceAll(sep, '/');
     this.#name = `${option} ${path}`;
@@ -98,7 +104,7 @@ export class Regressions {
       const kept = entries.filter((entry) => !removed.some((each) => isEntryOf(entry, each)));
       added = found.filter((each) => !kept.some((entry) => isEntryOf(entry, each)));
       if (added.length === 0 && kept.length === entries.length) return undefined;
-      return textOf([...kept, ...added.map((each) => ({ file: this.#workload, ...each }))]);
+      return textOf([...kept, ...added.map((each) => ({ file: this.#workload, ...this.#set, ...each }))]);
     });
     return added;
   }
@@ -138,6 +144,7 @@ function parse(text: string, name: string): readonly Regression[] {
       targets,
       spare,
       races,
+      set,
       managers,
       workers,
     } = isRecord(entry) ? entry : {};
@@ -152,8 +159,10 @@ function parse(text: string, name: string): readonly Regression[] {
       if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return value;
       throw problem(`${place}: "${key}" must be a list of machines or labels, such as ["zone=a"]`);
     };
+    if (set !== undefined) list(checkText)(`${name}: ${place}: "set"`, set);
     return {
       file,
+      ...(Array.isArray(set) && { set: set.map(String) }),
       property: currentProperty(String(property)),
       seed: readSeed(String(seed), seedFormat),
       faults,

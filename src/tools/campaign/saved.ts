@@ -22,13 +22,15 @@ import {
   matchingMachines,
   zonesOf,
 } from '../../lab/setup/layout.ts';
+import { settingName } from '../../lab/setup/settings.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { type SavedRace, savedRaces } from '../../simulation/model/races.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
-import type { CheckedRun } from '../run/check-test.ts';
+import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
+import { withSet } from '../run/settings.ts';
 import type { SideTaken } from '../sweep/outcome.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
@@ -43,9 +45,28 @@ export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targ
   readonly hit?: Readonly<Record<string, string>>;
   /** The saved races whose harmful side the run took. A replay takes the harmless side of the others. */
   readonly races?: readonly SavedRace[];
+  /** The settings of the test that has found it. */
+  readonly set?: readonly string[];
   /** With `workers`, the size of the swarm that `plans` has generated. */
   readonly managers?: number;
   readonly workers?: number;
+}
+
+/** The settings of a counterexample that a test lacks. The test's own value of a setting wins, because it may be a fix. */
+export function lackingSettings(
+  { set = [] }: Pick<SavedCounterexample, 'set'>,
+  own: readonly string[] = [],
+): readonly string[] {
+  return set.filter((text) => !own.map(settingName).includes(settingName(text)));
+}
+
+/** The test in which a counterexample is replayed. */
+export function subjectOfSaved(
+  subject: TestDefinition,
+  saved: Pick<SavedCounterexample, 'set'>,
+): TestDefinition {
+  const { workload } = subject;
+  return { ...subject, workload: withSet(workload, lackingSettings(saved, workload.setup.set)) };
 }
 
 /** For each machine that the faults of a run have hit, a service there that the property depends on. */

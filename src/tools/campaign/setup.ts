@@ -5,7 +5,7 @@ import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import { masked } from '../io/hiding/masks.ts';
 import { withShownValues } from '../project/hide-values.ts';
-import type { StackOptions } from '../project/load/files.ts';
+import type { SourceOptions } from '../project/load/files.ts';
 import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
@@ -32,7 +32,7 @@ export interface PreparedCampaign {
 export async function prepareCampaign(
   file: string | undefined,
   given: CampaignOptions,
-  stack: StackOptions = {},
+  stack: SourceOptions = {},
 ): Promise<PreparedCampaign> {
   const name = file ?? stack.swarm ?? '';
   const { spec: source, files } = readSource(file, stack);
@@ -68,9 +68,10 @@ export async function prepareCampaign(
 
 /** A hash of a source that does not depend on where its file is. */
 export function sourceHash(spec: SourceSpec): string {
-  const { workload, project } = spec;
+  const { workload, project, set } = spec;
   const content = workload && { ...workload, file: undefined, engine: optionsOf(spec)?.engine };
-  return hashOf(project === undefined ? content : [withShownValues(project), content]);
+  const source = project === undefined ? content : [withShownValues(project), content];
+  return hashOf(set === undefined ? source : [source, set]);
 }
 
 /** Hashes data with a project's hidden values masked, so that nobody can test guesses of a secret against the hash. */

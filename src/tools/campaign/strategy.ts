@@ -15,7 +15,7 @@ import type { CaseSearch } from '../search/search.ts';
 import { runName } from '../sweep/run-name.ts';
 import type { Strategy } from '../sweep/sweep.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
-import { fromSaved, type SavedCounterexample, savedOutcome } from './saved.ts';
+import { fromSaved, type SavedCounterexample, savedOutcome, subjectOfSaved } from './saved.ts';
 
 /**
  * Executes one run of any of the three kinds.
@@ -37,7 +37,7 @@ export function runnerOf(
       const faults = fromSaved(counterexample);
       return savedOutcome(
         counterexample,
-        await checkDefinition(subject, { seed: counterexample.seed, faults }),
+        await checkDefinition(subjectOfSaved(subject, counterexample), { seed: counterexample.seed, faults }),
       );
     }
     const checked = await (searchCase

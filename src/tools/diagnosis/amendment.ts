@@ -1,7 +1,8 @@
-// Gives a workload the changes of a fix.
+// Gives a workload the changes of a fix: as settings where those can express them, and else through hooks of the session.
 
 import { fileChanges } from '../../lab/fixes/forms.ts';
 import type { ServiceAmendment } from '../../lab/session/session.ts';
+import { withSet } from '../run/settings.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
 import type { Candidate } from './candidate.ts';
 import { replicasSetting } from './service-candidates.ts';
@@ -16,15 +17,17 @@ export function amendmentOf(
 ): (workload: Workload) => Workload {
   const amendService: ServiceAmendment = (given, occasion) =>
     changes.reduce((spec, candidate) => {
-      const { service, setting } = candidate;
-      // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
-      if (service?.name !== spec.name || (occasion !== 'definition' && setting === replicasSetting))
-        return spec;
-      if (occasion === 'update' && fileChanges(spec, service.change).length > 0) overridden.add(candidate);
-      return service.change(spec);
+      const { service, setting, settings } = candidate;
+      // A script may scale a service on purpose.
+      if (service?.name !== spec.name || setting === replicasSetting) return spec;
+      const isOverridden = occasion === 'update' && fileChanges(spec, service.change).length > 0;
+      if (isOverridden) overridden.add(candidate);
+      return isOverridden || settings === undefined ? service.change(spec) : spec;
     }, given);
-  return (workload) =>
-    withCluster(
+  const set = changes.flatMap(({ settings }) => settings?.set ?? []);
+  return (original) => {
+    const workload = withSet(original, set);
+    return withCluster(
       {
         ...workload,
         start: (session, io) => {
@@ -46,4 +49,5 @@ export function amendmentOf(
       },
       (cluster) => changes.reduce((all, change) => change.cluster?.(all) ?? all, cluster),
     );
+  };
 }

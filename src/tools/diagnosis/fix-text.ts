@@ -12,18 +12,26 @@ export function fixText(
   test: UserTest,
   { workload }: TestDefinition,
 ): string {
-  const sentence = sentenceOf(changes, remedy);
-  if (!workload.hasGeneratedSwarm || changes.every(({ labels }) => labels === undefined))
+  // A setting holds only until the workload overrides it.
+  const printed = changes.map((each) =>
+    test.takesSet && !remedy.overridden.has(each) ? each.settings : undefined,
+  );
+  const sentence = sentenceOf(
+    changes,
+    changes.map(({ text }, i) => printed[i]?.text ?? text),
+    remedy,
+  );
+  if (!workload.hasGeneratedSwarm || changes.every(({ labels }, i) => labels === undefined || printed[i]))
     return `${sentence} ${evidenceOf(remedy, test)}`;
   const evidence = evidenceOf(remedy, { ...test, isPart: true });
   return `${sentence} ${evidence} swarmlab.yml only counts labels: to label one machine, describe your machines with --swarm.`;
 }
 
-function sentenceOf(changes: readonly Candidate[], { overridden }: Remedy): string {
+function sentenceOf(changes: readonly Candidate[], texts: readonly string[], { overridden }: Remedy): string {
   const text = changes
     .map((each, i) =>
       [
-        each.text + (each.observed?.() ?? ''),
+        `${texts[i]}${each.observed?.() ?? ''}`,
         ...(overridden.has(each) ? [`also in the update of ${each.service?.name}`] : []),
         ...(each.price === undefined || changes[i + 1]?.price === each.price ? [] : [`which ${each.price}`]),
       ].join(', '),

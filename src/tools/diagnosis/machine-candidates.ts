@@ -6,7 +6,8 @@ import { count, listOf } from '../../lab/base/wording.ts';
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf } from '../../lab/setup/cluster.ts';
-import { groupsBy, type Layout, layoutOf, type Machine } from '../../lab/setup/layout.ts';
+import { groupsBy, initialLayout, type Layout, layoutOf, type Machine } from '../../lab/setup/layout.ts';
+import { clusterWith, setFlags, withSize } from '../../lab/setup/settings.ts';
 import { engineLabelPrefix, nodeLabelPrefix } from '../../simulation/model/constraint.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
@@ -131,12 +132,12 @@ export class MachineCandidates {
     return this.#layout.machines.filter((machine) => machine.role === role).length;
   }
 
-  /** Each added machine goes to the zone that has the fewest machines of its role, and gets `labels`. */
+  /**
+   * Each added machine goes to the zone that has the fewest machines of its role, and gets `labels`. A setting does the
+   * same, unless only the test or its commands know the zones.
+   */
   #resized(role: NodeRole, size: number, zones: readonly Zone[], labels: Labels = []): Candidate {
-    const resize = (cluster: ClusterRequest): ClusterRequest => ({ ...cluster, [`${role}s`]: size });
-    const added = namesOf(resize(this.#cluster))
-      .filter((machine) => machine.role === role)
-      .slice(countOf(role, this.#cluster));
+    const { cluster: resized, added } = withSize(this.#cluster, { role, size });
     const places = added.flatMap(({ name }): Places => {
       const [emptiest] = zones.toSorted(bySize);
       emptiest?.members.push(name);
@@ -147,10 +148,15 @@ export class MachineCandidates {
       places.length > 0 && placesText(places, 'in'),
       labels.length > 0 && `the label ${labelsText(labels)} on ${listOf(added.map(({ name }) => name))}`,
     ].filter(Boolean);
+    const like = added[0]?.like === undefined ? '' : ` like ${added[0].like}`;
+    const text = `use ${count(size, role)}${like}${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`;
+    const set = [`${role}s=${size}`];
+    const cluster = (given: ClusterRequest) => placed(clusterWith(given, set), [...places, ...labelled]);
+    const isSetting = equalData(initialLayout(cluster(this.#cluster)), initialLayout(resized));
     return {
       setting: `${role}s`,
-      text: `use ${count(size, role)}${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`,
-      cluster: (cluster) => placed(resize(cluster), [...places, ...labelled]),
+      text,
+      ...(isSetting ? { settings: { set, text: `${text} (${setFlags(set)})` } } : { cluster }),
       ...(details.length > 0 && { labels: 'added' }),
     };
   }

@@ -9,6 +9,7 @@ import {
   fileChanges,
   fileKeys,
   loginCommand,
+  settingsFor,
   typedOptions,
   updateCommand,
 } from '../../lab/fixes/forms.ts';
@@ -18,7 +19,7 @@ import { usualValues } from '../../lab/fixes/usual-values.ts';
 import type { Typo } from '../../lab/observe/cause/cause.ts';
 import type { SettingKey } from '../../lab/observe/service-settings.ts';
 import type { Session } from '../../lab/session/session.ts';
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { setFlags } from '../../lab/setup/settings.ts';
 import type { CountedFailure } from '../../simulation/cluster/waits.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { registryOf } from '../../simulation/docker/service/auth.ts';
@@ -55,16 +56,19 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
   const test = form === typedOptions ? 'check' : proposedTest(image, port);
   const offer = (action: string, change: SpecEdit, price?: string): Candidate | false => {
     const setting = fileChanges(spec, change)[0]?.at.slice(2).join('.');
-    return (
-      setting !== undefined && {
-        setting,
-        text: `${action} (${form(spec, change)})`,
-        service: { name, change },
-        ...(price !== undefined && { price }),
-      }
-    );
+    if (setting === undefined) return false;
+    const written = form(spec, change);
+    const { set, edit = change } = settingsFor(spec, change, session.swarm) ?? {};
+    // A setting shows Docker's flag, but not the keys of a file.
+    const besideSet = form === createFlags ? '' : `${written}, or `;
+    return {
+      setting,
+      text: `${action} (${written})`,
+      settings: set && { set, text: `${action} (${besideSet}${setFlags(set)})` },
+      service: { name, change: edit },
+      ...(price !== undefined && { price }),
+    };
   };
-  const scaled = offer(`give ${name} ${replicas + 1} replicas`, edits.replicas(replicas + 1));
   const pinTo = (machine: string, place = 'one machine'): Candidate | false =>
     machine !== '' &&
     replicas === 1 &&
@@ -83,7 +87,8 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       monitor === undefined ? undefined : `makes each update wait ${timeText(monitor)} at its end`,
     );
   return {
-    oneMoreReplica: replicas > 0 && scaled && { ...scaled, cluster: scaledInSavedSwarm(name, replicas + 1) },
+    oneMoreReplica:
+      replicas > 0 && offer(`give ${name} ${replicas + 1} replicas`, edits.replicas(replicas + 1)),
     onePerNode:
       replicas > 1 &&
       maxReplicas === 0 &&
@@ -222,16 +227,6 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     volume: (target: string | undefined) =>
       target !== undefined &&
       offer(`keep the data of ${name} in a volume, which starts empty`, edits.volume(`${name}-data`, target)),
-  };
-}
-
-/** The tasks of a saved swarm stay on their machines, and the scheduler places only the new one. */
-function scaledInSavedSwarm(name: string, Replicas: number): (cluster: ClusterRequest) => ClusterRequest {
-  return (cluster) => {
-    const services = cluster.content?.services?.map((each) =>
-      each.Name === name ? { ...each, Mode: { Replicated: { Replicas } } } : each,
-    );
-    return services ? { ...cluster, content: { ...cluster.content, services } } : cluster;
   };
 }
 

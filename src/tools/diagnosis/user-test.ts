@@ -24,6 +24,8 @@ export interface UserTest {
   readonly name: string;
   /** Set if the user's test may have more runs than `repeat` makes. No fix is then called tested. */
   readonly isPart?: boolean;
+  /** Set if the test is a command, to which the user can add `--set`. */
+  readonly takesSet?: boolean | undefined;
   /** Which machines the test lets fail together. Absent if the user has chosen each fault. */
   readonly faults?: FaultOptions | undefined;
   /** The faults that the user has chosen. A failed run has only those that came before its failure. */

@@ -16,6 +16,7 @@ import { followOutages } from './outages.ts';
 import { type Prediction, placementAt, predict } from './prediction.ts';
 import { focusOf, predictionText, propertiesOf } from './properties.ts';
 import { runnerText } from './runner.ts';
+import { scriptWithSettings, stacksWithSettings } from './settings.ts';
 import { hitsOf } from './targets.ts';
 import { type Exportable, hereDocument, scriptWorkload, stackWorkload } from './workloads.ts';
 
@@ -97,13 +98,16 @@ function requireRealFaults({ faults, requestFaults }: FaultSchedule): void {
 /** @throws ScenarioFailure if the workload has a line that the script cannot run, or cannot run safely */
 function translate(request: ExportRequest, prediction: Prediction): TranslatedTest {
   const { name, source, test, schedule = emptySchedule, skipsRepair = false } = request;
-  const { swarm, faults } = prediction.checked.run.session;
+  const { session } = prediction.checked.run;
+  const { swarm, faults } = session;
   const outcome = outcomeOf(name, prediction.checked);
   const properties = propertiesOf(prediction.checked, outcome, schedule.faults.length > 0);
   const texts = properties.map(({ text }) => text);
   const machines = swarm.machines.map((machine) => machine.name);
   const workload =
-    source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source, machines, request);
+    source.kind === 'stack'
+      ? stackWorkload(stacksWithSettings(source.stacks, session), texts)
+      : scriptWithSettings(scriptWorkload(source, machines, request), session);
 
   const context = { properties, outlastingTime: faults.outlastingTime, machines };
   const labCalls = [...workload.labCalls, ...prediction.labCalls];

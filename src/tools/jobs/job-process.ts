@@ -31,6 +31,8 @@ export interface JobMessage<Outcome> {
 
 /** Runs jobs one after the other. The child process starts with the first. */
 export class JobProcess<Outcome> {
+  /** Receives the share of its current job that the child has done, if the job reports it. */
+  onProgress: (share: number) => void = () => {};
   #child: ChildProcess | undefined;
   /** The jobs that the child has been sent and has not answered, oldest first. */
   readonly #waiting: { readonly runs: string; readonly settle: (reply: JobReply<Outcome>) => void }[] = [];
@@ -39,7 +41,7 @@ export class JobProcess<Outcome> {
    * @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one
    * @throws RunAbandoned after Ctrl-C
    */
-  async run(job: Job): Promise<readonly Outcome[]> {
+  async run(job: Pick<Job<unknown>, 'spec' | 'runs'>): Promise<readonly Outcome[]> {
     const reply = await new Promise<JobReply<Outcome>>((settle) => {
       this.#child ??= this.#start();
       this.#waiting.push({ runs: job.runs.join(), settle });
@@ -60,9 +62,10 @@ export class JobProcess<Outcome> {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     void abandonment.then(() => child.kill('SIGKILL'));
-    child.on('message', ({ reply, values }: JobMessage<Outcome>) => {
-      for (const value of values) addRunValue(value);
-      this.#waiting.shift()?.settle(reply);
+    child.on('message', (message: JobMessage<Outcome> | number) => {
+      if (typeof message === 'number') return this.onProgress(message);
+      for (const value of message.values) addRunValue(value);
+      this.#waiting.shift()?.settle(message.reply);
     });
     const onEnd = (how: string): void => {
       if (this.#child !== child) return;

@@ -12,7 +12,13 @@ import type { Case } from '../search/case.ts';
 import type { FaultWindow } from '../search/random/rounds.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 
-export interface Job<Spec = { readonly workload?: WorkloadSpec; readonly project?: Project | undefined }> {
+export interface Job<
+  Spec = {
+    readonly workload?: WorkloadSpec;
+    readonly project?: Project | undefined;
+    readonly set?: readonly string[] | undefined;
+  },
+> {
   /** The test and its options, from which the executing process rebuilds the runner. */
   readonly spec: Spec;
   /** The files that the workload has read so far. */

@@ -5,6 +5,7 @@ import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { readFolder } from '../io/folder.ts';
 import type { TestDefinition } from '../run/check-test.ts';
+import { withSet } from '../run/settings.ts';
 import { parseStandIn } from '../run/stand-ins.ts';
 import { onEngine, type Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, withFiles, workloadOf } from '../run/workload-file.ts';
@@ -17,17 +18,21 @@ import { type ChosenSwarm, onSwarm, type Project } from './project.ts';
 import { Deployments } from './workload.ts';
 
 /** A source as plain data, for sending to another process. A workload with a project starts from it. */
-export type SourceSpec =
-  | { readonly workload: WorkloadSpec; readonly project?: undefined; readonly engine?: string | undefined }
-  | { readonly project: Project; readonly workload?: WorkloadSpec };
+export type SourceSpec = Pick<SourceOptions, 'set'> &
+  (
+    | { readonly workload: WorkloadSpec; readonly project?: undefined; readonly engine?: string | undefined }
+    | { readonly project: Project; readonly workload?: WorkloadSpec }
+  );
 
 /** The command-line options with which a source was read, for a command that reads it again. */
 export function optionsOf(spec: {
   readonly project?: Project | undefined;
   readonly engine?: string | undefined;
   readonly workload?: WorkloadSpec | undefined;
+  readonly set?: readonly string[] | undefined;
 }): SourceOptions | undefined {
-  const options = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+  const own = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+  const options = spec.set === undefined ? own : { ...own, set: spec.set };
   if (spec.workload?.kind !== 'script') return options;
   const { standIn, arg, fresh, envFile } = spec.workload;
   if ((standIn ?? arg ?? fresh ?? envFile) === undefined) return options;
@@ -51,12 +56,13 @@ export function readSource(
   options: SourceOptions,
   { isExported, ...readOptions }: ReadOptions & { readonly isExported?: boolean } = {},
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
+  const set = options.set?.length ? { set: options.set } : undefined;
   if (file === undefined || isProject(file)) {
     if ((options.standIn ?? options.arg ?? options.fresh) !== undefined) throw new UsageError(onlyScripts);
     if (options.project !== undefined)
       throw new UsageError('--project is for a script or a scenario: name one, or remove the flag');
     return {
-      spec: { project: readProject(file === undefined ? [] : [file], options, readOptions) },
+      spec: { project: readProject(file === undefined ? [] : [file], options, readOptions), ...set },
       files: new WorkloadFiles({ listings: [], texts: [] }),
     };
   }
@@ -65,9 +71,13 @@ export function readSource(
     const workload = withVariables(withScriptOptions(readWorkload(file), options), options);
     if (engine !== undefined && workload.kind === 'session')
       throw new UsageError('a saved session has its own engines: remove --engine');
+    if (set !== undefined && workload.kind === 'session')
+      throw new UsageError(
+        'a saved session has its machines and services already: give settings to a script or a plan',
+      );
     // An exported script runs in a copy of its own folder.
     const placed = isExported ? { workload, files: filesBeside(file) } : withFiles(workload);
-    return { spec: { workload: placed.workload, engine }, files: placed.files };
+    return { spec: { workload: placed.workload, engine, ...set }, files: placed.files };
   }
   if (options.fresh) throw new UsageError('a project is deployed in a swarm: remove --fresh or --project');
   const workload = withScriptOptions(readWorkload(file), options);
@@ -81,6 +91,7 @@ export function readSource(
         cwd: `${folder}/${path}`.replace(/\/[^/]*$/, ''),
       },
       workload: workload.kind === 'script' ? { ...workload, place: { folder, path } } : workload,
+      ...set,
     },
     files: new WorkloadFiles(readFolder(root)),
   };
@@ -112,15 +123,27 @@ function withVariables(workload: WorkloadSpec, options: StackOptions): WorkloadS
  */
 export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boolean): Source {
   if (spec.project === undefined)
-    return sourceOfWorkload(workloadOf(spec.workload, files, watchdog), { engine: spec.engine });
-  return sourceOfProject(spec.project, spec.workload && workloadOf(spec.workload, files, watchdog));
+    return sourceOfWorkload(workloadOf(spec.workload, files, watchdog), {
+      engine: spec.engine,
+      set: spec.set,
+    });
+  return sourceOfProject(spec.project, spec.workload && workloadOf(spec.workload, files, watchdog), spec.set);
 }
 
 /** For a workload that has no file, and reads those of the current folder. */
-export function sourceOfWorkload(workload: Workload, options: StackOptions, swarm: ChosenSwarm = {}): Source {
+export function sourceOfWorkload(
+  workload: Workload,
+  options: SourceOptions,
+  swarm: ChosenSwarm = {},
+): Source {
   if (options.project === undefined)
-    return { subject: (properties) => ({ workload: onEngine(workload, options.engine), properties }) };
-  return sourceOfProject(projectOfTest(options.project, options, swarm), workload);
+    return {
+      subject: (properties) => ({
+        workload: withSet(onEngine(workload, options.engine), options.set),
+        properties,
+      }),
+    };
+  return sourceOfProject(projectOfTest(options.project, options, swarm), workload, options.set);
 }
 
 /** Reads a project for a test that runs in the current folder. */
@@ -130,7 +153,10 @@ export function projectOfTest(file: string, options: StackOptions, swarm: Chosen
   return { ...project, cwd: path === '' ? folder : `${folder}/${path}` };
 }
 
-function sourceOfProject(project: Project, next: Workload | undefined): Source {
-  const deployments = new Deployments(project);
-  return { deployments, subject: (properties) => ({ workload: deployments.workload(properties, next) }) };
+function sourceOfProject(project: Project, next: Workload | undefined, set: SourceOptions['set']): Source {
+  const deployments = new Deployments(project, set);
+  return {
+    deployments,
+    subject: (properties) => ({ workload: withSet(deployments.workload(properties, next), set) }),
+  };
 }

@@ -7,6 +7,7 @@ import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import type { ServiceAmendment, Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { clusterShape } from '../../lab/setup/cluster.ts';
+import { clusterWith, parseSetting } from '../../lab/setup/settings.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { savedRaces } from '../../simulation/model/races.ts';
@@ -37,11 +38,17 @@ export class Deployments {
   readonly #bySeed = new Map<string, SettledSwarm>();
   /** The same for each fix that is being tried. */
   readonly #byFix = new WeakMap<ServiceAmendment, Map<string, SettledSwarm>>();
-  #described: readonly StackService[] | undefined;
+  /** By the settings, as JSON. */
+  readonly #described = new Map<string, readonly StackService[]>();
+  readonly #set: readonly string[];
 
-  /** @throws ScenarioFailure if a file has a mistake */
-  constructor(project: Project) {
+  /**
+   * @param set the user's settings, for what is asked outside a run. A run has those of its session
+   * @throws ScenarioFailure if a file has a mistake
+   */
+  constructor(project: Project, set: readonly string[] = []) {
     requireWhole(project);
+    this.#set = set;
     this.#cwd = project.cwd;
     const { engine } = project.options;
     const settings = {
@@ -143,11 +150,17 @@ export class Deployments {
   }
 
   machines(): readonly MachineShape[] {
-    return clusterShape(this.#project.setup.cluster).machines;
+    return clusterShape(clusterWith(this.#project.setup.cluster, this.#set)).machines;
   }
 
   guesses(seed = '1'): readonly Assumption[] {
-    return guessesOf(this.#project, this.#deploy(seed).services).map(assumptionInEnglish);
+    const project = this.#projectWith(this.#set);
+    // A size that the user has set is no guess.
+    const sizes = this.#set
+      .map(parseSetting)
+      .flatMap((each) => ('role' in each ? [[`${each.role}s`, each.size]] : []));
+    const settings = { ...project.settings, ...Object.fromEntries(sizes) };
+    return guessesOf({ ...project, settings }, this.#deploy(seed).services).map(assumptionInEnglish);
   }
 
   addresses(): readonly ProjectAddress[] {
@@ -155,27 +168,32 @@ export class Deployments {
   }
 
   /** As they are before any runs. */
-  services(): readonly StackService[] {
-    this.#described ??= describeServices(this.#project);
-    return this.#described;
+  services(set = this.#set): readonly StackService[] {
+    const key = JSON.stringify(set);
+    const services = this.#described.get(key) ?? describeServices(this.#projectWith(set), set);
+    this.#described.set(key, services);
+    return services;
+  }
+
+  #projectWith(set: readonly string[], cluster = clusterWith(this.#project.setup.cluster, set)): OpenProject {
+    return { ...this.#project, setup: { ...this.#project.setup, cluster } };
   }
 
   #deploy(seed: string, session?: Session): SettledSwarm {
     const fix = session?.amendService;
-    let [project, bySeed] = [this.#project, this.#bySeed];
-    if (session && fix) {
-      bySeed = this.#byFix.get(fix) ?? new Map();
-      this.#byFix.set(fix, bySeed);
-      project = {
-        ...project,
-        setup: { ...project.setup, cluster: session.amendCluster(project.setup.cluster) },
-      };
-    }
+    const set = session?.beginning.set ?? this.#set;
+    const project = this.#projectWith(set, session?.amendCluster(this.#project.setup.cluster));
+    const bySeed = fix ? (this.#byFix.get(fix) ?? new Map<string, SettledSwarm>()) : this.#bySeed;
+    if (fix) this.#byFix.set(fix, bySeed);
     // A saved counterexample can ask for the order by name.
     const isByName = session?.swarm.world.races.modeOf('deploy-order') === 'never' && !isLegacySeed(seed);
-    const start = { seed, ...(isByName && { races: savedRaces.filter((name) => name !== 'deploy-order') }) };
+    const start = {
+      seed,
+      ...(set.length > 0 && { set }),
+      ...(isByName && { races: savedRaces.filter((name) => name !== 'deploy-order') }),
+    };
     const key = JSON.stringify(start);
-    const deployed = bySeed.get(key) ?? deploy(project, this.services(), start, fix);
+    const deployed = bySeed.get(key) ?? deploy(project, this.services(set), start, fix);
     bySeed.set(key, deployed);
     for (const old of [...bySeed.keys()].slice(0, -maxKept(deployed.services.length))) bySeed.delete(old);
     return deployed;

@@ -46,7 +46,11 @@ export function withoutValues(given: Plan, { world }: Swarm): Plan {
   const plan = maskedPlan(given, 'link');
   // A variable is set before the stack file that uses it, so the first pass only finds those files.
   for (const { type } of plan.lines) rewriter.line(type);
-  return { ...plan, lines: plan.lines.map((line) => ({ ...line, type: rewriter.line(line.type) })) };
+  const lines = plan.lines.map((line) => ({ ...line, type: rewriter.line(line.type) }));
+  const set = plan.set?.map((text) =>
+    text.replace(/(?<=^[^=]*\.env-add=).*/s, (entry) => rewriter.entry(entry)),
+  );
+  return { ...plan, ...(set && { set }), lines };
 }
 
 /** Finds the files and variables in command lines, and replaces their contents. */
@@ -85,11 +89,11 @@ class LineRewriter {
       );
     if (program === 'echo' && !word.startsWith('-') && /\b(?:secret|config) create\b/.test(line))
       return standIn(word);
-    if (/^(?:-e|--env|--env-add|--build-arg)$/.test(last)) return this.#entry(word);
+    if (/^(?:-e|--env|--env-add|--build-arg)$/.test(last)) return this.entry(word);
     const [, flag, rest = ''] = /^(--(?:env|env-add|build-arg)=|-e(?=\w+=))(.*)$/s.exec(word) ?? [];
-    if (flag !== undefined) return flag + this.#entry(rest);
+    if (flag !== undefined) return flag + this.entry(rest);
     const isAssignment = [...before, word].every((each) => /^(?:\w+=|export$|env$)/.test(each));
-    return isAssignment && !this.#isReadByDocker(splitPair(word)[0]) ? this.#entry(word) : word;
+    return isAssignment && !this.#isReadByDocker(splitPair(word)[0]) ? this.entry(word) : word;
   }
 
   #isReadByDocker(name: string): boolean {
@@ -98,7 +102,7 @@ class LineRewriter {
     return name.startsWith('DOCKER_') || !uses.every(isPrivateUse);
   }
 
-  #entry(entry: string): string {
+  entry(entry: string): string {
     const [name, value] = splitPair(entry);
     return isShown(name, value) ? entry : `${name}=${placeholderOf(value)}`;
   }
@@ -113,7 +117,7 @@ class LineRewriter {
       return emitYaml(hidden);
     }
     const entries = text.split(/\r?\n/).filter((line) => /^\w+=/.test(line));
-    const hidden = entries.map((entry) => this.#entry(entry));
+    const hidden = entries.map((entry) => this.entry(entry));
     const used = hidden.filter((entry) => this.#variables.has(splitPair(entry)[0]));
     return `${used.length > 0 ? used.join('\n') : standIn(text.trim())}\n`;
   }

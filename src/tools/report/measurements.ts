@@ -59,7 +59,7 @@ export function measurementText(summary: MeasurementSummary): string {
   return [...measurementLines(summary), ...histogram, ...longestPhaseLines(summary)].join('\n  ');
 }
 
-function secondsText(seconds: number): string {
+export function secondsText(seconds: number): string {
   return seconds === 0 ? '0s' : rounded(seconds * second);
 }
 

@@ -324,3 +324,7 @@ function proseLines(text: string, columns: number): readonly string[] {
 function hanging(start: string, lines: readonly string[]): readonly string[] {
   return lines.map((line, i) => (i === 0 ? start : ' '.repeat(widthOf(start))) + line);
 }
+
+export function tableText(table: Table, options: TextOptions): string {
+  return tableLines(table, layoutOf(options)).join('\n');
+}

@@ -6,6 +6,7 @@ import { usualName } from '../../simulation/faults/kinds.ts';
 
 /** The values of the flags, as they are typed. */
 interface WorkloadFlags {
+  readonly set?: readonly string[] | undefined;
   readonly engine?: string | undefined;
   readonly cluster?: string | undefined;
   readonly standIn?: readonly string[] | undefined;
@@ -43,6 +44,7 @@ export function workloadFlags(flags: WorkloadFlags): readonly string[] {
     ...(flags.standIn ?? []).flatMap((text) => ['--stand-in', text]),
     ...(flags.arg ?? []).map((word) => `--arg=${word}`),
     ...(flags.fresh === true ? ['--fresh'] : []),
+    ...(flags.set ?? []).flatMap((text) => ['--set', text]),
     ...property.flatMap((text) => ['--property', text]),
   ];
 }

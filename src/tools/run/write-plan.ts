@@ -2,6 +2,7 @@
 
 import { textFor } from '../../lab/session/export/plan-file.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import { maskedPlan, maskedTexts } from '../io/hiding/masks.ts';
 import { printError } from '../io/output.ts';
 import { OutputFile } from '../io/output-file.ts';
@@ -19,7 +20,7 @@ export async function writePlan(path: string, given: Plan, original?: Original):
   const file = new OutputFile('--plan', path, outputKinds.plan);
   const plan = { ...given, ...(given.narration && { narration: maskedTexts(given.narration, 'all') }) };
   const hidden = maskedPlan(plan, 'replay');
-  const hasValues = hidden.lines.some(({ type }, i) => type !== plan.lines[i]?.type);
+  const hasValues = !equalData(hidden, plan);
   // A replay is no scenario, and may take its time.
   stopWatching();
   const whole = hasValues || original !== undefined ? await replay(plan, original?.checked) : undefined;

@@ -5,10 +5,10 @@ import { invalidChoice, type Seed } from '../../lab/base/validate.ts';
 import { checkProperty, parseProperty } from '../../lab/properties/conditions/parse.ts';
 import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
-import type { StackOptions } from '../project/load/files.ts';
+import type { SourceOptions, StackOptions } from '../project/load/files.ts';
 import { type ToleranceFault, toleranceFaults } from './result.ts';
 
-export interface SearchOptions extends StackOptions {
+export interface SearchOptions extends StackOptions, Pick<SourceOptions, 'set'> {
   /** Default: the file's own; without those, the quorum and one running task of each service. */
   readonly properties?: readonly string[] | undefined;
   /** The size of the largest sets. Default: 3. */

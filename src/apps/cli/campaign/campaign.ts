@@ -12,6 +12,7 @@ import { stepOptionsOf } from '../../../tools/run/report-steps.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { withHtmlFile } from '../html-file.ts';
 import { withJunit } from '../junit-file.ts';
+import { announceSettings } from '../run/programs.ts';
 import { type CampaignFlags, campaignOptionsOf } from './flags.ts';
 import { ReportPrinter } from './printer.ts';
 import { printReport } from './report.ts';
@@ -28,8 +29,9 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
   return withHtmlFile(flags, ['campaign', name], (html) =>
     withJunit(flags.junit, async (junitFile) => {
       const options = campaignOptionsOf(flags);
+      await announceSettings(file, flags);
       const regressions =
-        flags.regressions === undefined ? undefined : new Regressions(flags.regressions, name);
+        flags.regressions === undefined ? undefined : new Regressions(flags.regressions, name, flags.set);
       const saved = regressions?.own ?? [];
       if (regressions?.isForOthers)
         printError(`note: no counterexample in ${flags.regressions} is for ${name}`);

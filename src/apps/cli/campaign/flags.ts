@@ -4,7 +4,7 @@ import { asUsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseFaultKind } from '../../../lab/session/faults/schedule.ts';
 import type { CampaignOptions } from '../../../tools/campaign/spec.ts';
-import type { StackOptions } from '../../../tools/project/load/files.ts';
+import type { SourceOptions } from '../../../tools/project/load/files.ts';
 import { type FaultOptions, parseDurationRange } from '../../../tools/search/fault-options.ts';
 import type { HtmlFlags } from '../html-file.ts';
 import type { SweepFlags } from '../run-sweep.ts';
@@ -15,7 +15,8 @@ interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targe
   readonly faultDuration?: string;
 }
 
-export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags, StackOptions {
+export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags, SourceOptions {
+  readonly vary?: readonly string[];
   readonly property?: readonly string[];
   readonly seeds: readonly string[];
   /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */

@@ -49,7 +49,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
       const { regressions } = flags;
       const saving =
         regressions !== undefined && run?.file
-          ? { regressions: new Regressions(regressions, run.file), subject }
+          ? { regressions: new Regressions(regressions, run.file, run.test?.stack?.set), subject }
           : undefined;
       const { strict, failOn } = flags;
       const caveatOptions = await caveatOptionsOf(run?.file, { ...run?.test?.stack, strict, failOn });

@@ -94,7 +94,7 @@ async function prepare(
     throw new UsageError(
       'the workers of a queue never start a program: use --processes for several runs at once',
     );
-  const unsupported = (['shard', 'for', 'html', 'playground', 'regressions'] as const).find(
+  const unsupported = (['set', 'vary', 'shard', 'for', 'html', 'playground', 'regressions'] as const).find(
     (key) => given[key] !== undefined,
   );
   if (unsupported !== undefined)

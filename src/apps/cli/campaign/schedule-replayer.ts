@@ -8,12 +8,14 @@ import { replaySeed, type SeedOutcome } from '../../../tools/campaign/outcome.ts
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
+import { lackingSettings, subjectOfSaved } from '../../../tools/campaign/saved.ts';
 import { campaignTest, type RepeatedCampaign } from '../../../tools/campaign/user-test.ts';
 import { type CheckedFailure, withAdvice, withOutage } from '../../../tools/diagnosis/diagnose.ts';
 import { failingRun } from '../../../tools/diagnosis/user-test.ts';
 import { underSchedule } from '../../../tools/report/rerun.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { runName } from '../../../tools/sweep/run-name.ts';
 import { linkToRun } from '../links.ts';
 import type { Replayer } from './counterexamples.ts';
 
@@ -23,15 +25,17 @@ interface Campaign extends Pick<RepeatedCampaign, 'seeds' | 'saved' | 'caveats'>
 }
 
 /**
- * @param subject the workload; undefined if its file is not available, as in a merge on another machine
+ * @param own the workload; undefined if its file is not available, as in a merge on another machine
  * @param campaign what a fix must pass, besides the options in the record
  */
 export function scheduleReplayer(
   record: Pick<RunRecord, 'file' | 'test' | 'guesses'> | undefined,
-  subject: TestDefinition | undefined,
+  own: TestDefinition | undefined,
   { hasBailed, ...campaign }: Campaign,
 ): Replayer {
   const { file, test } = record ?? {};
+  const savedAs = ({ run }: SeedOutcome) => campaign.saved?.find((each) => runName(each) === run) ?? {};
+  const subjectOf = (outcome: SeedOutcome) => own && subjectOfSaved(own, savedAs(outcome));
   const command = (outcome: SeedOutcome): string | undefined => {
     const { schedule: faults = 'none', lostOwnMachine } = outcome;
     if (file === undefined || test === undefined) return undefined;
@@ -41,6 +45,7 @@ export function scheduleReplayer(
     const keepGoing = lostOwnMachine !== undefined;
     return runCommandLine(namedFile({ file, test }), {
       ...stack,
+      set: [...(stack?.set ?? []), ...lackingSettings(savedAs(outcome), stack?.set)],
       seed: replaySeed(outcome),
       property,
       faults,
@@ -50,15 +55,19 @@ export function scheduleReplayer(
   };
   return {
     command,
-    run: ({ outcome }) => subject && underSchedule(subject, replaySeed(outcome), outcome.schedule ?? 'none'),
+    run: ({ outcome }) => {
+      const subject = subjectOf(outcome);
+      return subject && underSchedule(subject, replaySeed(outcome), outcome.schedule ?? 'none');
+    },
     link: (address, outcome) =>
-      linkToRun(address, subject, {
+      linkToRun(address, subjectOf(outcome), {
         seed: replaySeed(outcome),
         faults: outcome.schedule ?? 'none',
         replay: command(outcome) ?? '',
       }),
     shrink: async (original, { mayContinue, mayFix, onShrunk }) => {
       const { failure, replay } = original;
+      const subject = subjectOf(original.outcome);
       const { lostOwnMachine: _, zones: _zones, ...unshrunk } = original.outcome;
       const seed = replaySeed(unshrunk);
       const schedule = parseSchedule('schedule', unshrunk.schedule ?? 'none');
@@ -82,13 +91,13 @@ export function scheduleReplayer(
         ? failingRun(subject, seed, schedule, test?.faults ?? {})
         : campaignTest(subject, { ...record, ...campaign });
       const diagnosed = (await mayFix(0))
-        ? await withAdvice(subject, counted, { ...userTest, mayContinue: mayFix })
+        ? await withAdvice(subject, counted, { ...userTest, takesSet: true, mayContinue: mayFix })
         : counted;
       const log = (): string => scheduleReport(found, command(outcome) ?? replay, diagnosed.outage);
       return { ...diagnosed, outcome, replay, log, isShrunk: true };
     },
     examine: async (original, mayContinue) => {
-      const failed = failedRunOf(original.outcome);
+      const [subject, failed] = [subjectOf(original.outcome), failedRunOf(original.outcome)];
       if (subject === undefined || failed === undefined) return original;
       // The violation may depend on the other properties.
       for (const each of [{ ...subject, focus: failed.failure.property }, subject]) {

@@ -9,6 +9,7 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   /** Default: that of a plan, or else 1. */
   readonly seed?: string | undefined;
   readonly seeds?: readonly string[];
+  readonly vary?: readonly string[];
   /** The file to write the trace to. Not with `seeds`. */
   readonly trace?: string;
   /** The subject to explain once the run has ended. Not with `seeds`. */

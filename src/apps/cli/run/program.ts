@@ -94,7 +94,7 @@ export async function diagnoseRun(
   const subject = subjectOf(program, flags);
   const caveats = await caveatOptionsOf(file, flags);
   const test = givenRuns(subject, seeds, scheduleOf(flags), caveats);
-  return await diagnose(subject, checked, failure, { ...test, mayContinue: mayDiagnose });
+  return await diagnose(subject, checked, failure, { ...test, takesSet: true, mayContinue: mayDiagnose });
 }
 
 /** Equal for the runs that have failed with the same cause. */

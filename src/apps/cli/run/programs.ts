@@ -1,18 +1,22 @@
 // Reads the file of `swarmlab run` as "programs": here, the scripts, plans, stacks or scenarios to run.
 
 import { basename } from 'node:path';
-import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
+import { asUsageError, inFile, UsageError } from '../../../lab/base/failure.ts';
+import type { Seed } from '../../../lab/base/validate.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import { clusterShape, isCluster } from '../../../lab/setup/cluster.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
 import type { Exportable } from '../../../tools/export/workloads.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
+import { inert, printError } from '../../../tools/io/output.ts';
 import { warnOfModuleEncodings } from '../../../tools/io/scenario-modules.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { SourceSpec } from '../../../tools/project/source.ts';
 import { measuring, parseMeasured } from '../../../tools/run/measuring.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
+import { checkSettings, readSettings, type SettingsCheck, withSet } from '../../../tools/run/settings.ts';
 import type { Test } from '../../../tools/run/test.ts';
 import { onEngine } from '../../../tools/run/workload.ts';
 import type { RunFlags } from './flags.ts';
@@ -62,8 +66,46 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,
     zh,
-    test: () => ({ workload: measuring(onEngine(workload(), flags.engine), measuredBy(flags)), properties }),
+    test: () => ({
+      workload: measuring(withSet(onEngine(workload(), flags.engine), flags.set), measuredBy(flags)),
+      properties,
+    }),
   }));
+}
+
+/**
+ * Checks the settings of `--set` in a run without faults.
+ * @param mayBeOwn as for `checkSettings`
+ * @throws ScenarioFailure if the file cannot be read, and UsageError if a setting does not fit it
+ */
+export async function checkSettingsOf(
+  file: string | undefined,
+  {
+    seeds,
+    ...flags
+  }: Pick<RunFlags, 'set' | 'seed' | 'swarm'> & { readonly seeds?: readonly Seed[] | undefined },
+  mayBeOwn?: readonly string[],
+): Promise<SettingsCheck> {
+  const { set = [] } = flags;
+  if (set.length === 0) return { notes: [], unchanged: [] };
+  asUsageError(() => readSettings(set));
+  try {
+    const programs = await programsIn(file, flags);
+    const seed = chosenSeed(flags.seed ?? seeds?.[0]?.toString(), programs[0]?.seed);
+    return await checkSettings(
+      programs.map((each) => each.test().workload),
+      seed,
+      set,
+      mayBeOwn,
+    );
+  } catch (error) {
+    throw inFile(file ?? flags.swarm ?? '', error);
+  }
+}
+
+/** As `checkSettingsOf`, and prints the notes. */
+export async function announceSettings(...given: Parameters<typeof checkSettingsOf>): Promise<void> {
+  for (const note of (await checkSettingsOf(...given)).notes) printError(inert(`note: ${note}`));
 }
 
 /** @throws UsageError if a condition is malformed */

@@ -19,7 +19,7 @@ import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
 import { textsFor } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
-import { programsIn, type Runnable } from './programs.ts';
+import { announceSettings, programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
 import { runSeeds } from './seeds.ts';
 
@@ -32,6 +32,7 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
     checkFlags(flags);
     const path = given && fileOrIncluded(given);
     const file = path ?? flags.swarm ?? '';
+    await announceSettings(path, flags);
     const programs = await programsIn(path, flags).catch(rethrowIn(file));
     if (flags.plan !== undefined && programs.length > 1)
       throw new ScenarioFailure(
@@ -48,7 +49,12 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
   });
 }
 
-function checkFlags({ property = [], faults = 'none', allowUnsafe, export: exportPath }: RunFlags): void {
+export function checkFlags({
+  property = [],
+  faults = 'none',
+  allowUnsafe,
+  export: exportPath,
+}: RunFlags): void {
   for (const text of property) asUsageError(() => checkProperty('--property', text));
   asUsageError(() => parseSchedule('--faults', faults));
   if (allowUnsafe && exportPath === undefined) throw new UsageError('--allow-unsafe needs --export');

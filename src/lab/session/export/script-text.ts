@@ -35,7 +35,7 @@ export function scriptText(plan: Plan): string {
   const end = plan.until === undefined ? undefined : parseDuration(plan.until);
   const machines = machinesOf(plan, end);
   const parts =
-    machines !== undefined && plan.unrecorded === undefined && isEquivalent(plan, machines)
+    machines !== undefined && (plan.unrecorded ?? plan.set) === undefined && isEquivalent(plan, machines)
       ? scriptParts(plan, machines, end)
       : [embedPlan(plan)];
   return `${[header, ...parts].filter((part) => part !== '').join('\n\n')}\n`;

@@ -3,6 +3,7 @@
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { continuationPrompt } from '../../base/screen.ts';
 import { namesOf } from '../../setup/cluster.ts';
+import { setMember } from '../../setup/settings.ts';
 import type { WorldSetup } from '../../setup/world-setup.ts';
 import { racesMember } from '../races.ts';
 import { recordedSeed } from '../seed-format.ts';
@@ -110,6 +111,7 @@ export class CommandHistory {
       cluster,
       ...(fresh && { fresh }),
       ...racesMember(setup),
+      ...setMember(setup),
       // A script's commands are recorded when they end, so they need sorting by start time.
       lines: [...this.#lines, ...unfinished.#lines]
         .sort((a, b) => parseDuration(a.at) - parseDuration(b.at) || rank(a) - rank(b))

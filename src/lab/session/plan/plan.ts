@@ -25,6 +25,8 @@ export interface Plan {
   readonly fresh?: boolean;
   /** The races that the seed decides, of those that plans list. The others take their harmless side. Default: none. */
   readonly races?: readonly SavedRace[];
+  /** Changes to the services that the lines define, as `--set` takes them, such as `web.replicas=3`. */
+  readonly set?: readonly string[] | undefined;
   readonly lines: readonly PlanLine[];
   /** The virtual time at which the run ends. Default: when every line has finished. */
   readonly until?: string;

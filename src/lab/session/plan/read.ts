@@ -10,8 +10,10 @@ import { bareJson, formatNamedIn } from '../../base/json-text.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
+import { checkFlag } from '../../fixes/service-setting.ts';
 import { type ClusterRequest, clusterShape, isCluster } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
+import { parseSetting } from '../../setup/settings.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../seed-format.ts';
 import { currentPlan } from '../stored/current-commands.ts';
 import type { Plan, PlanLine } from './plan.ts';
@@ -47,6 +49,7 @@ const shape: Shape<RawPlan> = {
   cluster: acceptAny,
   fresh: boolean,
   races: list(oneOf(...savedRaces)),
+  set: list(checkServiceSetting),
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
   // Validated by `readNarration`.
@@ -121,6 +124,7 @@ export function checkPlan(data: unknown): Plan {
     cluster,
     ...(fresh === true && { fresh }),
     ...(Array.isArray(data.races) && { races: data.races.filter(isSavedRace) }),
+    ...(Array.isArray(data.set) && { set: data.set.map(String) }),
     lines,
     ...(typeof until === 'string' && { until }),
     ...(data.narration !== undefined && { narration: readNarration(data.narration) }),
@@ -182,6 +186,14 @@ function parse(text: string): unknown {
       `the plan is not valid JSON: at line ${line}, column ${col}, or before it, add the missing comma, quote or bracket, or remove what is not JSON`,
     );
   }
+}
+
+function checkServiceSetting(what: string, value: unknown): void {
+  text(what, value);
+  const setting = parseSetting(String(value));
+  if (!('service' in setting))
+    throw new ScenarioFailure(`${what} must name a service: change plan.cluster instead`);
+  checkFlag(setting);
 }
 
 function checkMoment(what: string, value: unknown): void {

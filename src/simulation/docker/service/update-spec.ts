@@ -38,7 +38,10 @@ const networkFlags: readonly string[] = ['network-add', 'network-rm'];
  * @throws CommandFailure for flags that conflict with the spec or each other; DaemonError for unknown
  * networks
  */
-export function* updateSpec({ flags, client, host }: Invocation, spec: ServiceSpec): Fiber<ServiceSpec> {
+export function* updateSpec(
+  { flags, client, host }: Pick<Invocation, 'flags' | 'client' | 'host'>,
+  spec: ServiceSpec,
+): Fiber<ServiceSpec> {
   const { TaskTemplate: task } = spec;
   const container = updateContainer(flags, task.ContainerSpec ?? {}, host);
   const resources = updateResources(flags, task.Resources);

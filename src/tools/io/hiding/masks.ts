@@ -142,7 +142,8 @@ export function maskedPage(page: string): string {
 }
 
 export function maskedPlan(plan: Plan, scope: MaskScope): Plan {
-  return { ...plan, lines: plan.lines.map((line) => ({ ...line, type: masked(line.type, scope) })) };
+  const lines = plan.lines.map((line) => ({ ...line, type: masked(line.type, scope) }));
+  return { ...plan, ...(plan.set && { set: plan.set.map((text) => masked(text, scope)) }), lines };
 }
 
 /** The members whose values are our own keywords, which a password may happen to equal. */

@@ -55,14 +55,19 @@ export function hidePastValuesIn(session: Session, lines: readonly string[] = []
   }
 }
 
+/** For a flag of the docker command that no command line has, as in a setting. */
+export function hideValuesOfFlag(flag: string, value: string): void {
+  new ValueFinder(undefined).command([flag, value]);
+}
+
 class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   readonly maskedWhole = (text: string): string => maskedOutput(() => text);
   /** The values that env files and sourced files have set. */
   readonly #fileValues = new Set<string>();
-  readonly #session: Session;
+  readonly #session: Session | undefined;
 
-  constructor(session: Session) {
+  constructor(session: Session | undefined) {
     this.#session = session;
   }
 
@@ -144,7 +149,8 @@ class ValueFinder implements ValueWatcher {
   /** @param command the words of a container's command */
   #hideGenerated(command: readonly string[]): void {
     for (const text of command.flatMap(generatedValuesIn).slice(0, maxWords))
-      if (!namesId(this.#session.swarm, text)) addRunValue({ kind: 'hidden', text, isGuess: true });
+      if (!(this.#session && namesId(this.#session.swarm, text)))
+        addRunValue({ kind: 'hidden', text, isGuess: true });
   }
 
   /** @param entry a variable of a container, as `NAME=value` */

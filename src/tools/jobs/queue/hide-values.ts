@@ -20,7 +20,10 @@ const comparedTime = 120 * second;
 
 /** @throws UsageError if hiding the values changes behaviour, so that workers would test another system */
 export function withoutHiddenValues(jobOf: JobOf): JobOf {
-  const { project: real } = jobOf([]).spec;
+  const { project: real, set = [] } = jobOf([]).spec;
+  const secret = set.find((text) => masked(text) !== text);
+  if (secret !== undefined)
+    throw new UsageError(`--queue: jobs do not carry the hidden value of --set ${secret}: use --shard`);
   if (real === undefined) return jobOf;
   const shown = withShownValues(real);
   const hidden = changedVariables(real, shown);

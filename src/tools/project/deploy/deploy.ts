@@ -32,8 +32,8 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
  * service (its program) is inferred from this description.
  * @throws StackRejection if docker rejects a stack
  */
-export function describeServices(project: OpenProject): readonly StackService[] {
-  const { session, terminals, rejected } = deployStacksOnly(project, project.stacks);
+export function describeServices(project: OpenProject, set: readonly string[] = []): readonly StackService[] {
+  const { session, terminals, rejected } = deployStacksOnly(project, project.stacks, set);
   if (rejected !== undefined) throw rejectionOf(project, rejected);
   terminals.advanceSync(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
   const services = routedServices(session.swarm, project);
@@ -70,11 +70,15 @@ export async function withoutRejected(project: Project): Promise<Project> {
 }
 
 /** Runs only the deployment commands: sets no programs or host paths, and does not wait for any task. */
-function deployStacksOnly(project: OpenProject, stacks: readonly OpenStack[]): Deployment {
+function deployStacksOnly(
+  project: OpenProject,
+  stacks: readonly OpenStack[],
+  set: readonly string[] = [],
+): Deployment {
   return typeDeployment(
     { ...project, stacks: stacks.map(({ realFiles, ...stack }) => stack) },
     /* services */ [],
-    { seed: '1' },
+    { seed: '1', set },
     /* pathsOn */ () => [],
   );
 }
@@ -140,7 +144,7 @@ export function deploy(
 }
 
 /** What decides the chances of a deployment. */
-type Start = Pick<WorldSetup, 'seed' | 'races'>;
+type Start = Pick<WorldSetup, 'seed' | 'races' | 'set'>;
 
 /** The host paths to create on a machine. */
 type PathsOn = (machine: string) => readonly string[];

@@ -112,6 +112,11 @@ const histogram = `
 .bin.empty { min-height: 0; }
 .beyond .bin { border: 1px solid var(--bad); background: var(--hatch); }
 .bin span { position: absolute; bottom: 100%; left: 50%; translate: -50%; }
+.plain:has(.figure) tbody th { width: auto; }
+.plain:has(.figure) td:not(:has(.figure)) { min-width: 0; }
+.figure { display: grid; grid-template-columns: 7em minmax(96px, 1fr); align-items: center; gap: 8px; }
+.figure i { height: 14px; min-width: 2px; border-radius: 0 2px 2px 0; background: var(--h4); forced-color-adjust: none; print-color-adjust: exact; }
+.figure i.endless { border: 1px solid var(--bad); background: var(--hatch); }
 .bins .tick { top: 100%; }
 .limit { position: absolute; inset-block: 0; padding-right: 4px; border-right: 2px dashed var(--ink); translate: -100%; font-weight: 650; line-height: 1; }
 .tick { position: absolute; padding-top: 3px; translate: -50%; font-size: 11px; color: var(--ink-2); white-space: nowrap; }

@@ -24,7 +24,7 @@ export interface DiagnosedRun extends RunFailure {
 }
 
 /** A test stops these steps before its timeout. */
-interface Steps extends StepOptions {
+interface Steps extends StepOptions, Pick<UserTest, 'takesSet'> {
   readonly mayFix?: () => Promise<boolean>;
   readonly mayTrySeed?: MayContinue;
   /** Receives a counterexample as soon as its outage is known. */
@@ -91,6 +91,7 @@ async function diagnoseExample(
       ? followed
       : await withAdvice(subject, followed, {
           ...test,
+          takesSet: steps.takesSet,
           ...(steps.mayFix && { mayContinue: steps.mayFix }),
         });
   return {

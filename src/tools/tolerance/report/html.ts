@@ -4,6 +4,7 @@
 import { timeText } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { comparisonHtml } from '../../report/html/comparison.ts';
 import { histogram } from '../../report/html/histogram.ts';
 import { type Content, html } from '../../report/html/html.ts';
 import {
@@ -17,11 +18,10 @@ import {
   section,
 } from '../../report/html/page.ts';
 import { type PairCell, pairGrid } from '../../report/html/pair-grid.ts';
-import { reportParts, sectionHtml } from '../../report/html/report.ts';
+import { reportParts } from '../../report/html/report.ts';
 import type { FailureSet, PropertyTolerance, SearchScope, SetResult, ToleranceReport } from '../result.ts';
 import { memberNames, unitOf } from '../text.ts';
-import { fileReports, type SearchContext, tagOf } from './report.ts';
-import { comparison } from './sections.ts';
+import { fileReports, type SearchContext, tagOf, toleranceRow } from './report.ts';
 
 export async function toleranceHtml(result: ToleranceReport, context: SearchContext): Promise<string> {
   const { files } = result;
@@ -29,7 +29,7 @@ export async function toleranceHtml(result: ToleranceReport, context: SearchCont
   const [only] = reports.length === 1 ? reports : [];
   const body: Content[] = [
     listSection('Why this search cannot pass', context.problems ?? []),
-    only === undefined && sectionHtml(comparison(files)),
+    only === undefined && comparisonHtml(files.map((file) => toleranceRow(file, context))),
   ];
   for (const [i, { file, properties, search }] of files.entries()) {
     const report = reports[i];

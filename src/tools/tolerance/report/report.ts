@@ -8,6 +8,7 @@ import { causeOfFailure, type RunFailure } from '../../diagnosis/diagnose.ts';
 import { oneMachineLost } from '../../project/routes/answers.ts';
 import { type PropertyOutages, sweepAddresses } from '../../report/address-answers.ts';
 import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
+import { type ComparisonRow, comparisonText } from '../../report/comparison.ts';
 import { failureEntry, faultRows, openingEntry } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { namedTogether } from '../../report/property-names.ts';
@@ -27,7 +28,7 @@ import {
   verdictTags,
 } from '../../report/report.ts';
 import { underSchedule } from '../../report/rerun.ts';
-import { linkParagraphs, reportText, sectionLines, type TextOptions } from '../../report/text.ts';
+import { linkParagraphs, reportText, type TextOptions } from '../../report/text.ts';
 import { causeKinds } from '../../run/cause.ts';
 import type { TestDefinition } from '../../run/check-test.ts';
 import { exportHint, playCommandLine } from '../../run/command-line.ts';
@@ -38,7 +39,7 @@ import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
 import { certaintyText, memberNames, scopeText, toleratesText, unitOf } from '../text.ts';
 import type { DiagnosedRun } from './diagnosis.ts';
-import { comparison, conditionText, recoveryText, toleranceSections } from './sections.ts';
+import { conditionText, recoveryText, toleranceSections } from './sections.ts';
 
 /** What the command knows besides the result of the search. */
 export interface SearchContext {
@@ -62,7 +63,13 @@ export function searchText(result: ToleranceReport, context: SearchContext, opti
   const parts = fileReports(result, context).map((report) =>
     [reportText(report, options), ...linkParagraphs(report)].join('\n'),
   );
-  if (result.files.length > 1) parts.push(sectionLines(comparison(result.files)).join('\n'));
+  if (result.files.length > 1)
+    parts.push(
+      comparisonText(
+        result.files.map((file) => toleranceRow(file, context)),
+        options,
+      ),
+    );
   return parts.join('\n\n');
 }
 
@@ -132,6 +139,20 @@ export function tagOf(result: ToleranceReport, { required, problems = [] }: Sear
   if (verdict === 'held' && problems.length > 0) return verdictTags['not tested'];
   if (verdict !== 'held' || required !== undefined) return verdictTags[verdict];
   return { text: 'RESULT', tone: result.tolerates > 0 ? 'good' : 'partial' };
+}
+
+/** The answer for a file, as a row of a comparison. */
+export function toleranceRow(file: FileTolerance, context: SearchContext): ComparisonRow {
+  const { tolerates, minimalFailures, search } = file;
+  const verdict = verdictOf({ ...file, files: [file] }, context.required);
+  const isExact = minimalFailures.some(({ length }) => length === tolerates + 1);
+  const text = tolerates < 0 ? 'nothing' : `${isExact ? '' : 'at least '}${tolerates}`;
+  return {
+    values: [['file', file.file]],
+    verdict: verdict === 'held' && context.problems?.length ? 'not tested' : verdict,
+    isUnjudged: context.required === undefined,
+    figures: [{ heading: `${unitOf(search)} failures tolerated`, text, value: Math.max(0, tolerates) }],
+  };
 }
 
 function answerText(file: FileTolerance): string {

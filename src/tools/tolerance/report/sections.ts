@@ -10,7 +10,7 @@ import { namedTogether } from '../../report/property-names.ts';
 import { codeRow, type Entry, listed, listRows, type Section } from '../../report/report.ts';
 import { causeKinds } from '../../run/cause.ts';
 import { type Breakage, type CauseGroup, causeGroups } from '../cause-groups.ts';
-import type { Answer, Counterexample, FileTolerance, PropertyTolerance, SearchScope } from '../result.ts';
+import type { Counterexample, FileTolerance, PropertyTolerance, SearchScope } from '../result.ts';
 import { memberNames, toleratesText, unitOf } from '../text.ts';
 
 export function toleranceSections(file: FileTolerance): readonly Section[] {
@@ -133,28 +133,4 @@ function limitsOf(search: SearchScope): readonly string[] {
       ? 'failures at other moments, such as during an update (`lab faults begin`)'
       : `more than one ${unitOf(search)} at a later moment than \`lab faults begin\``,
   ];
-}
-
-/** Compares files in a table, with a row for each property and a column for each file. */
-export function comparison(files: readonly FileTolerance[]): Section {
-  const texts = [...new Set(files.flatMap(({ properties }) => properties.map(({ property }) => property)))];
-  const cell = (answer: Answer | undefined): string => {
-    if (answer === undefined) return '-';
-    if (answer.tolerates < 0) return 'nothing';
-    const isExact = answer.minimalFailures.some(({ length }) => length === answer.tolerates + 1);
-    return `${isExact ? '' : 'at least '}${answer.tolerates}`;
-  };
-  const items = [
-    ...texts.map((text) => [
-      text,
-      ...files.map(({ properties }) => cell(properties.find(({ property }) => property === text))),
-    ]),
-    ['all properties', ...files.map(cell)],
-  ];
-  return {
-    heading: 'Failures tolerated',
-    kind: 'table',
-    columns: ['Property', ...files.map(({ file }) => file)],
-    items,
-  };
 }

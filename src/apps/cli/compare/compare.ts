@@ -1,0 +1,204 @@
+// `--vary`: tests each combination of values with the same seeds, and prints one table.
+
+import { availableParallelism } from 'node:os';
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { distinctBy, groupsOf } from '../../../lab/base/groups.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { settingName } from '../../../lab/setup/settings.ts';
+import { unlessAbandoned } from '../../../tools/io/abandon.ts';
+import { inert, print, printError } from '../../../tools/io/output.ts';
+import { Progress } from '../../../tools/io/progress.ts';
+import { commandForUser } from '../../../tools/io/user-shell.ts';
+import { JobProcess } from '../../../tools/jobs/job-process.ts';
+import { caveatLines } from '../../../tools/report/caveats.ts';
+import { comparisonText } from '../../../tools/report/comparison.ts';
+import { verdictTags } from '../../../tools/report/report.ts';
+import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { deferSignals, interruptionText } from '../ending.ts';
+import { type HtmlFile, withHtmlFile } from '../html-file.ts';
+import { fileOrIncluded } from '../included.ts';
+import type { SweepFlags } from '../run-sweep.ts';
+import { textOptionsOf } from '../text-options.ts';
+import type { ComparedTest, Variant, VariantResult } from './variant.ts';
+import { combinationsOf, settingsIn, type Values } from './variants.ts';
+
+interface Row extends VariantResult {
+  readonly values: Values;
+  /** The command that gives its full report. */
+  readonly command: string;
+}
+
+/**
+ * @param files empty for the services of `--swarm`
+ * @param args the whole command line
+ * @returns the exit code
+ */
+export function compareCommand(
+  test: ComparedTest,
+  files: readonly string[],
+  args: readonly string[],
+): Promise<number> {
+  return withHtmlFile(test.flags, [test.command, ...files], async (html) => {
+    const hasFiles = files.length > 1;
+    const combinations = combinationsOf(test.flags.vary ?? [], hasFiles ? files : []);
+    const variants = combinations.map((values): Variant => {
+      const file = hasFiles ? values[0]?.[1] : files[0];
+      const path = file && test.command === 'run' ? fileOrIncluded(file) : file;
+      return { ...test, file: path, varied: settingsIn(values.slice(Number(hasFiles))) };
+    });
+    const results = await runAll(variants, test.command === 'run' ? {} : test.flags);
+    requireEffects(variants, results);
+    const interruption = interruptionText(`${results.filter(Boolean).length} of ${variants.length} variants`);
+    const rows = variants.map(({ file, varied }, i): Row => {
+      const result = results[i] ?? { verdict: 'not tested', figures: [], problems: [] };
+      const set = varied.filter((text) => !result.unchanged?.includes(text));
+      const others = hasFiles ? files.filter((each) => each !== file) : [];
+      const values = (combinations[i] ?? []).map(([name, value]) => [name, value || '(as written)'] as const);
+      return { ...result, values, command: commandOf(args, others, set) };
+    });
+    const title = `${files.join(', ') || test.flags.swarm}`;
+    await report(title, rows, test, html);
+    if (interruption !== undefined) printError(interruption);
+    return rows.every(({ verdict }) => verdict === 'held') ? exitCodes.passed : exitCodes.failed;
+  });
+}
+
+/**
+ * Each process takes one whole variant at a time, because much of a search cannot be split. The variants of a queue
+ * follow each other in this process.
+ * @returns undefined for a variant that an interruption has left out
+ */
+async function runAll(
+  variants: readonly Variant[],
+  { processes, queue }: SweepFlags,
+): Promise<readonly (VariantResult | undefined)[]> {
+  const cores = processes ?? availableParallelism();
+  const lanes = queue === undefined ? Math.min(cores, variants.length) : 1;
+  // A variant that may have further cores takes them by itself, unless the user has given a number.
+  const own = (processes !== undefined || cores < 2 * lanes) && { processes: Math.floor(cores / lanes) };
+  const results = variants.map((): VariantResult | undefined => undefined);
+  const shares = variants.map(() => 0);
+  const { display } = Progress;
+  const draw = (i: number, share: number): void => {
+    shares[i] = Math.min(share, 1);
+    const text = `${results.filter(Boolean).length} of ${variants.length} variants done`;
+    display?.drawBar({ share: shares.reduce((sum, each) => sum + each) / variants.length, text });
+  };
+  const stop = deferSignals();
+  const waiting = variants.entries();
+  const work = async (child: JobProcess<VariantResult> | undefined): Promise<void> => {
+    for (const [i, variant] of waiting) {
+      if (stop.aborted || results.some((each) => each?.error === 'usage')) break;
+      const spec = Object.assign({}, variant, { flags: { ...variant.flags, ...own } });
+      const onProgress = (share: number): void => draw(i, share);
+      if (child !== undefined) child.onProgress = onProgress;
+      results[i] = await unlessAbandoned(
+        child?.run({ spec, runs: [spec.varied.join(' ')] }).then(([result]) => result) ??
+          import('./variant.ts').then(({ runVariant }) => runVariant(spec, onProgress)),
+      );
+      draw(i, 1);
+    }
+  };
+  const children = Array.from({ length: lanes }, () =>
+    lanes > 1 ? new JobProcess<VariantResult>() : undefined,
+  );
+  draw(0, 0);
+  try {
+    const working = children.map(work);
+    await Promise.all(working).finally(() => Promise.allSettled(working));
+  } finally {
+    for (const child of children) child?.end();
+    display?.drawBar();
+  }
+  return results;
+}
+
+/** @throws ScenarioFailure if a flag is wrong, no variant can run, or no value of a name changes anything */
+function requireEffects(variants: readonly Variant[], results: readonly (VariantResult | undefined)[]): void {
+  const wrong = results.find((each) => each?.error === 'usage');
+  if (wrong !== undefined) throw new UsageError(wrong.problems.join('\n'));
+  const errors = new Set(results.map((each) => each?.error && each.problems.join('\n')));
+  const [error] = errors;
+  if (errors.size === 1 && error !== undefined) throw new ScenarioFailure(error);
+  const settings = variants.flatMap(({ varied }, i) =>
+    varied.map((text) => ({ name: settingName(text), isIdle: results[i]?.unchanged?.includes(text) })),
+  );
+  const [idle] =
+    groupsOf(settings, ({ name }) => name).find((all) => all.every(({ isIdle }) => isIdle)) ?? [];
+  if (idle !== undefined)
+    throw new UsageError(
+      `--vary ${idle.name} changes nothing, because the test has that value already: add another value`,
+    );
+}
+
+/** The user's command line for one variant, without the flags of the comparison and without the other files. */
+function commandOf(args: readonly string[], others: readonly string[], set: readonly string[]): string {
+  const takesValue = (word = ''): boolean => /^--(?:vary|html)$/.test(word);
+  const kept = args.filter(
+    (word, i) =>
+      !/^--(?:vary|html|json|quiet)(?:=|$)/.test(word) && !takesValue(args[i - 1]) && !others.includes(word),
+  );
+  return ['swarmlab', ...kept, ...set.flatMap((text) => ['--set', text])].map(quoted).join(' ');
+}
+
+async function report(
+  title: string,
+  rows: readonly Row[],
+  test: ComparedTest,
+  html: HtmlFile | undefined,
+): Promise<void> {
+  const failed = rows.filter(({ verdict }) => verdict !== 'held');
+  const worst = failed.find(({ verdict }) => verdict === 'violated') ?? failed[0];
+  const verdict = worst?.verdict ?? 'held';
+  const isUnjudged = worst === undefined && rows.some((row) => row.isUnjudged);
+  const headline = `${title}: ${count(rows.length, 'variant')}${isUnjudged ? '' : `, ${rows.length - failed.length} passed`}`;
+  const nameOf = ({ values }: Row): string => values.map((pair) => pair.join('=')).join(' ');
+  const remarks = [
+    ...new Set(rows.flatMap(({ notes = [] }) => notes)),
+    ...rows.flatMap((row) => row.problems.map((problem) => `${nameOf(row)}: ${problem}`)),
+  ];
+  const caveats = distinctBy(
+    rows.flatMap((row) => row.caveats ?? []),
+    ({ text }) => text,
+  );
+  if (test.flags.json) for (const row of rows) print(JSON.stringify(recordOf(row)));
+  else {
+    const lines = [...remarks.map((text) => `note: ${text}`), ...caveatLines(caveats)].map(inert);
+    const last = worst && `For the full report of ${nameOf(worst)}:\n  ${commandForUser(worst.command)}`;
+    const table = comparisonText(rows, textOptionsOf(process.stdout, test.flags));
+    print([headline, table, lines.join('\n'), last].filter(Boolean).join('\n\n'));
+  }
+  if (html === undefined) return;
+  const [{ command, listSection, page, plate, section }, { comparisonHtml }] = await Promise.all([
+    import('../../../tools/report/html/page.ts'),
+    import('../../../tools/report/html/comparison.ts'),
+  ]);
+  const tag = isUnjudged ? { ...verdictTags.held, text: 'RESULT' } : verdictTags[verdict];
+  html.write(
+    page({ title: `swarmlab ${test.command} ${title}`, verdict: tag, headline }, [
+      comparisonHtml(rows),
+      listSection('Notes', remarks),
+      listSection(
+        'Caveats',
+        caveats.map(({ text }) => text),
+      ),
+      worst && section(`The full report of ${nameOf(worst)}`, plate(command(worst.command))),
+    ]),
+  );
+}
+
+/** The keys of a variant in JSON. */
+function recordOf({ values, verdict, data, notes = [], problems, caveats = [], command }: Row): object {
+  return {
+    values: Object.fromEntries(values),
+    verdict,
+    ...data,
+    notes,
+    problems,
+    ...caveatsMember(caveats),
+    command,
+  };
+}

@@ -1,0 +1,178 @@
+// Tests one variant of a comparison as its command would, but without shrinking, fixes or output.
+
+import { inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { chosenSeed } from '../../../lab/session/seed-format.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
+import { prepareCampaign } from '../../../tools/campaign/setup.ts';
+import { runnerOf } from '../../../tools/campaign/strategy.ts';
+import { Progress } from '../../../tools/io/progress.ts';
+import type { ComparisonRow, Figure } from '../../../tools/report/comparison.ts';
+import { didNotEnd, secondsText } from '../../../tools/report/measurements.ts';
+import type { Caveat } from '../../../tools/sweep/caveats.ts';
+import { summariesOf } from '../../../tools/sweep/measurements.ts';
+import { reviewed } from '../../../tools/sweep/review.ts';
+import { answerOf } from '../../../tools/tolerance/answer.ts';
+import { prepareSearch } from '../../../tools/tolerance/prepare.ts';
+import { toleranceRow } from '../../../tools/tolerance/report/report.ts';
+import { reviewedReport } from '../../../tools/tolerance/review.ts';
+import { EverySet } from '../../../tools/tolerance/search.ts';
+import { type CampaignFlags, campaignOptionsOf } from '../campaign/flags.ts';
+import { runSeeds } from '../campaign/seeds.ts';
+import { caveatOptionsOf } from '../caveat-flags.ts';
+import type { RunFlags } from '../run/flags.ts';
+import { judgeRuns, measuredRun, runProgram } from '../run/program.ts';
+import { checkSettingsOf, programsIn } from '../run/programs.ts';
+import { checkFlags } from '../run/run.ts';
+import { runSweep } from '../run-sweep.ts';
+import { runSearch, searchOptionsOf, type ToleranceFlags } from '../tolerance.ts';
+
+export type ComparedTest =
+  | { readonly command: 'run'; readonly flags: RunFlags }
+  | { readonly command: 'campaign'; readonly flags: CampaignFlags }
+  | { readonly command: 'tolerance'; readonly flags: ToleranceFlags };
+
+/** Plain data, which a child process can run. */
+export type Variant = ComparedTest & {
+  /** Absent for the services of `--swarm`. */
+  readonly file: string | undefined;
+  /** The settings of this variant, after those of `--set`. */
+  readonly varied: readonly string[];
+};
+
+export interface VariantResult extends Omit<ComparisonRow, 'values'> {
+  /** The figures as members of JSON. */
+  readonly data?: object;
+  readonly caveats?: readonly Caveat[];
+  /** Why it does not pass, besides a violation. */
+  readonly problems: readonly string[];
+  /** Set if it could not be run. `usage`: a flag is wrong, which ends the comparison. */
+  readonly error?: 'usage' | 'test';
+  readonly notes?: readonly string[];
+  /** Those of `varied` that the test has already. */
+  readonly unchanged?: readonly string[];
+}
+
+/** @param onProgress receives the share of its runs that is done */
+export async function runVariant(
+  variant: Variant,
+  onProgress: (share: number) => void,
+): Promise<VariantResult> {
+  const { file, varied, flags } = variant;
+  const { display } = Progress;
+  Progress.display = { watch: () => {}, drawBar: (bar) => bar && onProgress(bar.share) };
+  let check: Pick<VariantResult, 'notes' | 'unchanged'> = {};
+  try {
+    const all = [...(flags.set ?? []), ...varied];
+    check = await checkSettingsOf(file, { ...flags, set: all }, varied);
+    const own = {
+      set: [...(flags.set ?? []), ...varied.filter((each) => !check.unchanged?.includes(each))],
+      isVariant: true,
+    };
+    if (variant.command === 'run') return { ...check, ...(await ofRun(file, { ...variant.flags, ...own })) };
+    if (variant.command === 'campaign')
+      return { ...check, ...(await ofCampaign(file, { ...variant.flags, ...own })) };
+    return { ...check, ...(await ofTolerance(file, { ...variant.flags, ...own })) };
+  } catch (thrown) {
+    const error = inFile(file ?? flags.swarm ?? '', thrown);
+    if (!(error instanceof ScenarioFailure)) throw error;
+    const kind = error instanceof UsageError ? 'usage' : 'test';
+    return { ...check, verdict: 'not tested', figures: [], problems: [error.message], error: kind };
+  } finally {
+    Progress.display = display;
+  }
+}
+
+function seedsFigure(failed: number, seeds: number): Figure {
+  return { heading: 'failed seeds', text: `${failed} of ${seeds}`, value: failed };
+}
+
+async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantResult> {
+  // A run that ended at its violation would not measure the outages after it.
+  const flags = { ...own, ...(own.measure && { keepGoing: true }) };
+  checkFlags(flags);
+  const file = given ?? flags.swarm ?? '';
+  const programs = await programsIn(given, flags);
+  const requests = new Map(
+    programs.flatMap((program) =>
+      (flags.seeds ?? [chosenSeed(flags.seed, program.seed)]).map((seed) => {
+        const name = `${program.name}, seed ${seed}`;
+        return [name, { file, program, seed, name }] as const;
+      }),
+    ),
+  );
+  const run = async (name: string) => {
+    const request = requests.get(name);
+    assert(request !== undefined, 'a sweep makes the runs of its strategy');
+    const options = { sharesSometimes: flags.seeds !== undefined, hasStory: false };
+    return { ...(await runProgram(request, flags, options)).outcome, scenario: request.program.name };
+  };
+  const { outcomes, problems } = await runSweep(
+    { runs: () => requests.keys(), run },
+    { size: () => requests.size },
+  );
+  const names = outcomes.map((each) => each.run);
+  const judged = await judgeRuns({ file, guesses: programs[0]?.guesses }, names, outcomes, flags);
+  const seedsOf = (runs: typeof outcomes): readonly string[] => [
+    ...new Set(runs.map(({ result }) => result.seed)),
+  ];
+  const [seeds, failedSeeds] = [seedsOf(outcomes).length, seedsOf(judged.failed)];
+  const measurements = summariesOf(outcomes.map(measuredRun));
+  const finite = (seconds: number) => (Number.isFinite(seconds) ? seconds : didNotEnd);
+  return {
+    verdict: problems.length > 0 && judged.verdict === 'held' ? 'not tested' : judged.verdict,
+    figures: [
+      seedsFigure(failedSeeds.length, seeds),
+      ...measurements.map(({ condition, longest }) => ({
+        heading: `longest outage of ${condition}`,
+        ...(Number.isFinite(longest) ? { text: secondsText(longest), value: longest } : { text: didNotEnd }),
+      })),
+    ],
+    data: {
+      seeds,
+      failedSeeds,
+      measurements: measurements.map(({ condition, share, median, p90, longest }) => ({
+        condition,
+        share,
+        median: finite(median),
+        p90: finite(p90),
+        longest: finite(longest),
+      })),
+    },
+    caveats: judged.caveats,
+    problems: [...judged.problems.map(({ message }) => message), ...problems],
+  };
+}
+
+async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promise<VariantResult> {
+  const campaign = await prepareCampaign(file, campaignOptionsOf(flags), flags);
+  const runner = runnerOf(campaign.subject, campaign.spec.faults);
+  const { summary } = await runSeeds({ ...campaign, runner }, { ...flags, json: false, verbose: false });
+  const { verdict, caveats, problems, failedSeeds } = reviewed(
+    summary,
+    summary.caveats,
+    await caveatOptionsOf(file, flags),
+  );
+  const seeds = summary.seeds.length + summary.furtherSeeds;
+  return {
+    verdict,
+    figures: [seedsFigure(failedSeeds.length, seeds)],
+    data: { seeds, failedSeeds },
+    caveats,
+    problems: problems.map(({ message }) => message),
+  };
+}
+
+async function ofTolerance(file: string | undefined, flags: ToleranceFlags): Promise<VariantResult> {
+  const search = await prepareSearch(file, searchOptionsOf(flags), /* watchdog */ true);
+  const runs = await runSearch(search, new EverySet(search), { ...flags, bails: () => false });
+  const answer = answerOf(search.plan, runs.outcomes, runs.problems);
+  const { report, problems } = reviewedReport([[answer, await caveatOptionsOf(file, flags)]]);
+  const { values: _, ...row } = toleranceRow(answer, { required: flags.require, problems });
+  const { tolerates, minimalFailures, complete, files } = report;
+  return {
+    ...row,
+    data: { tolerates, minimalFailures, complete },
+    caveats: files.flatMap(({ caveats = [] }) => caveats),
+    problems: [...problems, ...(complete ? [] : answer.notes)],
+  };
+}

@@ -1,0 +1,173 @@
+// Settings: changes to a test that its author could have made, written as `workers=5` or `web.replicas=3`. Users give
+// them with `--set`, and the search for a fix tries them. This file reads them, and makes those that change the cluster.
+
+import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
+import { isZoneKey } from '../../simulation/model/labels.ts';
+import { sizeLimits } from '../../simulation/model/limits.ts';
+import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import type { NodeRole } from '../../simulation/model/state.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { groupsOf } from '../base/groups.ts';
+import { quoted } from '../base/shell-words.ts';
+import type { ServiceSetting } from '../fixes/service-setting.ts';
+import { type ClusterRequest, type MachineRequest, namesOf, resized, withMachines } from './cluster.ts';
+import type { WorldSetup } from './world-setup.ts';
+
+export interface SizeSetting {
+  readonly role: NodeRole;
+  readonly size: number;
+}
+
+/** What a setting has done in a run. A setting that has met no service has none. */
+export interface SettingEffect {
+  readonly hasChanged: boolean;
+  /** The full names of the services that it has met. */
+  readonly services?: readonly string[];
+  /** The last definition that it has changed, with the command that made it. */
+  readonly change?: {
+    readonly before: ServiceSpec;
+    readonly after: ServiceSpec;
+    readonly words: readonly string[];
+  };
+  /** The machines that it has added. */
+  readonly added?: readonly AddedMachine[];
+  /** Why Docker rejects it. */
+  readonly problem?: string | undefined;
+  /** The first later command of the workload that has undone it. */
+  readonly overriddenBy?: string;
+}
+
+export interface AddedMachine {
+  readonly name: string;
+  /** Such as `zone=b`. Empty in a swarm without zones. */
+  readonly zone: string;
+  /** The machine whose settings it has, if that one differs from the default in more than its zone. */
+  readonly like?: string;
+}
+
+/** The part before the first `=`. */
+export function settingName(text: string): string {
+  return text.replace(/=.*/s, '');
+}
+
+/** The settings as they are typed in bash. */
+export function setFlags(set: readonly string[]): string {
+  return set.map((text) => `--set ${quoted(text)}`).join(' ');
+}
+
+/** @throws ScenarioFailure for a malformed setting. Docker's parser checks the flag of a service later */
+export function parseSetting(text: string): SizeSetting | ServiceSetting {
+  const name = settingName(text);
+  const value = text.slice(name.length + 1);
+  const role = (['manager', 'worker'] as const).find((each) => name === `${each}s`);
+  if (role !== undefined) {
+    const [least, most] = [Number(role === 'manager'), sizeLimits[`${role}s`]];
+    if (/^\d+$/.test(value) && Number(value) >= least && Number(value) <= most)
+      return { role, size: Number(value) };
+    throw new ScenarioFailure(`the setting ${name} must be a whole number from ${least} to ${most}`);
+  }
+  // The name of a stack may have dots, but no flag has one.
+  const [, service, flag] = /^(.+)\.-*([^.]+)$/.exec(name) ?? [];
+  if (service !== undefined && flag !== undefined && name !== text) return { service, flag, value };
+  throw new ScenarioFailure(
+    `${JSON.stringify(name)} is no setting: write managers=N, workers=N, or SERVICE.FLAG=VALUE, such as web.replicas=3`,
+  );
+}
+
+/** The member with which a plan keeps the settings of a world. Its cluster has those of the machines. */
+export function setMember({ set: all = [] }: Pick<WorldSetup, 'set'>): Pick<WorldSetup, 'set'> {
+  const set = all.filter((text) => 'service' in parseSetting(text));
+  return set.length === 0 ? {} : { set };
+}
+
+/** @param onEffect receives what each setting has done to the cluster */
+export function clusterWith(
+  cluster: ClusterRequest,
+  set: readonly string[],
+  onEffect: (text: string, effect: SettingEffect) => void = () => {},
+): ClusterRequest {
+  return set.reduce((before, text) => {
+    const setting = parseSetting(text);
+    if ('service' in setting) return withSavedReplicas(before, setting, (effect) => onEffect(text, effect));
+    const { cluster: after, added } = withSize(before, setting);
+    onEffect(text, { hasChanged: namesOf(after).length !== namesOf(before).length, added });
+    return after;
+  }, cluster);
+}
+
+/**
+ * Removes the last machines of a role, or adds machines like the last one. Each added machine goes to the zone that has
+ * the fewest machines of its role.
+ */
+export function withSize(
+  before: ClusterRequest,
+  { role, size }: SizeSetting,
+): { readonly cluster: ClusterRequest; readonly added: readonly AddedMachine[] } {
+  const { managers, workers = 0 } = before;
+  const cluster = role === 'manager' ? resized(before, size, workers) : resized(before, managers, size);
+  const machines = namesOf(before).map((each) => ({ ...each, request: before.nodes?.[each.name] ?? {} }));
+  const peers = machines.filter((each) => each.role === role);
+  const zones = groupsOf(machines, ({ request }) => zoneText(request))
+    .filter(([{ request }]) => zoneText(request) !== '')
+    .map((zone) => ({ of: zone[0].request, size: zone.filter((each) => peers.includes(each)).length }));
+  const last = peers.at(-1);
+  // A new machine is on and active, whatever state the last one is in.
+  const { off, availability, ...model } = last?.request ?? {};
+  const nodes: Record<string, MachineRequest> = {};
+  const added = namesOf(cluster)
+    .filter((each) => each.role === role)
+    .slice(peers.length)
+    .map(({ name }): AddedMachine => {
+      const [emptiest] = zones.toSorted((one, other) => one.size - other.size);
+      if (emptiest !== undefined) emptiest.size += 1;
+      const request = inZone(model, emptiest?.of ?? {});
+      if (Object.keys(request).length > 0) nodes[name] = request;
+      const isPlain = Object.keys(inZone(model, {})).length === 0;
+      return { name, zone: zoneText(request), ...(last && !isPlain && { like: last.name }) };
+    });
+  return { cluster: Object.keys(nodes).length > 0 ? withMachines(cluster, { nodes }) : cluster, added };
+}
+
+function zoneText({ labels, engineLabels }: MachineRequest): string {
+  return Object.entries({ ...engineLabels, ...labels })
+    .flatMap(([key, value]) => (isZoneKey(key) ? `${key}=${value}` : []))
+    .sort((a, b) => (a < b ? -1 : 1))
+    .join();
+}
+
+/** The machine with the zone labels of another machine in place of its own. */
+function inZone(machine: MachineRequest, other: MachineRequest): MachineRequest {
+  const moved = (kind: 'labels' | 'engineLabels'): MachineRequest => {
+    const entries = [
+      ...Object.entries(machine[kind] ?? {}).filter(([key]) => !isZoneKey(key)),
+      ...Object.entries(other[kind] ?? {}).filter(([key]) => isZoneKey(key)),
+    ];
+    return entries.length === 0 ? {} : { [kind]: Object.fromEntries(entries) };
+  };
+  const { labels, engineLabels, ...rest } = machine;
+  return { ...rest, ...moved('labels'), ...moved('engineLabels') };
+}
+
+/** The tasks of a saved swarm stay on their machines, and the scheduler places only the new ones. */
+function withSavedReplicas(
+  cluster: ClusterRequest,
+  { service, flag, value }: ServiceSetting,
+  onEffect: (effect: SettingEffect) => void,
+): ClusterRequest {
+  if (flag !== 'replicas' || !/^\d+$/.test(value) || cluster.content?.services === undefined) return cluster;
+  const services = cluster.content.services.map((each) => {
+    const { Name, Labels, Mode } = each;
+    const stack = isRecord(Labels) ? Labels[namespaceLabel] : undefined;
+    if (!isCalled(service, String(Name), stack) || !isRecord(Mode) || !isRecord(Mode.Replicated)) return each;
+    const Replicas = Number(value);
+    onEffect({ hasChanged: Number(Mode.Replicated.Replicas) !== Replicas, services: [String(Name)] });
+    return { ...each, Mode: { Replicated: { Replicas } } };
+  });
+  return { ...cluster, content: { ...cluster.content, services } };
+}
+
+/** Whether the name in a setting stands for a service. */
+export function isCalled(given: string, name: string, stack: unknown): boolean {
+  return name === given || (typeof stack === 'string' && name === `${stack}_${given}`);
+}

@@ -1,0 +1,154 @@
+// Gives a workload settings (lab/setup/settings.ts), and checks in one run that each of them changes something.
+
+import { UsageError } from '../../lab/base/failure.ts';
+import { groupsOf } from '../../lab/base/groups.ts';
+import { nearestWord } from '../../lab/base/validate.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import { checkFlag } from '../../lab/fixes/service-setting.ts';
+import { serviceNames } from '../../lab/observe/views.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { layoutOf } from '../../lab/setup/layout.ts';
+import {
+  type AddedMachine,
+  clusterWith,
+  parseSetting,
+  type SettingEffect,
+  settingName,
+} from '../../lab/setup/settings.ts';
+import { isZoneKey } from '../../simulation/model/labels.ts';
+import { hideValuesOfFlag } from '../io/hiding/watch.ts';
+import { stopRun } from './check-test.ts';
+import { runTest } from './test.ts';
+import type { Workload } from './workload.ts';
+
+/**
+ * From now on, the process prints none of the passwords in these settings.
+ * @throws ScenarioFailure for a malformed setting or an unknown flag
+ */
+export function readSettings(set: readonly string[]): void {
+  for (const setting of set.map(parseSetting))
+    if ('service' in setting) {
+      checkFlag(setting);
+      hideValuesOfFlag(`--${setting.flag}`, setting.value);
+    }
+}
+
+/**
+ * The workload as if its author had made these changes, after any that it has already.
+ * @throws ScenarioFailure for a malformed setting or an unknown flag
+ */
+export function withSet(workload: Workload, set: readonly string[] = []): Workload {
+  if (set.length === 0) return workload;
+  readSettings(set);
+  const { setup } = workload;
+  const all = [...(setup.set ?? []), ...set];
+  return {
+    ...workload,
+    setup: { ...setup, cluster: clusterWith(setup.cluster, set), set: all },
+    start: (session, io) => {
+      const outer = session.amendCluster;
+      const record = (text: string, effect: SettingEffect): void =>
+        void session.settingEffects.set(text, effect);
+      clusterWith(setup.cluster, set, record);
+      // `lab seed` starts again with the cluster that has the settings already.
+      session.amendCluster = (cluster) =>
+        outer(clusterWith(cluster, set, cluster === session.beginning.cluster ? undefined : record));
+      return workload.start(session, io);
+    },
+  };
+}
+
+export interface SettingsCheck {
+  /** Where machines were added, and which settings the workload overrides. */
+  readonly notes: readonly string[];
+  /** The settings of `mayBeOwn` that the workload has already. */
+  readonly unchanged: readonly string[];
+}
+
+/**
+ * Runs workloads once without faults, to see what their settings do.
+ * @param workloads those of one file, with the settings. It is enough that a setting changes one of them
+ * @param mayBeOwn the settings that need not change anything, such as the values of a comparison
+ * @throws UsageError if a setting names no service, has a wrong value, or changes nothing
+ */
+export async function checkSettings(
+  workloads: readonly Workload[],
+  seed: string,
+  set: readonly string[],
+  mayBeOwn: readonly string[] = [],
+): Promise<SettingsCheck> {
+  const sessions: Session[] = [];
+  let isComplete = true;
+  for (const workload of workloads) {
+    const { session, failure } = await runTest(
+      { workload, seed },
+      { hasStory: false, keepsGoing: true, onWorkloadEnd: stopRun },
+    );
+    sessions.push(session);
+    isComplete &&= failure === undefined;
+  }
+  const [notes, unchanged]: [string[], string[]] = [[], []];
+  for (const text of new Set(set)) {
+    const effects = sessions.flatMap(({ settingEffects }) => settingEffects.get(text) ?? []);
+    const effect = effects.find(({ hasChanged }) => hasChanged) ?? effects[0];
+    // A workload that has failed may have ended before the service. The test itself then reports that failure.
+    if (effect === undefined && !isComplete) {
+      notes.push(`${settingName(text)} was not applied: the workload fails before it creates that service`);
+      continue;
+    }
+    const problem = problemOf(text, effect, sessions);
+    if (problem !== undefined) throw new UsageError(`the setting ${text} ${problem}`);
+    if (effect?.hasChanged) notes.push(...notesOn(text, effect));
+    else if (mayBeOwn.includes(text)) unchanged.push(text);
+    else
+      throw new UsageError(`the setting ${text} changes nothing, because the test has it already: remove it`);
+  }
+  return { notes, unchanged };
+}
+
+/** Completes a sentence that begins with the setting. */
+function problemOf(
+  text: string,
+  effect: SettingEffect | undefined,
+  sessions: readonly Session[],
+): string | undefined {
+  const { services = [], added = [], problem } = effect ?? {};
+  if (problem !== undefined) return `is rejected by Docker: ${problem}`;
+  if (services.length > 1) return `matches ${listOf(services)}: write the name with its stack`;
+  const setting = parseSetting(text);
+  if ('service' in setting) {
+    if (effect !== undefined) return undefined;
+    const names = [...new Set(sessions.flatMap(({ swarm }) => serviceNames(swarm)))];
+    const meant = nearestWord(setting.service, names);
+    const known = names.length === 0 ? 'it creates none' : `it has ${listOf(names, 10)}`;
+    return `names no service of the test: ${meant ? `did you mean ${meant}?` : known}`;
+  }
+  // A machine outside all zones would survive the loss of each, and so let a test pass.
+  const peers = sessions
+    .flatMap(({ swarm }) => layoutOf(swarm).machines)
+    .filter(({ role }) => role === setting.role);
+  const inZones = peers.flatMap(({ name, labels }) => (labels.some(([key]) => isZoneKey(key)) ? name : []));
+  const outside = added.find(({ name }) => !inZones.includes(name));
+  if (inZones.length === 0 || outside === undefined) return undefined;
+  return `would leave ${outside.name} in no zone, because commands label the other machines: give the labels to the cluster, as with \`lab cluster --label\``;
+}
+
+function notesOn(text: string, { added = [], overriddenBy }: SettingEffect): readonly string[] {
+  return [
+    ...(added.length > 0 ? [`${text} adds ${addedText(added)}`] : []),
+    ...(overriddenBy === undefined ? [] : [`${overriddenBy} overrides ${text}, which holds only until then`]),
+  ];
+}
+
+/** Such as `worker5 in zone=b and worker6 in zone=c, like worker4`. */
+function addedText(added: readonly AddedMachine[]): string {
+  const places = groupsOf(added, ({ zone }) => zone).map((alike) => {
+    const names = listOf(
+      alike.map(({ name }) => name),
+      3,
+    );
+    return alike[0].zone === '' ? names : `${names} in ${alike[0].zone}`;
+  });
+  const like = added[0]?.like;
+  return `${listOf(places, places.length)}${like === undefined ? '' : `, with the other settings of ${like}`}`;
+}
