@@ -1,5 +1,6 @@
 // Makes the changes of a printed fix in a system's files, from its words alone, as their author would.
 
+import { quoted, splitCommandLine } from '../../src/lab/base/shell-words.ts';
 import { withWait } from './edits/check.ts';
 import { withFlags, withFlagsInUpdates } from './edits/flags.ts';
 import { withOptions, withStackKeys } from './edits/keys.ts';
@@ -31,7 +32,34 @@ export function partsOf(fix: string): readonly string[] {
 
 /** @throws Error if the words do not say what to change */
 export function withParts(sources: Sources, parts: readonly string[]): Sources {
-  return parts.reduce(withPart, sources);
+  return parts.map(asEdit).reduce(withPart, sources);
+}
+
+/** The values of the `--set` options in a part of a fix. */
+export function settingsIn(part: string): readonly string[] {
+  const words = splitCommandLine(setOptions.exec(part)?.[2] ?? '');
+  return words.filter((word) => word !== '--set');
+}
+
+const setOptions = /( \(|, or )(--set (?:'[^']*'|[^')])*)\)/;
+
+/** A whole fix as `asEdit` words it. */
+export function asEdits(fix: string): string {
+  return fix.split(', and ').map(asEdit).join(', and ');
+}
+
+/** A part of a fix with the edit that its `--set` options stand for, such as the flags of `docker service create`. */
+function asEdit(part: string): string {
+  const flags = settingsIn(part).flatMap((setting) => {
+    const [, name, suffix, value = ''] = /^[^=]*\.([a-z-]+?)(-add|-rm)?=(.*)$/s.exec(setting) ?? [];
+    return name === undefined ? [] : { isRemoved: suffix === '-rm', text: `--${name} ${quoted(value)}` };
+  });
+  const [added, removed] = [false, true].map((isRemoved) =>
+    flags.flatMap((each) => (each.isRemoved === isRemoved ? each.text : [])).join(' '),
+  );
+  const written =
+    added && removed ? `${added} instead of ${removed}` : added || (removed && `remove ${removed}`);
+  return part.replace(setOptions, (_, start) => (start === ', or ' ? ')' : written ? ` (${written})` : ''));
 }
 
 /** Makes a whole fix in a bash script. */

@@ -7,7 +7,15 @@ import { basename, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { fixesIn, isCalledTested, type Sources } from './apply-fix.ts';
+import {
+  asEdits,
+  fixesIn,
+  isCalledTested,
+  partsOf,
+  type Sources,
+  settingsIn,
+  withParts,
+} from './apply-fix.ts';
 import { type Trial, trialsOf } from './trials.ts';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -43,12 +51,12 @@ interface Pair {
 }
 
 type Twin = 'sound' | 'flawed';
-type Variant = Pick<Trial, 'sources' | 'seed' | 'minSeeds'>;
+type Variant = Pick<Trial, 'sources' | 'seed' | 'minSeeds'> & { readonly set?: readonly string[] };
 
 function commandOf(
   { via, properties, flags: own = [], faults }: Pair,
   file: string,
-  { seed, minSeeds = 0 }: Variant,
+  { seed, minSeeds = 0, set = [] }: Variant,
 ): string[] {
   const usual = via === 'tolerance' ? (flags.quick ? 1 : 5) : flags.quick ? 10 : 100;
   const numRuns = via === 'run' ? usual : Math.max(usual, minSeeds);
@@ -58,6 +66,7 @@ function commandOf(
   }
   return [
     ...[pathOf('../../dist/cli.js'), via, file, ...own],
+    ...set.flatMap((each) => ['--set', each]),
     ...properties.flatMap((each) => ['--property', each]),
     ...(via === 'run' ? [] : ['--processes', '1']),
     ...['--seeds', `${seed}..${seed + numRuns - 1}`],
@@ -116,7 +125,7 @@ function testFlawed(pair: Pair): void {
   const explanation = fixes.reduce((rest, fix) => rest.replace(fix, ''), text);
   note(pair, 'flaws with their cause', new RegExp(pair.cause).test(explanation), false);
   if (pair.fix !== undefined) {
-    const hasFix = new RegExp(pair.fix).test(pair.passes ? text : fixes.join(' '));
+    const hasFix = new RegExp(pair.fix).test(pair.passes ? text : fixes.map(asEdits).join(' '));
     note(pair, 'flaws with the fix of their sound twin', hasFix, false);
   }
   if (pair.passes) {
@@ -140,6 +149,16 @@ function testFix(pair: Pair, flawed: Sources, fix: string, name: string): void {
     return;
   }
   note(pair, followed, true);
+  const parts = partsOf(fix);
+  const set = parts.flatMap(settingsIn);
+  if (set.length > 0) {
+    const sources = withParts(
+      flawed,
+      parts.filter((part) => settingsIn(part).length === 0),
+    );
+    const { hasPassed } = run(pair, 'flawed', `${name}-set`, { sources, set, seed: firstSeed });
+    note(pair, 'runs with the printed --set that pass', hasPassed, true, set.join(' '));
+  }
   for (const [i, { kind, objection, ...variant }] of trials.entries()) {
     const { hasPassed } = run(pair, 'flawed', `${name}-trial-${i + 1}`, variant);
     if (kind === 'without a part') note(pair, 'parts of fixes that are needed', !hasPassed, true, objection);

@@ -18,7 +18,7 @@ import { createReadOnlyEngine } from '../../simulation/engine/engine.ts';
 import { RequestFailure } from '../../simulation/engine/failure.ts';
 import { fromServiceSpec, toServiceSpec, withDefaults } from '../../simulation/engine/wire/service-spec.ts';
 import { equalData } from '../../simulation/model/equal.ts';
-import { CallFailure, ParseFailure } from '../../simulation/model/failure.ts';
+import { attempt, CallFailure, ParseFailure } from '../../simulation/model/failure.ts';
 import { familiarImage, parseImage, withDefaultTag } from '../../simulation/model/images/image.ts';
 import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
 import { goArchitecture } from '../../simulation/model/images/platforms.ts';
@@ -66,7 +66,8 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     if (withChanges(plain, plain, full, isAdded) === plain) return spec;
     const merged = withChanges(spec, read(before), read(after), isAdded);
     const changed = flag === 'image' ? withResolvedImage(merged, spec, swarm) : merged;
-    validateServiceSpec(changed);
+    // A service that is rejected anyway is no fault of the setting.
+    if (isValid(spec)) validateServiceSpec(changed);
     return equalData(changed, spec) ? spec : changed;
   } catch (error) {
     const isRejection = [CommandFailure, RequestFailure, CallFailure, ParseFailure].some(
@@ -74,6 +75,14 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     );
     throw isRejection && error instanceof Error ? new ScenarioFailure(error.message) : error;
   }
+}
+
+function isValid(spec: ServiceSpec): boolean {
+  const validated = (): ServiceSpec => {
+    validateServiceSpec(spec);
+    return spec;
+  };
+  return attempt(CallFailure, validated) !== undefined;
 }
 
 function updated(spec: ServiceSpec, words: readonly string[], swarm: Swarm): api.ServiceSpec {

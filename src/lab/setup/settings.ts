@@ -67,7 +67,6 @@ export function parseSetting(text: string): SizeSetting | ServiceSetting {
       return { role, size: Number(value) };
     throw new ScenarioFailure(`the setting ${name} must be a whole number from ${least} to ${most}`);
   }
-  // The name of a stack may have dots, but no flag has one.
   const [, service, flag] = /^(.+)\.-*([^.]+)$/.exec(name) ?? [];
   if (service !== undefined && flag !== undefined && name !== text) return { service, flag, value };
   throw new ScenarioFailure(

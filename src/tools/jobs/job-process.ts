@@ -78,6 +78,11 @@ export class JobProcess<Outcome> {
     return child;
   }
 
+  /** Ends the job in progress, whose `run` then throws. */
+  kill(): void {
+    this.#child?.kill('SIGKILL');
+  }
+
   /** Call it while no job is waiting. A later job starts a new process. */
   end(): void {
     this.#child?.disconnect();

@@ -78,21 +78,24 @@ export async function checkSettings(
   mayBeOwn: readonly string[] = [],
 ): Promise<SettingsCheck> {
   const sessions: Session[] = [];
-  let isComplete = true;
+  let completed = 0;
+  const onWorkloadEnd = (_: Session, isComplete: boolean): never => {
+    completed += Number(isComplete);
+    return stopRun();
+  };
   for (const workload of workloads) {
-    const { session, failure } = await runTest(
+    const { session } = await runTest(
       { workload, seed },
-      { hasStory: false, keepsGoing: true, onWorkloadEnd: stopRun },
+      { hasStory: false, keepsGoing: true, onWorkloadEnd },
     );
     sessions.push(session);
-    isComplete &&= failure === undefined;
   }
   const [notes, unchanged]: [string[], string[]] = [[], []];
   for (const text of new Set(set)) {
     const effects = sessions.flatMap(({ settingEffects }) => settingEffects.get(text) ?? []);
     const effect = effects.find(({ hasChanged }) => hasChanged) ?? effects[0];
     // A workload that has failed may have ended before the service. The test itself then reports that failure.
-    if (effect === undefined && !isComplete) {
+    if (effect === undefined && completed < workloads.length) {
       notes.push(`${settingName(text)} was not applied: the workload fails before it creates that service`);
       continue;
     }

@@ -8,8 +8,9 @@ const clusterLine = /^lab cluster /;
 const functionLine = /\b(?:setup|script)\(lab\b.*\{$/;
 
 /** @param action such as `use 5 managers, with manager4 in zone=b and manager5 in zone=c` */
-export function withMachines(program: string, action: string): string {
-  const [, size, role] = /^use (\d+) (manager|worker)/i.exec(action) ?? [];
+export function withMachines(given: string, action: string): string {
+  const [, size, role, model] = /^use (\d+) (manager|worker)s(?: like (\w+))?/i.exec(action) ?? [];
+  const program = model === undefined ? given : withCopies(given, model, Number(size));
   const places = Array.from(
     action.matchAll(/(\w+\d+) (?:in|to|the label) (\S+=\S+(?: and \S+=\S+)*)/g),
     ([, machine = '', labels = '']) => ({ machine, labels: labels.split(/,| and /).filter(Boolean) }),
@@ -29,6 +30,21 @@ export function withMachines(program: string, action: string): string {
     places
       .flatMap(({ machine, labels }) => labels.map((label) => `${machine}:${label}`))
       .reduce(withLabel, role ? withFlagsAfter(/^lab cluster/, line, `--${role}s ${size}`) : line),
+  );
+}
+
+/** Describes the machines after `model`, up to the number `last`, as the program describes that one. */
+function withCopies(program: string, model: string, last: number): string {
+  const [, role = '', number] = /^(\D+)(\d+)$/.exec(model) ?? [];
+  const names = Array.from({ length: last - Number(number) }, (_, i) => role + (Number(number) + i + 1));
+  const copied = (text: string, separator: string): string =>
+    [text, ...names.map((name) => text.replace(model, name))].join(separator);
+  if (isScenario(program))
+    return program.replace(new RegExp(`\\b${model}: (?:\\w+|\\{(?:[^{}]|\\{[^{}]*\\})*\\})`), (entry) =>
+      copied(entry, ', '),
+    );
+  return editLines(program, clusterLine, (line) =>
+    line.replace(new RegExp(`\\b${model}[:=][^\\s,;]+`, 'g'), (value) => copied(value, ',')),
   );
 }
 

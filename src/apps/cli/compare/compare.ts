@@ -88,6 +88,9 @@ async function runAll(
     display?.drawBar({ share: shares.reduce((sum, each) => sum + each) / variants.length, text });
   };
   const stop = deferSignals();
+  const ignoreIfStopped = (error: unknown): undefined => {
+    if (!stop.aborted) throw error;
+  };
   const waiting = variants.entries();
   const work = async (child: JobProcess<VariantResult> | undefined): Promise<void> => {
     for (const [i, variant] of waiting) {
@@ -96,7 +99,7 @@ async function runAll(
       const onProgress = (share: number): void => draw(i, share);
       if (child !== undefined) child.onProgress = onProgress;
       results[i] = await unlessAbandoned(
-        child?.run({ spec, runs: [spec.varied.join(' ')] }).then(([result]) => result) ??
+        child?.run({ spec, runs: [spec.varied.join(' ')] }).then(([result]) => result, ignoreIfStopped) ??
           import('./variant.ts').then(({ runVariant }) => runVariant(spec, onProgress)),
       );
       draw(i, 1);
@@ -105,6 +108,8 @@ async function runAll(
   const children = Array.from({ length: lanes }, () =>
     lanes > 1 ? new JobProcess<VariantResult>() : undefined,
   );
+  // A variant takes too long to wait for its end.
+  for (const child of children) stop.addEventListener('abort', () => child?.kill());
   draw(0, 0);
   try {
     const working = children.map(work);

@@ -21,7 +21,7 @@ import { runSeeds } from '../campaign/seeds.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import type { RunFlags } from '../run/flags.ts';
 import { judgeRuns, measuredRun, runProgram } from '../run/program.ts';
-import { checkSettingsOf, programsIn } from '../run/programs.ts';
+import { checkSettingsOf, isScenario, programsIn } from '../run/programs.ts';
 import { checkFlags } from '../run/run.ts';
 import { runSweep } from '../run-sweep.ts';
 import { runSearch, searchOptionsOf, type ToleranceFlags } from '../tolerance.ts';
@@ -103,7 +103,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
   const run = async (name: string) => {
     const request = requests.get(name);
     assert(request !== undefined, 'a sweep makes the runs of its strategy');
-    const options = { sharesSometimes: flags.seeds !== undefined, hasStory: false };
+    const options = { sharesSometimes: flags.seeds !== undefined, hasStory: !isScenario(request.program) };
     return { ...(await runProgram(request, flags, options)).outcome, scenario: request.program.name };
   };
   const { outcomes, problems } = await runSweep(
