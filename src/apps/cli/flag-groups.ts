@@ -92,7 +92,7 @@ export function groupFlags(command: Command): void {
   let isBrief = common.includes('--help-all');
   if (isBrief)
     command
-      .option('--help-all', 'show all flags, such as those for stack files, JSON and HTML')
+      .option('--help-all', 'show all flags, such as --set, --vary, --json and --html')
       .on('option:help-all', () => {
         isBrief = false;
         command.help();

@@ -21,7 +21,8 @@ import {
 } from '../../tools/project/source.ts';
 import { requireProjectFor, type SystemOptions, stackOptionsIn } from '../../tools/project/system.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
-import { checkSettings, readSettings } from '../../tools/run/settings.ts';
+import { checkSettings, readSettings, settingsRun } from '../../tools/run/settings.ts';
+import { runTest } from '../../tools/run/test.ts';
 import type { Execution, Workload } from '../../tools/run/workload.ts';
 import { workloadOf } from '../../tools/run/workload-file.ts';
 
@@ -54,8 +55,8 @@ export async function announceSettings(
   mayBeOwn?: readonly string[],
 ): Promise<void> {
   if (set.length === 0) return;
-  for (const note of (await checkSettings([workload], String(seed), set, mayBeOwn)).notes)
-    printErrorOnce(`note: ${note}`);
+  const run = await runTest({ workload, seed: String(seed) }, settingsRun);
+  for (const note of checkSettings([run], set, mayBeOwn).notes) printErrorOnce(`note: ${note}`);
 }
 
 export interface AbortOptions {

@@ -17,8 +17,7 @@ import {
 } from '../../lab/setup/settings.ts';
 import { isZoneKey } from '../../simulation/model/labels.ts';
 import { hideValuesOfFlag } from '../io/hiding/watch.ts';
-import { stopRun } from './check-test.ts';
-import { runTest } from './test.ts';
+import type { TestOptions, TestRun } from './test.ts';
 import type { Workload } from './workload.ts';
 
 /**
@@ -65,37 +64,35 @@ export interface SettingsCheck {
   readonly unchanged: readonly string[];
 }
 
+class WorkloadComplete extends Error {}
+
+/** The options of a run for `checkSettings`. It ends with its workload, because it needs no verdict. */
+export const settingsRun: TestOptions = {
+  hasStory: false,
+  keepsGoing: true,
+  onWorkloadEnd: (_, isComplete) => {
+    throw isComplete ? new WorkloadComplete() : new Error('the workload has failed');
+  },
+};
+
 /**
- * Runs workloads once without faults, to see what their settings do.
- * @param workloads those of one file, with the settings. It is enough that a setting changes one of them
+ * @param runs one with `settingsRun` for each workload of a file. It is enough that a setting changes one of them
  * @param mayBeOwn the settings that need not change anything, such as the values of a comparison
  * @throws UsageError if a setting names no service, has a wrong value, or changes nothing
  */
-export async function checkSettings(
-  workloads: readonly Workload[],
-  seed: string,
+export function checkSettings(
+  runs: readonly TestRun[],
   set: readonly string[],
   mayBeOwn: readonly string[] = [],
-): Promise<SettingsCheck> {
-  const sessions: Session[] = [];
-  let completed = 0;
-  const onWorkloadEnd = (_: Session, isComplete: boolean): never => {
-    completed += Number(isComplete);
-    return stopRun();
-  };
-  for (const workload of workloads) {
-    const { session } = await runTest(
-      { workload, seed },
-      { hasStory: false, keepsGoing: true, onWorkloadEnd },
-    );
-    sessions.push(session);
-  }
+): SettingsCheck {
+  const sessions = runs.map(({ session }) => session);
+  const isComplete = runs.every(({ error }) => error instanceof WorkloadComplete);
   const [notes, unchanged]: [string[], string[]] = [[], []];
   for (const text of new Set(set)) {
     const effects = sessions.flatMap(({ settingEffects }) => settingEffects.get(text) ?? []);
     const effect = effects.find(({ hasChanged }) => hasChanged) ?? effects[0];
     // A workload that has failed may have ended before the service. The test itself then reports that failure.
-    if (effect === undefined && completed < workloads.length) {
+    if (effect === undefined && !isComplete) {
       notes.push(`${settingName(text)} was not applied: the workload fails before it creates that service`);
       continue;
     }

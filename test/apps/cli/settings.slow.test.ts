@@ -11,6 +11,7 @@ import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts
 import { withoutHiddenValues } from '../../../src/tools/jobs/queue/hide-values.ts';
 import { settingsIn } from '../../pairs/apply-fix.ts';
 import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { noFiles } from '../../tools/campaign/harness.ts';
 import { temporaryFolder } from '../../tools/tolerance/files.ts';
@@ -119,6 +120,7 @@ describe('--set', () => {
   });
 
   test('an exported script gives the flags to docker service create', inFullRun, async () => {
+    needs('posix');
     await swarmlab("run web.sh --set web.replicas=3 --set 'web.env-add=A=x y' --export web.out.sh");
     const [wrapper] = /^docker\(\) \{\n(?: {2}.*\n)*\}\n(?=export -f)/m.exec(read('web.out.sh')) ?? [];
     const script = `command() { printf '[%s]' "$@"; echo; }\n${wrapper}${create}\ndocker service create --name web2 nginx`;
@@ -310,9 +312,6 @@ describe('the options set and args', () => {
         seed: 1,
       });
     await quietly(() => check(options.set));
-    await expect(check(['wbe.replicas=2'])).rejects.toHaveProperty(
-      'cause.message',
-      expect.stringContaining('names no service'),
-    );
+    await expect(check(['wbe.replicas=2'])).rejects.toThrow('names no service');
   }, 120_000);
 });

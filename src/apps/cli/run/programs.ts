@@ -16,8 +16,14 @@ import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { SourceSpec } from '../../../tools/project/source.ts';
 import { measuring, parseMeasured } from '../../../tools/run/measuring.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
-import { checkSettings, readSettings, type SettingsCheck, withSet } from '../../../tools/run/settings.ts';
-import type { Test } from '../../../tools/run/test.ts';
+import {
+  checkSettings,
+  readSettings,
+  type SettingsCheck,
+  settingsRun,
+  withSet,
+} from '../../../tools/run/settings.ts';
+import { runTest, type Test, type TestRun } from '../../../tools/run/test.ts';
 import { onEngine } from '../../../tools/run/workload.ts';
 import type { RunFlags } from './flags.ts';
 
@@ -92,12 +98,10 @@ export async function checkSettingsOf(
   try {
     const programs = await programsIn(file, flags);
     const seed = chosenSeed(flags.seed ?? seeds?.[0]?.toString(), programs[0]?.seed);
-    return await checkSettings(
-      programs.map((each) => each.test().workload),
-      seed,
-      set,
-      mayBeOwn,
-    );
+    const runs: TestRun[] = [];
+    for (const { test } of programs)
+      runs.push(await runTest({ workload: test().workload, seed }, settingsRun));
+    return checkSettings(runs, set, mayBeOwn);
   } catch (error) {
     throw inFile(file ?? flags.swarm ?? '', error);
   }
