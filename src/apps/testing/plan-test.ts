@@ -1,11 +1,12 @@
 // Runs one plan (a test of `swarmlab/testing`) for `holds`, and returns its verdict. A failure is shrunk and
 // reported only when the caller asks for the report.
 
-import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { raceLine } from '../../lab/session/races.ts';
+import { parseSetting } from '../../lab/setup/settings.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
@@ -15,7 +16,7 @@ import { Sweep } from '../../tools/sweep/sweep.ts';
 import type { Finding } from '../client/findings.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
 import { withPage } from './error-text.ts';
-import { hasMachines } from './open-system.ts';
+import { announceSettings, hasMachines } from './open-system.ts';
 import { planToRun, withFaultsBeside } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { planError } from './plan-report.ts';
@@ -38,6 +39,7 @@ export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
 export async function testPlan(given: TestPlan, expectations: Expectations): Promise<PlanVerdict> {
   const plan = planToRun(given);
   const subject = await subjectOf(plan, expectations);
+  const wrongSetting = await checkSettingsOnce(plan, subject);
   const { deployments } = subject;
   const forks: Fork[] = [];
   const checked = await runPlanOnce(plan, subject, (fork) => forks.push(fork));
@@ -47,7 +49,7 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   if (withFaultData !== plan && checked.run.session.faults.isRequested)
     return testPlan(withFaultData, expectations);
 
-  const problem = await whyNotTested(plan, subject, checked);
+  const problem = wrongSetting ?? (await whyNotTested(plan, subject, checked));
   if (problem !== undefined)
     return {
       plan,
@@ -58,6 +60,27 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   if (checked.broken === undefined && !checked.run.session.faults.hasSource)
     return await tryHarmfulLines(plan, subject, checked);
   return { ...verdictOf(plan, subject, checked), fork: forks[0] };
+}
+
+/** The options `set` that have been checked. All plans of one generator share the list. */
+const checkedSettings = new WeakSet<readonly string[]>();
+
+/** @returns what is wrong with a setting, if anything */
+async function checkSettingsOnce(
+  { set, seed }: TestPlan,
+  { workload }: PlanSubject,
+): Promise<string | undefined> {
+  if (set === undefined || checkedSettings.has(set)) return undefined;
+  // A generated swarm may happen to have the size of a setting.
+  const sizes = set.filter((text) => 'role' in parseSetting(text));
+  try {
+    await announceSettings(workload, seed, set, sizes);
+  } catch (error) {
+    if (error instanceof UsageError) return error.message;
+    throw error;
+  }
+  checkedSettings.add(set);
+  return undefined;
 }
 
 /** As `tryHarmfulSides`, for a plan without a schedule. Its report repeats only lines, so a line sets the race. */
