@@ -34,6 +34,8 @@ export function taskHistory(
 
 function containerRecord(container: Container): NonNullable<TaskRecord['container']> {
   const { id, phase, startedAt, finishedAt, lines } = container;
-  const output = lines.at(-1)?.text.trim().slice(0, maxOutputLength);
+  const text = lines.at(-1)?.text.trim() ?? '';
+  // A part of a word could be the part of a password, which no mask would recognise.
+  const output = text.length > maxOutputLength ? text.slice(0, maxOutputLength).replace(/\S*$/, '…') : text;
   return { id, startedAt, ...(phase === 'exited' && { finishedAt }), ...(output && { output }) };
 }
