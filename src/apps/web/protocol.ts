@@ -93,23 +93,43 @@ export type LessonMessage =
       readonly seed?: string;
       /** For reduced motion: waits run at full speed. */
       readonly skipsWaits: boolean;
-      /** After a reload: the step had been finished with this answer. */
-      readonly finishedWith?: number | 'skipped' | undefined;
+      /** The seed of the final test that the lesson is an item of. */
+      readonly test?: string | undefined;
+      /** Repeated after the lesson has opened, such as after a reload. */
+      readonly work?: LessonWork | undefined;
     }
-  /** The open lesson in another language. */
+  /** Plays the open lesson again in another language, with the learner's work. */
   | { readonly kind: 'translate-lesson'; readonly file: UserFile }
   /** Replays the lesson up to the start of a step or what-if branch. */
   | { readonly kind: 'go-to-step'; readonly position: Position }
   /** Restarts the step and plays it with the suggested commands. */
   | { readonly kind: 'solve-step' }
   | { readonly kind: 'lesson-action'; readonly action: LessonAction }
-  /** Its branch stays, as an ordinary one. */
+  /** Its branch stays, as an ordinary one, except for an item of the final test. */
   | { readonly kind: 'close-lesson' };
 
 export type LessonAction =
   | { readonly do: 'answer'; readonly choice: number }
   /** `run` types the next block, `wait` runs the clock until the goal is reached, and `check` asks what it lacks. */
   | { readonly do: 'run' | 'wait' | 'check' | 'hint' | 'solution' | 'next' };
+
+/** A message by which a learner changes a lesson or its world. */
+export type LessonMove = Extract<
+  ToWorker,
+  { readonly kind: 'line' | 'interrupt' | 'speed' | 'lesson-action' | 'solve-step' }
+>;
+
+/** What a learner has done since a lesson was opened. The lesson is deterministic, so this restores it. */
+export interface LessonWork {
+  readonly moves: readonly { readonly at: number; readonly move: LessonMove }[];
+  /** The virtual time that the lesson has reached. */
+  readonly end: number;
+}
+
+/** The message that restores a lesson, without the text of its file. */
+export type LessonRecord = Omit<Extract<LessonMessage, { readonly kind: 'open-lesson' }>, 'file'> & {
+  readonly name: string;
+};
 
 /** The open lesson, and the learner's progress in its current step. */
 export interface LessonView {
@@ -146,6 +166,7 @@ export interface LessonView {
   readonly unmet?: FeedbackText;
   /** In the phase `differs`, sentences that say how. */
   readonly differences?: readonly (readonly Inline[])[];
+  readonly record?: LessonRecord;
 }
 
 /** Where a world comes from. */

@@ -86,8 +86,7 @@ export class LessonRun {
   readonly #player: LessonPlayer;
   readonly #controls: LessonControls;
   readonly #unmetNotice: UnmetNotice;
-  /** `#choice.lesson` is the player's lesson, or a translation of it. */
-  #choice: LessonChoice;
+  readonly #choice: LessonChoice;
   #drive: Drive | undefined;
   /** The virtual time at which the goal is evaluated next. */
   #pollAt = 0;
@@ -114,6 +113,7 @@ export class LessonRun {
     this.run = run;
     run.isEnglish = lesson.language === 'en';
     run.formatTime = clockTime;
+    run.columns = tableWidth;
     run.formatOutput = (text) => fittedTable(text.split('\n'), tableWidth).join('\n');
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
@@ -136,15 +136,10 @@ export class LessonRun {
     choice: LessonChoice,
     at: Position | 'test',
     controls: LessonControls,
-    finishedWith?: number | 'skipped',
   ): Promise<LessonRun> {
     const opened = new LessonRun(choice, controls);
     const position = at === 'test' ? testPosition(choice.lesson) : at;
     await opened.#player.open(sectionAt(choice.lesson, position) === undefined ? { step: 0 } : position);
-    if (finishedWith !== undefined) {
-      opened.#player.answer(finishedWith);
-      opened.#startDrive('solution');
-    }
     return opened;
   }
 
@@ -174,16 +169,6 @@ export class LessonRun {
     restarted.#player.revealSolution();
     restarted.#startDrive('solution');
     return restarted;
-  }
-
-  /** Shows another language. Translations have the same structure, so the world and the progress stay. */
-  translate(name: string, lesson: Lesson): void {
-    if (name !== this.#choice.name || lesson.language === this.#choice.lesson.language) return;
-    this.#choice = { ...this.#choice, lesson };
-    this.run.isEnglish = lesson.language === 'en';
-    const command = lesson.language === 'zh' ? 'export LANG=zh_CN.UTF-8' : 'unset LANG';
-    this.run.type(firstMachine(this.run.session), command, true);
-    this.sendView();
   }
 
   /** Ends the lesson, and keeps its branch. `lab explain` no longer withholds the cause of an exercise. */

@@ -20,6 +20,7 @@ import { bugText } from './bug-text.ts';
 import { type ChapterRequest, playbackOf, slowPeriodsOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { Frames, objectCount } from './frames.ts';
+import { LessonRecorder, withoutLesson } from './lesson-record.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
@@ -55,6 +56,15 @@ export class Playground {
   /** The branch that is drawn beside the shown one. */
   #comparison: ComparisonBranch | undefined;
   #lesson: LessonRun | undefined;
+  readonly #recorder = new LessonRecorder({
+    lesson: () => this.#lesson,
+    isRunning: () => this.#pace.speed > 0,
+    perform: (move) => {
+      this.#seek(this.#branches.run.now);
+      return this.take(move);
+    },
+    onView: (view) => this.#post({ kind: 'lesson', view }),
+  });
   /** The end of the chapter that is being played, at which time pauses. */
   #chapterEnd: number | undefined;
   /** The elections of that chapter. */
@@ -129,12 +139,14 @@ export class Playground {
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
     if (message.kind === 'watch-network') this.#frames.network.watch(message.on);
     if (this.#branches.all.length === 0) return;
+    if (message.kind === 'speed' && this.#shownLesson !== undefined) this.#recorder.add(message);
     if (message.kind === 'speed' || message.kind === 'step') await this.#lesson?.releaseClock();
     switch (message.kind) {
       case 'line':
         await this.#type(message);
         break;
       case 'interrupt':
+        if (this.#shownLesson !== undefined && this.#branches.past === undefined) this.#recorder.add(message);
         if (this.#branches.past === undefined)
           this.#branches.run.type(message.machine, '^C', /* clicked */ false);
         break;
@@ -324,49 +336,45 @@ export class Playground {
   async #takeLesson(message: LessonMessage): Promise<void> {
     const lesson = this.#lesson;
     switch (message.kind) {
-      case 'open-lesson':
-      case 'translate-lesson': {
+      case 'open-lesson': {
         const [{ LessonRun }, { readLesson }] = await Promise.all([
           import('./lesson-run.ts'),
           import('./read-lesson.ts'),
         ]);
-        const { file } = message;
+        const { file, position, seed = '1', skipsWaits } = message;
         const read = readLesson(file);
-        if ('error' in read) this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });
-        else if (message.kind === 'translate-lesson') lesson?.translate(file.name, read);
-        else
-          this.#showLesson(
-            await LessonRun.open(
-              {
-                name: file.name,
-                lesson: read,
-                seed: message.seed ?? '1',
-                isTest: message.position === 'test',
-              },
-              message.position,
-              {
-                ...this.#lessonControls,
-                skipsWaits: message.skipsWaits,
-              },
-              message.finishedWith,
-            ),
-          );
+        if ('error' in read)
+          return this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });
+        const choice = { name: file.name, lesson: read, seed, isTest: position === 'test' };
+        const opened = await LessonRun.open(choice, position, { ...this.#lessonControls, skipsWaits });
+        return await this.#recorder.open(message, () => this.#showLesson(opened));
+      }
+      case 'translate-lesson': {
+        const translated = this.#recorder.translation(message.file);
+        const { shown } = this.#branches;
+        if (translated !== undefined) await this.#takeLesson(translated);
+        if (shown !== this.#branches.shown) this.#show(shown);
         return;
       }
       case 'go-to-step':
+        this.#recorder.restart(message.position);
         if (lesson !== undefined) this.#showLesson(await lesson.goTo(message.position));
         return;
       case 'solve-step':
+        this.#recorder.solve();
         if (lesson !== undefined) this.#showLesson(await lesson.solve());
         return;
       case 'lesson-action':
         if (lesson === undefined) return;
         if (this.#shownLesson === undefined) this.#showLesson(lesson);
         if (this.#branches.past !== undefined) this.#seek(lesson.run.now);
+        this.#recorder.add(message);
         await lesson.act(message.action);
         return;
       case 'close-lesson':
-        this.#closeLesson();
+        // The swarm of a test item would give its answer away.
+        if (this.#recorder.isTest) this.#replace(withoutLesson(this.#branches.all), 0);
+        else this.#closeLesson();
     }
   }
 
@@ -376,7 +384,7 @@ export class Playground {
       this.#pace.speed = speed;
     },
     seek: (to) => this.#seek(to),
-    onView: (view) => this.#post({ kind: 'lesson', view }),
+    onView: (view) => this.#recorder.onView(view),
   };
 
   #showLesson(lesson: LessonRun): void {
@@ -418,6 +426,7 @@ export class Playground {
   #closeLesson(): void {
     if (this.#lesson === undefined) return;
     this.#lesson.close();
+    this.#recorder.close();
     this.#lesson = undefined;
     this.#post({ kind: 'lesson', view: undefined });
   }
@@ -438,6 +447,7 @@ export class Playground {
     const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && prompt?.endsWith('$ ') === true);
     const output = mayQuery ? query(run, machine, text) : undefined;
     const lesson = isPresent ? this.#shownLesson : undefined;
+    if (lesson !== undefined) this.#recorder.add({ kind: 'line', machine, text, clicked });
     lesson?.onLine(machine, text, output);
     if (output === undefined) {
       // The user takes over from a scenario, whose chapters have set the speed so far.
@@ -507,6 +517,7 @@ export class Playground {
   };
 
   #sendFrame(): void {
+    if (this.#recorder.isRepeating) return;
     const started = this.#clock();
     const run = this.#branches.run;
     this.#pace.detectViolation(run);

@@ -85,11 +85,13 @@ export class Run {
   replay: Replay | undefined;
   /** Independent of the page's width, so that a run has the same output everywhere. */
   readonly screen: Screen = {
-    columns: () => 120,
+    columns: () => this.columns,
     rows: () => 24,
     paint: (_colour, text) => text,
     translation: () => (this.isEnglish ? undefined : translation),
   };
+  /** The width to which commands wrap their output. */
+  columns = 120;
   /** An English lesson expects English output, also on the Chinese page. */
   isEnglish = false;
   /** Formats the time before a prompt. */

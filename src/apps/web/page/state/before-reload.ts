@@ -1,17 +1,15 @@
 // What a reload must keep, and the stored world does not have yet. It is written when the page is left, to the
 // tab's own storage, because only that can be written at once.
 
-import type { LessonView, ToWorker } from '../../protocol.ts';
+import type { LessonRecord, ToWorker } from '../../protocol.ts';
 
 export interface BeforeReload {
   /** The end of the run, if time was paused. */
   pausedAt?: number | undefined;
   /** The lines that were typed since the world was last stored. */
   unsaved: Extract<ToWorker, { readonly kind: 'line' }>[];
-  /** A guided step that is finished, and the answer that it got. */
-  finished?:
-    | { readonly position: LessonView['state']['position']; readonly answer: number | 'skipped' }
-    | undefined;
+  /** The open lesson, with the learner's work in it. */
+  lesson?: LessonRecord | undefined;
 }
 
 const key = 'swarmlab.reload';
