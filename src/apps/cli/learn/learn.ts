@@ -5,6 +5,7 @@ import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { HistoryFile } from '../../../tools/io/history-file.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
@@ -12,26 +13,12 @@ import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { PipedConsole } from '../../../tools/io/piped-console.ts';
 import { TerminalConsole } from '../../../tools/io/terminal-console.ts';
 import { messages } from '../../../tools/lessons/catalogue/texts.ts';
-import {
-  drawTest,
-  nextItem,
-  resultOf,
-  scoreOf,
-  testPosition,
-  withResult,
-} from '../../../tools/lessons/final-test.ts';
+import { drawTest, nextItem, scoreOf, testPosition, withAttempt } from '../../../tools/lessons/final-test.ts';
 import type { Language } from '../../../tools/lessons/lesson.ts';
 import { LessonError } from '../../../tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';
-import {
-  nextTestSeed,
-  openTest,
-  progressAt,
-  progressText,
-  withLesson,
-  withTest,
-} from '../../../tools/lessons/progress.ts';
+import { progressAt, progressText, testFor, withLesson, withTest } from '../../../tools/lessons/progress.ts';
 import { nextSeed } from '../../../tools/lessons/seeds.ts';
 import { hasVariants } from '../../../tools/lessons/variant.ts';
 import { exitWhenStopped } from '../ending.ts';
@@ -121,10 +108,8 @@ async function takeTest(language: Language, { seed, step }: LearnFlags): Promise
   if (step !== undefined) throw new LessonError('--step: the final test has no steps; leave the option out');
   const words = messages[language];
   const entries = course();
-  const stored = readProgress();
-  const open = process.stdin.isTTY && seed === undefined ? openTest(stored) : undefined;
   const fileOf = (name: string) => fileIn(findInCourse(name)?.folder ?? name, language);
-  let test = open ?? drawTest(entries, seed ?? (process.stdin.isTTY ? nextTestSeed(stored) : '1'));
+  let test = process.stdin.isTTY ? testFor(readProgress(), entries, seed) : drawTest(entries, seed ?? '1');
   await withConsole(async (play, printer) => {
     printer.message(words.testUsage, 'dim');
     for (let item = nextItem(test); item !== undefined; item = nextItem(test)) {
@@ -132,9 +117,13 @@ async function takeTest(language: Language, { seed, step }: LearnFlags): Promise
       const index = test.items.indexOf(item);
       const lesson = readLesson(fileOf(name));
       const onChange = (player: LessonPlayer): void => {
-        const result = resultOf(name, player.lesson, player.state);
-        if (result === undefined || test.items[index]?.result !== undefined) return;
-        test = withResult(test, name, result);
+        const before = test;
+        test = withAttempt(test, name, player.lesson, player.state);
+        const { answer, result } = test.items[index] ?? {};
+        if (answer !== undefined && answer !== player.state.answer && player.answer(answer))
+          printer.message(words.firstAnswer(answer + 1), 'yellow');
+        if (equalData(test, before)) return;
+        if (result?.isPassed === false) printer.message(words.noPoint, 'yellow');
         updateProgress((progress) => withTest(progress, test));
       };
       printer.message(words.testItem(index + 1, test.items.length), 'cyan');

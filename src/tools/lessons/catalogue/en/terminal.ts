@@ -8,6 +8,8 @@ export const terminal = {
     'Only your first answer counts. An exercise counts if you repair it before its last hint. `exit` interrupts the test.',
   testItem: (item: number, items: number) => `Final test, ${item} of ${items}`,
   earlierCommands: 'These commands have run so far:',
+  firstAnswer: (choice: number) => `Only your first prediction counts, which was ${choice}.`,
+  noPoint: 'This item scores no point.',
   askTestAnswer: 'Type the number of your prediction, or `skip` to pass.',
   score: (points: number, of: number) => `Score: ${points} of ${of}`,
   repeatLessons: 'Lessons to repeat:',

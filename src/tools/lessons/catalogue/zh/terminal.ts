@@ -9,6 +9,8 @@ export const terminal: Messages = {
   testUsage: '每题只计第一次作答。练习须在查看最后一条提示之前修复才得分。输入 `exit` 可以中断测验。',
   testItem: (item, items) => `结业测验，第 ${item} 题（共 ${items} 题）`,
   earlierCommands: '此前已经运行了这些命令：',
+  firstAnswer: (choice) => `只计第一次预测，你当时选的是 ${choice}。`,
+  noPoint: '这一题不得分。',
   askTestAnswer: '输入编号给出你的预测，或输入 `skip` 放弃这一题。',
   score: (points, of) => `得分：${points} 分，满分 ${of} 分`,
   repeatLessons: '建议重学的课程：',
