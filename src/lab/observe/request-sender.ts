@@ -7,6 +7,7 @@ import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import { isWebAddress } from '../../simulation/model/networking/web-address.ts';
+import { withFact } from '../base/error-fact.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time, webAddress } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';
@@ -198,7 +199,8 @@ export class RequestSender {
     const isMachine =
       swarm.world.hasHost(address.host) ||
       (entrance === undefined && machineNamed(swarm.world, address.host) !== undefined);
-    if (entrance === undefined && !isMachine) throw new ScenarioFailure(unknownAddressText(swarm, to));
+    if (entrance === undefined && !isMachine)
+      throw withFact(new ScenarioFailure(unknownAddressText(swarm, to)), { kind: 'no route', name: to });
     const first = isMachine ? undefined : routesOf(path, entrance, swarm).routes[0]?.target;
     const { host, port } =
       first?.kind === 'port'
@@ -209,7 +211,11 @@ export class RequestSender {
   }
 
   #running(host: string): string {
-    if (!this.#swarm.world.isUp(host)) throw new ScenarioFailure(`${host} is down and sends nothing`);
+    if (!this.#swarm.world.isUp(host))
+      throw withFact(new ScenarioFailure(`${host} is down and sends nothing`), {
+        kind: 'machine down',
+        name: host,
+      });
     return host;
   }
 
@@ -221,7 +227,10 @@ export class RequestSender {
       );
       if (found !== undefined) return { host, taskId: found.taskId };
     }
-    throw new ScenarioFailure(`no machine and no container is called ${name}`);
+    throw withFact(new ScenarioFailure(`no machine and no container is called ${name}`), {
+      kind: 'no sender',
+      name,
+    });
   }
 }
 

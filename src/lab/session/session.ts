@@ -16,6 +16,7 @@ import { readClock } from '../../simulation/sim/clock.ts';
 import { Streams } from '../../simulation/sim/random.ts';
 import { createTrace } from '../../simulation/sim/trace.ts';
 import type { Watcher } from '../../simulation/sim/world.ts';
+import type { ErrorFact } from '../base/error-fact.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
 import { text } from '../base/validate.ts';
@@ -421,6 +422,8 @@ export class Session implements PropertyHost {
   unmetExpectation:
     | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
     | undefined;
+  /** The fact of the latest error of a `lab` command, if it has one. */
+  errorFact: ErrorFact | undefined;
   /** They run before each `lab expect` with a built-in condition, to try out a fix. */
   readonly beforeCheck: ((words: readonly string[], isNegated: boolean) => Fiber<void> | undefined)[] = [];
   /** When the workload last made an assertion, in microseconds of virtual time. */

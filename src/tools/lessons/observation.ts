@@ -8,13 +8,15 @@ import { parseCondition } from '../../lab/properties/conditions/parse.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
+import { factText } from './catalogue/zh/observed.ts';
 import type { Language } from './lesson.ts';
 
-export type Observation = Readonly<Record<Language, string>>;
+/** A language is absent if the message of the command is in it. */
+export type Observation = Readonly<Partial<Record<Language, string>>>;
 
-/** About the latest `lab expect` of a session. Undefined if it has held, or only its own message says what is wrong. */
+/** About the latest `lab` command of a session. Undefined if it has held, or only its own message says what is wrong. */
 export function observationIn(session: Session): Observation | 'malformed' | undefined {
-  if (session.unmetExpectation === undefined) return undefined;
+  if (session.unmetExpectation === undefined) return session.errorFact && { zh: factText(session.errorFact) };
   const { words, found, isNegated } = session.unmetExpectation;
   const condition = attempt(ScenarioFailure, () => parseCondition(words));
   if (condition === undefined) return 'malformed';
