@@ -66,7 +66,13 @@ export function VersionChart({ update }: { readonly update: UpdateViewModel }): 
       ))}
       {requests.length > 0 && <Requests requests={requests} place={place} />}
       <div class="ticks">{ticks}</div>
-      <div class="turns">{turn?.to && <b style={place(turn.at, turn.at)}>{t.updateStates[turn.to]}</b>} </div>
+      <div class="turns">
+        {turn?.to && (
+          <b class={2 * turn.at > update.from + update.to ? 'late' : ''} style={place(turn.at, turn.at)}>
+            {t.updateStates[turn.to]}
+          </b>
+        )}{' '}
+      </div>
       <ul class="legend">
         {keyOf(rows).map((each, i) => (
           <li key={i}>
