@@ -4,6 +4,7 @@ import { between, noArguments } from '../../simulation/docker/command-line/comma
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
+import { withFact } from '../base/error-fact.ts';
 import { NegativeAnswer } from '../base/failure.ts';
 import { storyFormatter, storyLines } from '../observe/story/story-text.ts';
 import { statusOf } from '../operations/questions.ts';
@@ -99,15 +100,24 @@ const log = {
     const { inspector, swarm } = session;
     const manager = name === undefined ? inspector.leader() : session.machine(name);
     if (manager === undefined)
-      throw new NegativeAnswer('there is no leader: specify a manager, as in `lab log manager1`');
+      throw withFact(new NegativeAnswer('there is no leader: specify a manager, as in `lab log manager1`'), {
+        kind: 'no leader',
+      });
     const last = flags.number('last');
     const entries = inspector.log(manager, last);
     if (entries.length === 0 && last > 0 && swarm.managerOf(manager) === undefined)
-      throw new NegativeAnswer(`${manager} is not a running manager, so it has no log to show`);
+      throw withFact(new NegativeAnswer(`${manager} is not a running manager, so it has no log to show`), {
+        kind: 'no manager',
+        name: manager,
+      });
     const names = new Map(
       (swarm.state()?.list('node') ?? []).map((node) => [node.id, node.description?.hostname]),
     );
-    const named = (text: string) => text.replace(/\b[a-z0-9]{25}\b/g, (id) => names.get(id) ?? id);
+    // The ID of a container is shortened as docker does it, because a row cannot wrap within a word.
+    const named = (text: string) =>
+      text
+        .replace(/\b[a-z0-9]{25}\b/g, (id) => names.get(id) ?? id)
+        .replace(/\b([\da-f]{12})[\da-f]{52}\b/g, '$1');
     const rows = entries.flatMap(({ index, term, state, canBeLost, holders, onDisk, changes: all }) => {
       const changes = all.map(named);
       const shown = changes.length <= maxChangeLines ? changes : changes.slice(0, maxChangeLines - 1);

@@ -7,6 +7,7 @@ import { helpText, usageLine } from '../../simulation/docker/command-line/help.t
 import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import type { DockerHost } from '../../simulation/docker/process.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { factOf } from '../base/error-fact.ts';
 import { MalformedCondition, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
@@ -142,6 +143,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     terminal.onLabError?.(error);
+    session.errorFact = factOf(error);
     const hasTimedOut = command === wait && error instanceof WaitFailure && isChecked;
     (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
       error instanceof NotTested ? 'not tested' : 'violated',

@@ -4,6 +4,7 @@ import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { withFact } from '../base/error-fact.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration } from '../base/validate.ts';
 import type { Traffic } from '../observe/traffic.ts';
@@ -75,7 +76,12 @@ function* sendLoad(call: LabCall): Fiber<void> {
   for (const [i, { failed }] of streams.entries()) {
     if (failed <= maxFailed) continue;
     const to = args.length === 1 ? '' : ` to ${args[i]}`;
-    throw new ScenarioFailure(`${failed} requests${to} failed, but at most ${maxFailed} may fail`);
+    throw withFact(new ScenarioFailure(`${failed} requests${to} failed, but at most ${maxFailed} may fail`), {
+      kind: 'requests failed',
+      to: args[i] ?? '',
+      failed,
+      max: maxFailed,
+    });
   }
 }
 

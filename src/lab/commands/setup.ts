@@ -15,6 +15,7 @@ import { defaultEngine, parseEngine } from '../../simulation/model/engine-versio
 import { splitPair } from '../../simulation/model/labels.ts';
 import { maxTick } from '../../simulation/model/raft-ticks.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
+import { withFact } from '../base/error-fact.ts';
 import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
@@ -283,13 +284,24 @@ const volume = {
       found.write(key, value);
       return;
     }
-    if (!found.exists) throw new NegativeAnswer(`${host} has no volume ${name}`);
+    if (!found.exists)
+      throw withFact(new NegativeAnswer(`${host} has no volume ${name}`), {
+        kind: 'no volume',
+        host,
+        volume: name,
+      });
     if (key === undefined) {
       call.terminal.out(`${name}\n`);
       return;
     }
     const text = found.read(key);
-    if (text === undefined) throw new NegativeAnswer(`nothing was written to ${key} of ${name} on ${host}`);
+    if (text === undefined)
+      throw withFact(new NegativeAnswer(`nothing was written to ${key} of ${name} on ${host}`), {
+        kind: 'no volume',
+        host,
+        volume: name,
+        key,
+      });
     call.terminal.out(`${text}\n`);
   },
 } as const satisfies LabCommand;

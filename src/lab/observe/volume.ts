@@ -2,6 +2,7 @@
 
 import { entriesAt } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
+import { withFact } from '../base/error-fact.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { text } from '../base/validate.ts';
@@ -45,6 +46,9 @@ export class Volume {
     const memory = this.#source.swarm.memoryOf(this.#host);
     if (memory !== undefined) return memory;
     const time = formatTime(this.#source.swarm.world.now);
-    throw new ScenarioFailure(`at ${time}: ${this.#host} is down, so its volumes cannot be accessed`);
+    throw withFact(
+      new ScenarioFailure(`at ${time}: ${this.#host} is down, so its volumes cannot be accessed`),
+      { kind: 'machine down', name: this.#host },
+    );
   }
 }

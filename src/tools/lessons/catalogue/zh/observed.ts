@@ -1,5 +1,6 @@
-// What a failed `lab expect` has observed, in Chinese. Its own message is only English, so this reads the world again.
+// What a failed `lab` command of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
 
+import type { ErrorFact } from '../../../../lab/base/error-fact.ts';
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
 import { serviceNames } from '../../../../lab/observe/views.ts';
@@ -7,13 +8,36 @@ import type { Condition, ConditionOf } from '../../../../lab/properties/conditio
 import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 
-/** @param isTrue the value of the condition */
-export function observed(condition: Condition, session: Session, isTrue: boolean): string | undefined {
-  const clause = clauseOf(condition, session, isTrue);
-  return clause && `${clause}。`;
+export function factText(fact: ErrorFact): string {
+  switch (fact.kind) {
+    case 'requests failed':
+      return `发往 ${fact.to} 的请求有 ${fact.failed} 个失败，最多只允许 ${fact.max} 个。`;
+    case 'no sender':
+      return `没有名为 ${fact.name} 的机器或容器。`;
+    case 'no route':
+      return `没有代理转发发往 ${fact.name} 的请求。`;
+    case 'machine down':
+      return `${fact.name} 已关机。`;
+    case 'no manager':
+      return `${fact.name} 不是正在运行的管理节点。`;
+    case 'no volume':
+      return fact.key === undefined
+        ? `${fact.host} 上没有卷 ${fact.volume}。`
+        : `${fact.host} 上的卷 ${fact.volume} 中没有 ${fact.key}。`;
+    case 'no leader':
+      return '没有领导者。';
+  }
 }
 
-function clauseOf(condition: Condition, session: Session, isTrue: boolean): string | undefined {
+/**
+ * For `lab expect`. It reads the world again, and has a sentence for every kind of condition.
+ * @param isTrue the value of the condition
+ */
+export function observed(condition: Condition, session: Session, isTrue: boolean): string {
+  return `${clauseOf(condition, session, isTrue)}。`;
+}
+
+function clauseOf(condition: Condition, session: Session, isTrue: boolean): string {
   const { swarm } = session;
   switch (condition.kind) {
     case 'running': {
@@ -22,7 +46,7 @@ function clauseOf(condition: Condition, session: Session, isTrue: boolean): stri
       return `${condition.service} 有 ${total} 个容器在运行${unhealthy}`;
     }
     case 'responds':
-      return isTrue ? `${condition.service} 能响应请求` : withoutPort(condition, session);
+      return isTrue ? `${condition.service} 能响应请求` : silenceClause(condition, session);
     case 'managers':
       return `有 ${swarm.managers().length} 个管理节点在运行`;
     case 'leader':
@@ -30,19 +54,21 @@ function clauseOf(condition: Condition, session: Session, isTrue: boolean): stri
     case 'has quorum':
       return quorumClause(session);
     case 'success':
+      return `${condition.service} 的请求成功率${isTrue ? '符合' : '不符合'}这个条件`;
     case 'keeps its data':
+      return `${condition.service} ${isTrue ? '保留了数据' : '没有保留数据，或者还没有写入数据'}`;
     case 'all settled':
-      return undefined;
+      return `集群${isTrue ? '已经' : '还没有'}稳定下来`;
     default:
       return swarm.state() === undefined ? '没有管理节点在运行' : recordsClause(condition, session);
   }
 }
 
-function withoutPort({ service, from }: ConditionOf<'responds'>, { swarm }: Session): string | undefined {
-  const record = swarm.state()?.findByName('service', service);
-  if (record === undefined || from !== undefined) return undefined;
-  const hasPort = record.endpoint?.ports.some(({ protocol }) => protocol === 'tcp');
-  return hasPort ? undefined : `${service} 没有发布 TCP 端口`;
+function silenceClause({ service, from }: ConditionOf<'responds'>, { swarm }: Session): string {
+  const record = from === undefined ? swarm.state()?.findByName('service', service) : undefined;
+  const lacksPort =
+    record !== undefined && !record.endpoint?.ports.some(({ protocol }) => protocol === 'tcp');
+  return lacksPort ? `${service} 没有发布 TCP 端口` : `${service} 没有响应请求`;
 }
 
 function quorumClause({ swarm }: Session): string {
@@ -63,7 +89,7 @@ type AboutRecords = ConditionOf<
   'converged' | 'all converged' | 'node' | 'tasks' | 'update' | 'failed' | 'image'
 >;
 
-function recordsClause(condition: AboutRecords, session: Session): string | undefined {
+function recordsClause(condition: AboutRecords, session: Session): string {
   const { inspector } = session;
   switch (condition.kind) {
     case 'all converged':
@@ -88,7 +114,7 @@ function recordsClause(condition: AboutRecords, session: Session): string | unde
     }
     case 'failed': {
       const states = inspector.tasks(condition.service).map(({ state }) => state);
-      return states.includes('failed') || states.includes('rejected') ? undefined : '没有任务失败';
+      return states.includes('failed') || states.includes('rejected') ? '有任务失败过' : '没有任务失败';
     }
     case 'image': {
       const images = new Set(inspector.running(condition.service).map(({ image }) => image));
