@@ -22,7 +22,7 @@ import { variantOf } from '../../../../src/tools/lessons/variant.ts';
 import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
-import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
+import { damagedTexts, outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';
 
 const { SHOTS: shots } = process.env;
@@ -122,6 +122,22 @@ test('every step of the course has a subject, and every question the claims of i
 });
 
 describePage('subjects', 'vite.web.config.ts', (open, folder) => {
+  test.each(['13:6', '18:6', '24:5'])(
+    'step %s has no damaged text on a small phone',
+    inFullRun,
+    async (name) => {
+      const [id = ''] = name.split(':');
+      const stop = stopsOf(id, lessonOf(id, 'zh')).find((each) => each.name === name);
+      if (stop === undefined) throw new Error(`the course has no step ${name}`);
+      const page = await open(stop.link, { ...laptop, viewport: { width: 390, height: 720 }, locale: 'zh' });
+      await play(page, stop, false, 'zh');
+      expect([await outOfSight(page, ['.scene']), await damagedTexts(page, '#stage, .lesson')]).toEqual([
+        [],
+        [],
+      ]);
+    },
+  );
+
   test.each(tierItems(tours))(
     'lesson %s (%s) shows the subject of each step',
     inBothTiers,
