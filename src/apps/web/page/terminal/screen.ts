@@ -3,6 +3,7 @@
 import '@xterm/xterm/css/xterm.css';
 import { FitAddon } from '@xterm/addon-fit';
 import { type IMarker, type ITheme, Terminal } from '@xterm/xterm';
+import { InputMethod } from './input-method.ts';
 import { breakRows, cellsOf, columnAfter, wrapProse } from './layout.ts';
 import { type Draft, empty } from './line-editor.ts';
 
@@ -34,6 +35,7 @@ export class Screen {
   private readonly fitAddon = new FitAddon();
   private readonly box: HTMLElement;
   private readonly options: ScreenOptions;
+  private readonly inputMethod: InputMethod;
   private input: InputLine = { warning: '', prompt: undefined, draft: empty, placeholder: '' };
   private visibleColumns = 80;
   /** The column in which the prompt starts. */
@@ -64,6 +66,7 @@ export class Screen {
     this.terminal.attachCustomKeyEventHandler((event) => this.onKey(event));
     this.terminal.onData(options.onData);
     this.terminal.open(box);
+    this.inputMethod = new InputMethod(this.terminal);
     this.fit();
   }
 
@@ -147,6 +150,7 @@ export class Screen {
 
   private onKey(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true;
+    if (this.inputMethod.takes(event)) return false;
     const isCommand = event.ctrlKey || event.metaKey;
     // The browser copies and pastes. Without a selection, Ctrl-C goes to the machine.
     if (isCommand && event.key.toLowerCase() === 'c' && this.terminal.hasSelection()) return false;
