@@ -9,7 +9,9 @@ export interface TestItem {
   /** The folder of a lesson, whose first question is asked, or of an exercise. */
   readonly name: string;
   readonly seed: string;
-  /** Absent until it is answered. Only the first result counts. */
+  /** The index of the learner's first prediction. It counts in every later attempt at the question. */
+  readonly answer?: number;
+  /** Absent until it is decided. Only the first result counts. */
   readonly result?: TestResult;
 }
 
@@ -60,16 +62,17 @@ export function testPosition(lesson: Lesson): Position {
 
 /**
  * A question passes with the right prediction, and an exercise with a repair before the last hint and the
- * solution. Undefined while that is open.
+ * solution. A question fails as soon as its commands run without a prediction. Undefined while the result is open.
  * @param lesson the variant that is played
  */
 export function resultOf(name: string, lesson: Lesson, state: PlayerState): TestResult | undefined {
-  const { phase, grade, hintsShown, showsSolution } = state;
+  const { phase, answer, grade, commandsRun, hintsShown, showsSolution } = state;
   const hasEnded = phase === 'showing' || phase === 'done';
   const [step] = lesson.steps;
   if (!isExercise(lesson) || step === undefined) {
     const lessons = [courseName(name)?.number ?? []].flat();
-    return hasEnded ? { isPassed: grade?.isCorrect === true, lessons } : undefined;
+    const isSkipped = answer === 'skipped' || (answer === undefined && commandsRun > 0);
+    return hasEnded || isSkipped ? { isPassed: grade?.isCorrect === true, lessons } : undefined;
   }
   const hasGivenUp = showsSolution === true || hintsShown === step.hints.length;
   const prose = step.after.flatMap((block) => (block.kind === 'prose' ? [block.prose] : []));
@@ -80,9 +83,30 @@ export function resultOf(name: string, lesson: Lesson, state: PlayerState): Test
   return hasEnded || hasGivenUp ? { isPassed: !hasGivenUp, lessons } : undefined;
 }
 
-/** Records a result, unless the item has one. */
-export function withResult(test: FinalTest, name: string, result: TestResult): FinalTest {
-  return { ...test, items: test.items.map((item) => (item.name === name ? { result, ...item } : item)) };
+/**
+ * Records the prediction and the result of an attempt at an item. Only the first of each counts, so an attempt
+ * after a restart is graded by the first prediction.
+ * @param lesson the variant that is played
+ */
+export function withAttempt(test: FinalTest, name: string, lesson: Lesson, state: PlayerState): FinalTest {
+  const items = test.items.map((item) => {
+    if (item.name !== name || item.result !== undefined) return item;
+    const answer = item.answer ?? state.answer;
+    const counted = typeof answer === 'number' ? withAnswer(state, answer) : state;
+    const result = resultOf(name, lesson, counted);
+    return { ...item, ...(typeof answer === 'number' && { answer }), ...(result && { result }) };
+  });
+  return { ...test, items };
+}
+
+function withAnswer(state: PlayerState, answer: number): PlayerState {
+  const { grade } = state;
+  return { ...state, answer, ...(grade && { grade: { ...grade, isCorrect: grade.right.includes(answer) } }) };
+}
+
+/** Whether the learner has answered anything. */
+export function isBegun({ items }: FinalTest): boolean {
+  return items.some(({ answer, result }) => (answer ?? result) !== undefined);
 }
 
 /** The first item without a result; undefined when the test is over. */

@@ -2,23 +2,33 @@
 // An exercise is a lesson in which the learner repairs a broken swarm. A task here is a step that the learner
 // solves without suggested commands. A final test is a quiz of questions and exercises from the course.
 
+import { equalData } from '../../simulation/model/equal.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
-import { type FinalTest, nextItem, scoreOf, type TestItem } from './final-test.ts';
+import type { CourseName } from './course.ts';
+import { drawTest, type FinalTest, isBegun, nextItem, scoreOf, type TestItem } from './final-test.ts';
 import { isExercise, type Lesson } from './lesson.ts';
 import type { PlayerState } from './player.ts';
-import { nextSeed } from './seeds.ts';
+import { indexOf, nextSeed } from './seeds.ts';
 import { isRepair, isTask } from './task.ts';
 
 export interface LessonProgress {
   /** The step to continue at, from 1. */
   readonly step: number;
-  /** Whether the learner has ever reached the end; in an exercise, without its solution. */
+  /** The numbers of the steps that are finished. Default: those before `step`. */
+  readonly finished?: readonly number[];
+  /** Whether the learner has ever solved the closing task or the repair, or finished every step of a lesson. */
   readonly done: boolean;
   /** The seed of the next attempt at an exercise. Default: 1. */
   readonly seed?: string;
   /** How each task has ended, by the number of its step. */
   readonly tasks?: Readonly<Record<string, TaskResult>>;
+}
+
+/** The progress that one state of a player stands for. */
+interface Reached extends Omit<LessonProgress, 'finished'> {
+  /** Set once `step` has ended. */
+  readonly ended?: { readonly stepCount: number };
 }
 
 /** `skipped`: the learner revealed the lesson's solution. */
@@ -27,7 +37,7 @@ type TaskResult = 'solved' | 'skipped';
 export interface Progress {
   /** By the name of the lesson's folder, or of a teacher's file. */
   readonly lessons: ReadonlyMap<string, LessonProgress>;
-  /** Every final test that was started, oldest first. */
+  /** Every final test that was started. The last is the one that was opened or answered last. */
   readonly tests: readonly FinalTest[];
 }
 
@@ -40,11 +50,14 @@ export function parseProgress(text: string): Progress {
   return {
     lessons: new Map(
       Object.entries(fieldsOf(lessons)).flatMap(([name, entry]) => {
-        const { step, done, seed, tasks } = fieldsOf(entry);
+        const { step, finished, done, seed, tasks } = fieldsOf(entry);
         if (!isCount(step)) return [];
-        return [
-          [name, { step, done: done === true, ...(typeof seed === 'string' && { seed }), ...tasksOf(tasks) }],
-        ];
+        const optional = {
+          ...(Array.isArray(finished) && { finished: listOf(finished).filter(isCount) }),
+          ...(typeof seed === 'string' && { seed }),
+          ...tasksOf(tasks),
+        };
+        return [[name, { step, done: done === true, ...optional }]];
       }),
     ),
     tests: listOf(tests).flatMap((test) => {
@@ -76,47 +89,105 @@ export function progressText({ lessons, tests }: Progress): string {
   return `${JSON.stringify(content, undefined, 2)}\n`;
 }
 
-/** A lesson that was done stays done, and a task that was solved stays solved. */
-export function withLesson(progress: Progress, name: string, entry: LessonProgress): Progress {
-  const before = progress.lessons.get(name);
-  const solved = Object.entries(before?.tasks ?? {}).filter(([, result]) => result === 'solved');
-  const tasks = tasksOf({ ...before?.tasks, ...entry.tasks, ...Object.fromEntries(solved) });
-  const after = { ...before, ...entry, done: entry.done || before?.done === true, ...tasks };
+/**
+ * Merges what a player has reached into the progress. Nothing goes back: a lesson that was done stays done, a task
+ * that was solved stays solved, and opening an earlier step or seed keeps the later one.
+ */
+export function withLesson(progress: Progress, name: string, reached: Reached): Progress {
+  const before = progress.lessons.get(name) ?? { step: 1, done: false };
+  const solved = Object.entries(before.tasks ?? {}).filter(([, result]) => result === 'solved');
+  const [seed] = [reached.seed ?? [], before.seed ?? []].flat().sort((a, b) => indexOf(b) - indexOf(a));
+  const { step, finished, done } = stepsAfter(before, reached);
+  const after = {
+    step,
+    done: done || before.done,
+    ...(!equalData(finished, stepsUpTo(step - 1)) && { finished }),
+    ...(seed !== undefined && { seed }),
+    ...tasksOf({ ...before.tasks, ...reached.tasks, ...Object.fromEntries(solved) }),
+  };
   return { ...progress, lessons: new Map([...progress.lessons, [name, after]]) };
 }
 
+function stepsAfter(
+  before: LessonProgress,
+  { step, done, seed, ended }: Reached,
+): Required<Pick<LessonProgress, 'step' | 'finished' | 'done'>> {
+  const earlier = before.finished ?? stepsUpTo(before.step - 1);
+  if (ended === undefined) return { step: Math.max(step, before.step), finished: earlier, done };
+  const steps = stepsUpTo(ended.stepCount);
+  const finished = steps.filter((each) => each === step || earlier.includes(each));
+  const open = steps.filter((each) => !finished.includes(each));
+  const next = open.find((each) => each > step) ?? open[0];
+  const isLesson = seed === undefined;
+  const startsOver = step === ended.stepCount && (done || before.done || !isLesson);
+  return next === undefined || startsOver
+    ? { step: 1, finished: [], done: done || (isLesson && next === undefined) }
+    : { step: next, finished, done };
+}
+
+/** A damaged file may have any step, so the list is bounded. */
+function stepsUpTo(last: number): number[] {
+  return Array.from({ length: Math.min(last, 1_000) }, (_, i) => i + 1);
+}
+
 /**
- * The progress that a player's state stands for; undefined in a what-if branch.
+ * Undefined in a what-if branch.
  * @param lesson the variant that is played with `seed`
  */
-export function progressAt(lesson: Lesson, state: PlayerState, seed: string): LessonProgress | undefined {
+export function progressAt(lesson: Lesson, state: PlayerState, seed: string): Reached | undefined {
   const { position, phase, showsSolution } = state;
   if (position.whatIf !== undefined) return undefined;
-  const stepsDone = position.step + (phase === 'done' ? 1 : 0);
-  const hasTaskEnded = phase === 'done' && (isTask(lesson, position) || isRepair(lesson, position));
-  const tasks = tasksOf(hasTaskEnded && { [stepsDone]: showsSolution ? 'skipped' : 'solved' });
-  if (stepsDone < lesson.steps.length)
-    return { step: stepsDone + 1, done: false, ...(isExercise(lesson) && { seed }), ...tasks };
-  return isExercise(lesson)
-    ? { step: 1, done: !showsSolution, seed: nextSeed(seed), ...tasks }
-    : { step: 1, done: true, ...tasks };
+  const [step, stepCount] = [position.step + 1, lesson.steps.length];
+  if (phase !== 'done') return { step, done: false, ...(isExercise(lesson) && { seed }) };
+  const isOwnWork = isTask(lesson, position) || isRepair(lesson, position);
+  const isLast = step === stepCount;
+  return {
+    step,
+    done: isLast && !showsSolution && (isOwnWork || isExercise(lesson)),
+    ended: { stepCount },
+    ...(isExercise(lesson) && { seed: isLast ? nextSeed(seed) : seed }),
+    ...tasksOf(isOwnWork && { [step]: showsSolution ? 'skipped' : 'solved' }),
+  };
 }
 
-/** The test that was started and not finished. */
-export function openTest({ tests }: Progress): FinalTest | undefined {
-  const last = tests.at(-1);
-  return last !== undefined && nextItem(last) !== undefined ? last : undefined;
+/** The tests that were started and not finished, and whose items the course has. */
+export function openTests({ tests }: Progress, course: readonly CourseName[]): FinalTest[] {
+  return tests.filter((test) => nextItem(test) !== undefined && isPlayable(test, course));
 }
 
-/** The seed of the next final test. It changes with each attempt, so that the items differ. */
-export function nextTestSeed({ tests }: Progress): string {
-  const last = tests.at(-1);
-  return last === undefined ? '1' : nextSeed(last.seed);
+/**
+ * The test of a seed, with the answers that it has. Without a seed, it is the open test that was used last, or else a
+ * new one with other items.
+ */
+export function testFor(progress: Progress, course: readonly CourseName[], seed?: string): FinalTest {
+  const { tests } = progress;
+  if (seed !== undefined)
+    return tests.findLast((test) => test.seed === seed && isPlayable(test, course)) ?? drawTest(course, seed);
+  let unused = tests.at(-1)?.seed ?? '1';
+  while (tests.some((test) => test.seed === unused)) unused = nextSeed(unused);
+  return openTests(progress, course).at(-1) ?? drawTest(course, unused);
 }
 
-/** Replaces the open test, or else adds one. */
+function isPlayable({ items }: FinalTest, course: readonly CourseName[]): boolean {
+  return items.every((item) => course.some(({ name }) => name === item.name));
+}
+
+/** Merges a test into the stored one with the same items, whose answers count. Other tests keep their answers. */
 export function withTest(progress: Progress, test: FinalTest): Progress {
-  return { ...progress, tests: [...progress.tests.filter((each) => each !== openTest(progress)), test] };
+  const idOf = ({ seed, items }: FinalTest): string => [seed, ...items.map(({ name }) => name)].join();
+  const stored = progress.tests.findLast((each) => idOf(each) === idOf(test));
+  const items = test.items.map((item, i) => {
+    const first = stored?.items[i] ?? item;
+    // The result of another prediction does not count.
+    return first.result !== undefined || (first.answer ?? item.answer) !== item.answer ? first : item;
+  });
+  const others = withoutBlankTests(progress).tests.filter((each) => each !== stored);
+  return { ...progress, tests: [...others, { ...test, items }] };
+}
+
+/** Leaves out a test that was opened and has no answer. */
+export function withoutBlankTests(progress: Progress): Progress {
+  return { ...progress, tests: progress.tests.filter(isBegun) };
 }
 
 function tasksOf(value: unknown): Pick<LessonProgress, 'tasks'> {
@@ -127,11 +198,12 @@ function tasksOf(value: unknown): Pick<LessonProgress, 'tasks'> {
 }
 
 function itemOf(value: unknown): TestItem[] {
-  const { name, seed, result } = fieldsOf(value);
+  const { name, seed, answer, result } = fieldsOf(value);
   if (typeof name !== 'string' || typeof seed !== 'string') return [];
+  const item = { name, seed, ...(typeof answer === 'number' && isCount(answer + 1) && { answer }) };
   const { isPassed, lessons } = fieldsOf(result);
-  if (typeof isPassed !== 'boolean') return [{ name, seed }];
-  return [{ name, seed, result: { isPassed, lessons: listOf(lessons).filter(isCount) } }];
+  if (typeof isPassed !== 'boolean') return [item];
+  return [{ ...item, result: { isPassed, lessons: listOf(lessons).filter(isCount) } }];
 }
 
 function isCount(value: unknown): value is number {

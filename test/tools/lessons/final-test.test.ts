@@ -2,16 +2,25 @@
 
 import { expect, test } from 'vitest';
 import { courseName, isNamedBy } from '../../../src/tools/lessons/course.ts';
-import { drawTest, nextItem, resultOf, scoreOf, withResult } from '../../../src/tools/lessons/final-test.ts';
+import {
+  drawTest,
+  type FinalTest,
+  nextItem,
+  resultOf,
+  scoreOf,
+  withAttempt,
+} from '../../../src/tools/lessons/final-test.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import type { PlayerState } from '../../../src/tools/lessons/player.ts';
 import {
   isNewerProgress,
-  openTest,
+  openTests,
   parseProgress,
   progressAt,
   progressText,
+  testFor,
   withLesson,
+  withoutBlankTests,
   withTest,
 } from '../../../src/tools/lessons/progress.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
@@ -59,39 +68,83 @@ test.each([
   expect(resultOf('05-a', parseLesson('a.md', lessonText()), state)?.isPassed).toBe(isPassed);
 });
 
-test('only the first result counts, and the score and the lessons to repeat are stored', () => {
-  let progress = withTest(parseProgress(''), drawTest(course, '1'));
-  for (let [i, open] = [0, openTest(progress)]; open !== undefined; [i, open] = [i + 1, openTest(progress)]) {
-    const name = nextItem(open)?.name ?? '';
-    const once = withResult(open, name, { isPassed: i > 1, lessons: [12, 3 + i] });
-    progress = parseProgress(
-      progressText(withTest(progress, withResult(once, name, { isPassed: true, lessons: [] }))),
-    );
-  }
-  const score = { points: 8, of: 10, repeat: [3, 4, 12] };
-  expect(progress.tests.map(scoreOf)).toEqual([score]);
-  const again = JSON.parse(progressText(withTest(progress, drawTest(course, '2'))));
-  expect(again.tests.map((each: { score?: object }) => each.score)).toEqual([score, undefined]);
+const question = parseLesson('a.md', lessonText());
+
+/** Plays the next item as a question whose first choice is right. */
+function attempt(
+  taken: FinalTest,
+  answer: number | undefined,
+  phase: PlayerState['phase'] = 'done',
+): FinalTest {
+  const grade = { right: [0], isCorrect: answer === 0, moments: [], at: 0 };
+  const state = stateOf({
+    phase,
+    ...(answer !== undefined && { answer }),
+    ...(phase === 'done' && { grade }),
+  });
+  return withAttempt(taken, nextItem(taken)?.name ?? '', question, state);
+}
+
+function stored(...tests: FinalTest[]) {
+  return tests.reduce(
+    (progress, each) => parseProgress(progressText(withTest(progress, each))),
+    parseProgress(''),
+  );
+}
+
+test.each([
+  [{ answer: 'skipped' }, false],
+  [{ commandsRun: 1 }, false],
+  [{ answer: 1, commandsRun: 1 }, undefined],
+] as const)('an open question with %j passes: %s', (fields, isPassed) => {
+  expect(resultOf('05-a', question, stateOf({ phase: 'working', ...fields }))?.isPassed).toBe(isPassed);
+});
+
+test.each([
+  [1, 0, false],
+  [0, 1, true],
+  [0, undefined, true],
+])('the prediction %i counts after a reload and the prediction %s', (first, second, isPassed) => {
+  const reloaded = testFor(stored(attempt(drawTest(course, '1'), first, 'working')), course);
+  expect(attempt(reloaded, second).items[0]).toMatchObject({ answer: first, result: { isPassed } });
+});
+
+test('a tab with an outdated test replaces no answer', () => {
+  const blank = drawTest(course, '1');
+  for (const ahead of [attempt(attempt(blank, 1), 0), attempt(blank, 1, 'working')])
+    expect(stored(ahead, attempt(blank, 0)).tests).toEqual([ahead]);
+});
+
+test('another test leaves the open one as it is, and a test without answers is not exported', () => {
+  const [open, other] = [attempt(drawTest(course, '1'), 0), drawTest(course, '7')];
+  const progress = stored(open, other);
+  expect(openTests(progress, course)).toEqual([open, other]);
+  expect([testFor(progress, course), testFor(progress, course, '1')]).toEqual([other, open]);
+  expect(withoutBlankTests(progress).tests).toEqual([open]);
+});
+
+test('the score and the lessons to repeat are stored, and the next test has an unused seed', () => {
+  let taken = drawTest(course, '2');
+  const repeat = taken.items.slice(0, 2).map(({ name }) => Number.parseInt(name, 10));
+  for (const i of taken.items.keys()) taken = attempt(taken, i > 1 ? 0 : 1);
+  const score = { points: 8, of: 10, repeat };
+  const progress = stored({ ...taken, seed: '3' }, taken);
+  expect(progress.tests.map(scoreOf)).toEqual([score, score]);
+  expect([testFor(progress, course, '2'), testFor(progress, course).seed]).toEqual([taken, '4']);
+  const again = JSON.parse(progressText(withTest(progress, drawTest(course, '4'))));
+  expect(again.tests.map((each: { score?: object }) => each.score)).toEqual([score, score, undefined]);
 });
 
 test('an exercise is done without its solution, and its next attempt has the next seed', () => {
-  expect(progressAt(exercise, stateOf({ phase: 'working' }), '4')).toEqual({
-    step: 1,
-    done: false,
-    seed: '4',
-  });
-  expect(progressAt(exercise, stateOf({}), '4')).toEqual({
-    step: 1,
-    done: true,
-    seed: '5',
-    tasks: { 1: 'solved' },
-  });
-  expect(progressAt(exercise, stateOf({ showsSolution: true }), '4')).toEqual({
-    step: 1,
-    done: false,
-    seed: '5',
-    tasks: { 1: 'skipped' },
-  });
+  const after = (...states: Partial<PlayerState>[]) =>
+    states
+      .flatMap((fields) => progressAt(exercise, stateOf(fields), '4') ?? [])
+      .reduce((progress, reached) => withLesson(progress, 'e', reached), parseProgress(''))
+      .lessons.get('e');
+  const solved = { step: 1, done: true, seed: '5', tasks: { 1: 'solved' } };
+  expect(after({ phase: 'working' })).toEqual({ step: 1, done: false, seed: '4' });
+  expect([after({}), after({}, { phase: 'working' })]).toEqual([solved, solved]);
+  expect(after({ showsSolution: true })).toEqual({ ...solved, done: false, tasks: { 1: 'skipped' } });
 });
 
 test('stored progress is read, damaged entries are left out, and a later version is recognized', () => {
@@ -101,7 +154,7 @@ test('stored progress is read, damaged entries are left out, and a later version
     `{"swarmlab":"progress","version":1,${lessons},"tests":[1,{"items":2}]}`,
   ]) {
     const { lessons: read, tests } = withLesson(parseProgress(text), 'a', { step: 2, done: false });
-    expect([[...read], tests]).toEqual([[['a', { step: 2, done: true }]], []]);
+    expect([[...read], tests]).toEqual([[['a', { step: 3, done: true }]], []]);
   }
   expect([isNewerProgress('{"version":2}'), isNewerProgress('{"version":1}'), isNewerProgress('{')]).toEqual([
     true,

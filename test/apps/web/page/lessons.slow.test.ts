@@ -257,10 +257,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
           { name: '01-first-service', seed: '1', result: { isPassed: false, lessons: [1] } },
           { name: '15-rollback', seed: '1' },
         ];
-        localStorage.setItem(
-          'swarmlab.lessons',
-          JSON.stringify({ version: 1, tests: [{ seed: '1', items }] }),
-        );
+        localStorage['swarmlab.lessons'] ??= JSON.stringify({ version: 1, tests: [{ seed: '1', items }] });
       });
       await page.locator('.choices button').first().click();
       await typeLine(
@@ -274,8 +271,9 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await audit(page, 'differs');
       await button(page, en.repeatExperiment).click();
       await inPhase(page, 'working');
-      await page.locator('.choices button').first().click();
       await page.locator('button.typed').click();
+      await inPhase(page, 'done');
+      await page.reload();
       await button(page, en.showScore).click();
       await page.getByText(en.score(1, 2)).waitFor();
       await page
@@ -291,6 +289,145 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       expect(tests[0].score).toEqual({ points: 1, of: 2, repeat: [1] });
     },
   );
+
+  test('the final test keeps its rules across restarts, links and tabs', inFullRun, async () => {
+    const page = await open('#lesson=test', laptop, () => {
+      const items = [
+        { name: '01-first-service', seed: '1' },
+        { name: 'e01-shop-is-down', seed: '2' },
+      ];
+      localStorage['swarmlab.lessons'] ??= JSON.stringify({ version: 1, tests: [{ seed: '1', items }] });
+    });
+    const other = await page.context().newPage();
+    await other.goto(page.url().replace(/#.*/, '#lesson='));
+    const chosen = page.locator('.choices button').nth(2).and(page.locator('[aria-pressed="true"]'));
+    await page.getByText(en.predictFirst).waitFor();
+    expect(await page.locator('button.typed').count()).toBe(0);
+    await audit(page, 'test question');
+    await page.locator('.choices button').nth(2).click();
+    await chosen.waitFor();
+    await chooseMore(page, en.restart);
+    await chosen.and(page.locator('[aria-disabled="true"]')).waitFor();
+    await page.locator('button.typed').click();
+    await page.getByText(en.noPoint).waitFor();
+    await button(other, en.continueTest('1', 1, 2)).waitFor();
+
+    await page.evaluate(() => location.assign('#lesson=test&seed=7'));
+    await page.getByText(en.predictFirst).waitFor();
+    const [file] = await Promise.all([
+      other.waitForEvent('download'),
+      button(other, en.exportProgress).click(),
+    ]);
+    const { tests } = JSON.parse(readFileSync(await file.path(), 'utf8'));
+    expect(tests).toMatchObject([{ seed: '1', items: [{ answer: 2, result: { isPassed: false } }, {}] }]);
+    await other.close();
+    await button(page, en.allLessons).click();
+    await button(page, en.continueTest('1', 1, 2)).click();
+    await button(page, en.hint).click();
+    await button(page, en.allLessons).click();
+    await button(page, en.continueTest('7', 0, 10)).waitFor({ state: 'detached' });
+    await button(page, en.continueTest('1', 1, 2)).click();
+    for (const shown of [0, 1]) {
+      await page.locator('.box.hint').nth(shown).waitFor();
+      await button(page, en.hint).click();
+    }
+    await button(page, en.lastHintInTest).click();
+    await page.getByText(en.noPoint).waitFor();
+    await audit(page, 'no point');
+    await button(page, en.showScore).click();
+    await page.getByText(en.score(0, 2)).waitFor();
+  });
+
+  test(
+    'a repair survives a reload and is not discarded by a link, and Back leads to the list',
+    inFullRun,
+    async () => {
+      const page = await open('#lesson=', laptop);
+      await page.locator('.course ol').nth(1).getByRole('button').first().click();
+      await button(page, en.hint).dblclick();
+      await typeLine(page, mouse, 'touch notes');
+      await page.getByText(en.notRepaired).waitFor();
+      expect(await page.locator('.box.hint').count()).toBe(1);
+      await page.evaluate(() => location.assign('#lesson=1'));
+      await button(page, t.cancel).click();
+      await page.waitForURL(/#lesson=e1&/);
+      await typeLine(page, mouse, 'docker service update -d --constraint-rm node.labels.disk==ssd shop');
+      await inPhase(page, 'done');
+      const state = () =>
+        page.evaluate(() => [
+          document.querySelector('.lesson .text')?.textContent,
+          localStorage['swarmlab.lessons'],
+        ]);
+      const before = await state();
+      await page.reload();
+      await inPhase(page, 'done');
+      expect(await state()).toEqual(before);
+      await page.evaluate(() => history.go(-2));
+      await page.locator('.course').waitFor();
+    },
+  );
+
+  test('a double click on "Next step" runs nothing, and Back leaves a lesson', inFullRun, async () => {
+    const page = await open('', laptop);
+    await button(page, t.startFirstLesson).click();
+    await page.locator('button.typed').click();
+    await inPhase(page, 'done');
+    const box = await button(page, en.nextStep).boundingBox();
+    await page.mouse.move((box?.x ?? 0) + 10, (box?.y ?? 0) + 10);
+    for (const clickCount of [1, 2]) {
+      await page.mouse.down({ clickCount });
+      await page.mouse.up({ clickCount });
+      await atSection(page, lessonOf(1).steps[1]);
+    }
+    await button(page, en.hint).click();
+    await page.locator('.box.hint').waitFor();
+    expect(await page.locator('button.typed').count()).toBe(1);
+    await page.goBack();
+    await page.getByRole('button', { name: en.atStep(2) }).waitFor();
+    await page.goForward();
+    await atSection(page, lessonOf(1).steps[1]);
+  });
+
+  test("a teacher's file that is opened again continues at its step", inFullRun, async () => {
+    const page = await open('', laptop);
+    const text = readFileSync('docs/lessons/01-first-service/en.md', 'utf8');
+    await openFile(page, 'mine.md', text);
+    await button(page, en.goToStep(3)).click();
+    await atSection(page, lessonOf(1).steps[2]);
+    await button(page, en.allLessons).click();
+    await page.locator('.course').waitFor();
+    await openFile(page, 'mine.md', text);
+    await atSection(page, lessonOf(1).steps[2]);
+  });
+
+  test('the terminal takes text from an input method, once', async () => {
+    const page = await open('#lesson=1', laptop);
+    await inPhase(page, 'working');
+    await mouse.typeAt(page);
+    const method = await page.context().newCDPSession(page);
+    const withKey = async (edit: () => Promise<unknown>) => {
+      const key = { key: 'Process', windowsVirtualKeyCode: 229 };
+      await method.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', ...key });
+      await edit();
+      await method.send('Input.dispatchKeyEvent', { type: 'keyUp', ...key });
+    };
+    await page.keyboard.insertText('echo ');
+    await page.keyboard.type('aB ');
+    await withKey(() => page.keyboard.insertText('，x'));
+    await withKey(() => page.evaluate(() => document.execCommand('delete')));
+    await page.keyboard.type('z');
+    await page.keyboard.press('ArrowLeft');
+    await withKey(() =>
+      method.send('Input.imeSetComposition', { text: 'jiqun', selectionStart: 5, selectionEnd: 5 }),
+    );
+    await withKey(() => page.keyboard.insertText('集群'));
+    await onScreen(page, '集群z');
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(' $((6 * 7))');
+    await page.evaluate(() => document.execCommand('insertLineBreak'));
+    await onScreen(page, ' 42');
+    expect(await page.locator('.xterm-rows > div', { hasText: ' 42' }).textContent()).toBe('aB ，集群z 42');
+  });
 
   test('the arrow keys move through a lesson, but not while the learner types', inFullRun, async () => {
     const page = await open('#lesson=1&step=2', laptop);

@@ -14,6 +14,7 @@ import type { LessonView } from '../../protocol.ts';
 import { excerptOf } from './excerpt.ts';
 import { Code, InlineText, ProseText } from './prose.tsx';
 import { act } from './state.ts';
+import { awaitsPrediction } from './test-state.ts';
 import { words } from './words.ts';
 
 export interface StepProps {
@@ -34,7 +35,7 @@ export function outputOf({ view, section }: StepProps, block: CommandBlock): str
 
 export function Blocks({ blocks, ...step }: StepProps & { readonly blocks: readonly Block[] }): JSX.Element {
   const { view } = step;
-  const runnable = view.isDriving || view.isBusy ? undefined : nextBlockOf(step);
+  const runnable = view.isDriving || view.isBusy || awaitsPrediction.value ? undefined : nextBlockOf(step);
   return (
     <>
       {blocks.map((block, i) => {
@@ -138,10 +139,11 @@ function Choices({
   const w = words.value;
   const { answer, phase } = view.state;
   const grade = phase === 'differs' ? undefined : view.state.grade;
-  const isOpen = view.isQuestionOpen;
+  const isOpen = view.isTest ? awaitsPrediction.value : view.isQuestionOpen;
   return (
     <fieldset class="choices" onKeyDown={moveFocus}>
       <legend class="label">{w.predict}</legend>
+      {awaitsPrediction.value && <p class="note">{w.predictFirst}</p>}
       {question.choices.map(({ content }, choice) => {
         const isRight = grade?.right.includes(choice) === true;
         return (

@@ -14,8 +14,12 @@ export async function loadCourse(language: Language): Promise<readonly CourseLes
   return Object.entries(sources)
     .flatMap(([path, text]) => {
       const entry = courseName(path.split('/').at(-2) ?? '');
-      const title = /^# (.*)/m.exec(text)?.[1]?.replaceAll('`', '') ?? '';
-      return entry === undefined ? [] : [{ ...entry, title, text }];
+      return entry === undefined ? [] : [{ ...entry, title: titleIn(text), text }];
     })
     .sort(inCourseOrder);
+}
+
+/** The title of a lesson, which only the worker parses. */
+export function titleIn(markdown: string): string {
+  return /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '').trim() ?? '';
 }

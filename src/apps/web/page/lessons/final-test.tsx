@@ -2,15 +2,18 @@
 
 import type { JSX } from 'preact';
 import { nextItem, scoreOf } from '../../../../tools/lessons/final-test.ts';
-import { openTest } from '../../../../tools/lessons/progress.ts';
+import { openTests } from '../../../../tools/lessons/progress.ts';
 import { progress } from './progress.ts';
-import { continueTest, course, openLesson } from './state.ts';
+import { course, openLesson, shownScore } from './state.ts';
+import { continueTest } from './test-state.ts';
 import { words } from './words.ts';
 
 export function FinalTest(): JSX.Element {
   const w = words.value;
-  const open = openTest(progress.value);
-  const finished = progress.value.tests.findLast((test) => nextItem(test) === undefined);
+  const open = openTests(progress.value, course.value).reverse();
+  const finished = progress.value.tests.findLast(
+    (test) => nextItem(test) === undefined && test.seed === (shownScore.value ?? test.seed),
+  );
   const score = finished && scoreOf(finished);
   const repeat = course.value.filter(
     ({ number, isExercise }) => !isExercise && score?.repeat.includes(number),
@@ -36,9 +39,16 @@ export function FinalTest(): JSX.Element {
           </ul>
         </div>
       )}
-      <button type="button" class="button" onClick={() => continueTest(course.value)}>
-        {open !== undefined ? w.continueTest : score === undefined ? w.startTest : w.repeatTest}
-      </button>
+      {open.map(({ seed, items }) => (
+        <button key={seed} type="button" class="button" onClick={() => continueTest(course.value, seed)}>
+          {w.continueTest(seed, items.filter(({ result }) => result).length, items.length)}
+        </button>
+      ))}
+      {open.length === 0 && (
+        <button type="button" class="button" onClick={() => continueTest(course.value)}>
+          {score === undefined ? w.startTest : w.repeatTest}
+        </button>
+      )}
     </section>
   );
 }

@@ -10,15 +10,17 @@ import { scenarioTitle } from '../panels/scenario-list.tsx';
 import { chooseFile } from '../state/files.ts';
 import { lessonView } from '../state/lesson.ts';
 import { texts } from '../texts/texts.ts';
+import { dropSecondClick } from './double-click.ts';
 import { FinalTest } from './final-test.tsx';
 import { ownLessons } from './own-lesson.ts';
 import { exportProgress, isProgressKept } from './progress.ts';
-import { course, isPreparing, type Resumable, reachedIn, resume, showsScore } from './state.ts';
+import { course, isPreparing, type Resumable, reachedIn, resume, shownScore } from './state.ts';
 import { Step } from './step.tsx';
 import { words } from './words.ts';
 
+export { openLink } from './address.ts';
 export { lessonsToPack, linkInFile } from './own-lesson.ts';
-export { openFile, openLink } from './state.ts';
+export { openFile } from './state.ts';
 
 export function LessonPanel(): JSX.Element {
   const w = words.value;
@@ -49,14 +51,14 @@ function CourseList(): JSX.Element {
   const panel = useRef<HTMLDivElement>(null);
   // The arrow keys move between the tabs, so a tab keeps the focus.
   useEffect(() => {
-    const first = panel.current?.querySelector<HTMLElement>(showsScore.value ? '#final-test' : '.next');
+    const first = panel.current?.querySelector<HTMLElement>(shownScore.value ? '#final-test' : '.next');
     // What a teacher has listed first stays in sight.
     const preventScroll = ownLessons.value.length + ownFiles.value.scenarios.length > 0;
     if (document.activeElement?.role !== 'tab') first?.focus({ preventScroll });
-    if (showsScore.value) first?.scrollIntoView({ block: 'start' });
-  }, [course.value.length]);
+    if (shownScore.value) first?.scrollIntoView({ block: 'start' });
+  }, [course.value.length, shownScore.value]);
   return (
-    <div class="stack course" ref={panel}>
+    <div class="stack course" ref={panel} onClickCapture={dropSecondClick}>
       {ownLessons.value.length > 0 && (
         <>
           <h2>{w.ownLessons}</h2>

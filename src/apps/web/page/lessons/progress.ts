@@ -7,6 +7,7 @@ import {
   type Progress,
   parseProgress,
   progressText,
+  withoutBlankTests,
 } from '../../../../tools/lessons/progress.ts';
 import { download } from '../state/download.ts';
 import { progressKey } from '../state/lesson.ts';
@@ -20,17 +21,25 @@ export const progress = signal<Progress>(parseProgress(known));
 /** False once storage has not taken a change. */
 export const isProgressKept = signal(true);
 
-export function updateProgress(change: (progress: Progress) => Progress): void {
+/** Takes over what another tab has stored since. */
+export function currentProgress(): Progress {
   const stored = load(progressKey) ?? '';
-  const isNewer = isNewerProgress(stored);
-  // Another tab may have stored progress since.
-  progress.value = change(stored === known || isNewer ? progress.peek() : parseProgress(stored));
+  if (stored !== known && !isNewerProgress(stored)) progress.value = parseProgress(stored);
+  known = stored;
+  return progress.peek();
+}
+
+addEventListener('storage', currentProgress);
+
+export function updateProgress(change: (progress: Progress) => Progress): void {
+  progress.value = change(currentProgress());
   const text = progressText(progress.peek());
-  if (!isNewer) store(progressKey, text);
+  if (!isNewerProgress(known)) store(progressKey, text);
   known = load(progressKey) ?? '';
   isProgressKept.value = known === text;
 }
 
 export function exportProgress(): void {
-  download('swarmlab-progress.json', new Blob([progressText(progress.value)], { type: 'application/json' }));
+  const text = progressText(withoutBlankTests(currentProgress()));
+  download('swarmlab-progress.json', new Blob([text], { type: 'application/json' }));
 }

@@ -1,10 +1,8 @@
-// Opens lessons, and keeps the progress, the address, the language and the highlights in step with the open one.
+// Opens lessons, and keeps the progress, the language and the highlights in step with the open one.
 
 import { computed, effect, signal } from '@preact/signals';
 import { packText } from '../../../../lab/session/plan/link.ts';
-import { equalData } from '../../../../simulation/model/equal.ts';
-import { courseName, isNamedBy } from '../../../../tools/lessons/course.ts';
-import { drawTest, nextItem, resultOf, withResult } from '../../../../tools/lessons/final-test.ts';
+import { courseName } from '../../../../tools/lessons/course.ts';
 import {
   type Inline,
   inlinesIn,
@@ -12,23 +10,14 @@ import {
   type Position,
   sectionAt,
 } from '../../../../tools/lessons/lesson.ts';
-import {
-  type LessonProgress,
-  nextTestSeed,
-  openTest,
-  progressAt,
-  withLesson,
-  withTest,
-} from '../../../../tools/lessons/progress.ts';
+import { type LessonProgress, progressAt, withLesson } from '../../../../tools/lessons/progress.ts';
 import { nextSeed } from '../../../../tools/lessons/seeds.ts';
-import { isTask } from '../../../../tools/lessons/task.ts';
 import type { OwnLesson } from '../../one-file/format.ts';
-import type { LessonAction, LessonMessage, LessonView, UserFile } from '../../protocol.ts';
+import type { LessonAction, LessonMessage, LessonRecord, LessonView, UserFile } from '../../protocol.ts';
 import { beforeReload, forReload } from '../state/before-reload.ts';
 import { forget } from '../state/explanation.ts';
 import {
   awaitsExercise,
-  isLessonLink,
   isRepairing,
   lessonToShare,
   lessonView,
@@ -37,11 +26,12 @@ import {
 } from '../state/lesson.ts';
 import { notices, notify } from '../state/notices.ts';
 import { language, pace, prefersReducedMotion, terminal } from '../state/preferences.ts';
+import { type Replacement, replace } from '../state/replace.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
-import { type CourseLesson, loadCourse } from './course.ts';
-import { type LessonLink, linkFragment, readFragment, testLink } from './link.ts';
-import { isPacked, type LessonSource, listLesson, ownLessons, readOwnLesson } from './own-lesson.ts';
+import { type CourseLesson, loadCourse, titleIn } from './course.ts';
+import { type LessonLink, linkFragment } from './link.ts';
+import { isPacked, type LessonSource, listLesson, ownLessons } from './own-lesson.ts';
 import { progress, updateProgress } from './progress.ts';
 
 /** In the page's language; empty until it is loaded. */
@@ -49,8 +39,8 @@ export const course = signal<readonly CourseLesson[]>([]);
 /** The worker is replaying a lesson up to a step. */
 export const isPreparing = signal(false);
 
-/** The final test has just ended, so the list shows its score first. */
-export const showsScore = signal(false);
+/** The seed of the final test that has just ended, whose score the list shows first. */
+export const shownScore = signal<string | undefined>(undefined);
 
 /** The open lesson; undefined for a teacher's lesson. */
 export const current = computed(() => course.value.find(({ name }) => name === lessonView.value?.name));
@@ -69,7 +59,7 @@ export const following = computed(() => {
 export const fragment = computed(() => {
   const view = lessonView.value;
   if (view === undefined) return undefined;
-  if (view.isTest) return testLink;
+  if (view.isTest) return linkFragment({ lesson: 'test', seed: view.record?.test ?? '1' });
   const source = current.value === undefined ? currentOwn.value?.source : { lesson: current.value.id };
   const hasSeed = view.seed !== '1' || isExercise(view.lesson);
   return (
@@ -91,25 +81,39 @@ export function act(action: LessonAction): void {
   tell({ kind: 'lesson-action', action });
 }
 
-export function openLesson({ name, text }: UserFile, position: Position | 'test', seed = '1'): void {
-  showsScore.value = false;
-  const { finished } = beforeReload;
-  beforeReload.finished = undefined;
-  replay({
-    kind: 'open-lesson',
-    file: { name, text },
-    position,
-    seed,
-    skipsWaits: prefersReducedMotion.value,
-    finishedWith: finished && equalData(finished.position, position) ? finished.answer : undefined,
-  });
+/** The record of a lesson before the page was reloaded. It is handed out once, to the lesson that opens first. */
+export function takeReloaded(): LessonRecord | undefined {
+  const { lesson } = beforeReload;
+  beforeReload.lesson = undefined;
+  return lesson;
+}
+
+export function openLesson(file: UserFile, position: Position, seed = '1'): void {
+  const reloaded = takeReloaded();
+  openAs(file, reloaded?.name === file.name ? reloaded : { position, seed });
+}
+
+export function openAs(
+  { name, text }: UserFile,
+  { position, seed = '1', test, work }: Pick<LessonRecord, 'position' | 'seed' | 'test' | 'work'>,
+): void {
+  shownScore.value = undefined;
+  const skipsWaits = prefersReducedMotion.value;
+  replay({ kind: 'open-lesson', file: { name, text }, position, seed, test, work, skipsWaits });
 }
 
 /** Opens a teacher's lesson from this computer. Its link holds its text. */
 export async function openFile(file: UserFile): Promise<void> {
   // The worker rejects a text that is too long for this.
   const data = await packText(file.text).catch(() => '');
-  openOwn(file, { lesson: 'text', data, position: { step: 0 } });
+  await replace(() => inPlaceOfLesson(() => openOwn(file, { lesson: 'text', data })));
+}
+
+/** Another lesson discards the learner's commands in a step that is not done. A test keeps them, and its answers. */
+export function inPlaceOfLesson(apply: () => void): Replacement {
+  const view = lessonView.value;
+  const hasWork = view?.hasDetour === true && view.state.phase === 'working' && !view.isTest;
+  return { loss: hasWork ? { what: 'swarm' } : undefined, apply };
 }
 
 /** The teacher's lessons that the worker has been given, by name. Each is listed once it has opened. */
@@ -117,12 +121,14 @@ const unlisted = new Map<string, UserFile & { readonly source: LessonSource }>()
 /** The name of the last of them, until the worker has answered. */
 let awaited: string | undefined;
 
-function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): void {
+/** A link without a step opens the lesson where the learner left it. */
+export function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): void {
   let { name } = file;
   while (isPacked(name)) name = `./${name}`;
   unlisted.set(name, { ...file, name, source });
   awaited = name;
-  openLesson({ ...file, name }, position, seed);
+  const { step = 1 } = progress.value.lessons.get(titleIn(file.text)) ?? {};
+  openLesson({ ...file, name }, position ?? { step: step - 1 }, seed);
 }
 
 /** A lesson of the course, or a teacher's. `key` is the name of its progress, if that is not `name`. */
@@ -143,47 +149,6 @@ export function resume(lesson: Resumable): void {
 export function openNextVariant(seed: string): void {
   const file = current.value ?? currentOwn.value;
   if (file !== undefined) openLesson(file, { step: 0 }, nextSeed(seed));
-}
-
-/** Opens the next item of the open test. Without one, or for another `seed`, it draws a new test. */
-export function continueTest(lessons: readonly CourseLesson[], seed?: string): void {
-  const open = openTest(progress.value);
-  const isComplete = open?.items.every((item) => lessons.some(({ name }) => name === item.name));
-  const test =
-    open !== undefined && isComplete && (seed ?? open.seed) === open.seed
-      ? open
-      : drawTest(lessons, seed ?? nextTestSeed(progress.value));
-  const item = nextItem(test);
-  const lesson = lessons.find(({ name }) => name === item?.name);
-  updateProgress((before) => withTest(before, test));
-  if (lesson !== undefined) openLesson(lesson, 'test', item?.seed);
-}
-
-/** Leaves an item of the final test for the next, or for the score. */
-export function leaveTestItem(): void {
-  if (openTest(progress.value) !== undefined) continueTest(course.value);
-  else {
-    showsScore.value = true;
-    closeLesson();
-  }
-}
-
-export async function openLink(text: string): Promise<void> {
-  const link = readFragment(text);
-  showLessons();
-  const lessons = await loadCourse(language.value);
-  const packed = isPacked(link.lesson)
-    ? ownLessons.value.find(({ name }) => name === link.lesson)
-    : undefined;
-  const lesson = packed ?? lessons.find((each) => isNamedBy(each, link.lesson));
-  if (lesson !== undefined) openLesson(lesson, link.position, link.seed);
-  else if (link.lesson === 'test') continueTest(lessons, link.seed);
-  else if (link.lesson === '') closeLesson();
-  else {
-    const file = await readOwnLesson(link);
-    if (typeof file === 'string') notify({ what: 'damaged', reason: file });
-    else openOwn(file, link);
-  }
 }
 
 export function closeLesson(): void {
@@ -241,21 +206,8 @@ effect(() => {
   namedInLesson.value = new Set(names.value.split(' '));
 });
 
-// The address is the link to the current step, so a reload continues there.
 effect(() => {
-  if (fragment.value === undefined && !isLessonLink(location.hash)) return;
-  history.replaceState(null, '', location.href.replace(/#.*/, '') + (fragment.value ?? ''));
-});
-
-// A task starts again after a reload, because playing it would reveal its solution.
-effect(() => {
-  const view = lessonView.value;
-  const isGuided =
-    view !== undefined && !view.isTest && !view.isRepair && !isTask(view.lesson, view.state.position);
-  forReload.finished =
-    isGuided && view.state.phase === 'done'
-      ? { position: view.state.position, answer: view.state.answer ?? 'skipped' }
-      : undefined;
+  forReload.lesson = lessonView.value?.record;
 });
 
 // A repair or a task is done in the terminal, which on a phone hides the lesson.
@@ -283,21 +235,15 @@ export function isLastStep({ lesson, state }: LessonView): boolean {
 let recorded = '';
 effect(() => {
   const view = lessonView.value;
-  if (view === undefined) return;
-  const { name, lesson, state, seed, isTest } = view;
-  const result = isTest ? resultOf(name, lesson, state) : undefined;
-  const reached = isTest ? undefined : progressAt(lesson, state, seed);
-  const text = JSON.stringify([name, lesson.title, result, reached]);
-  if (text === recorded) return;
-  recorded = text;
+  if (view === undefined || view.isTest) return;
+  const { name, lesson, state, seed } = view;
   const isIncluded = courseName(name) !== undefined && !name.includes('.');
   const key = isIncluded ? name : (currentOwn.peek()?.key ?? lesson.title);
-  if (reached !== undefined) updateProgress((before) => withLesson(before, key, reached));
-  if (result === undefined) return;
-  updateProgress((before) => {
-    const test = openTest(before);
-    return test === undefined ? before : withTest(before, withResult(test, name, result));
-  });
+  const reached = progressAt(lesson, state, seed);
+  const text = JSON.stringify([key, reached]);
+  if (text !== recorded && reached !== undefined)
+    updateProgress((before) => withLesson(before, key, reached));
+  recorded = text;
 });
 
 /**

@@ -6,16 +6,16 @@
 
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { nextItem } from '../../../../tools/lessons/final-test.ts';
 import { questionOf, solutionOf } from '../../../../tools/lessons/lesson.ts';
-import { openTest } from '../../../../tools/lessons/progress.ts';
 import type { LessonView } from '../../protocol.ts';
 import { type Choice, menuOpener } from '../panels/menu.tsx';
 import { copyLink } from '../state/files.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
 import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
+import { dropSecondClick } from './double-click.ts';
 import { Reason } from './evidence.tsx';
-import { progress } from './progress.ts';
 import { InlineText, ProseText } from './prose.tsx';
 import { Checklist, Differences, Ending, Missing, TradeOffs, Verdict } from './result.tsx';
 import {
@@ -26,10 +26,10 @@ import {
   fragment,
   isLastStep,
   isPreparing,
-  leaveTestItem,
   replay,
   resume,
 } from './state.ts';
+import { awaitsPrediction, currentItem, currentTest, leaveTestItem } from './test-state.ts';
 import { words } from './words.ts';
 
 export function Step(step: StepProps): JSX.Element {
@@ -71,7 +71,7 @@ export function Step(step: StepProps): JSX.Element {
     view.name,
   ]);
   return (
-    <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase}>
+    <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase} onClickCapture={dropSecondClick}>
       <Heading {...step} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user has to be able to scroll it */}
       <section class="text" ref={text} tabIndex={0} aria-labelledby="step-title">
@@ -121,7 +121,7 @@ export function Step(step: StepProps): JSX.Element {
 
 function titleOf({ name, lesson, isTest }: LessonView): string {
   const w = words.value;
-  const items = progress.value.tests.at(-1)?.items ?? [];
+  const items = currentTest.value?.items ?? [];
   if (isTest)
     return w.testItem(items.findIndex((item) => item.name === name) + 1, items.length, lesson.title);
   if (current.value === undefined) return lesson.title;
@@ -171,18 +171,23 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   if (state.phase === 'differs') return [w.repeatExperiment, restart];
   if (unmet?.deadEnd) return [isRepair ? w.restartExercise : w.restart, restart];
   if (state.phase === 'done') {
-    if (isTest) return [openTest(progress.value) ? w.nextItem : w.showScore, leaveTestItem];
+    if (isTest) return [leaveLabel(), leaveTestItem];
     if (!isLastStep(step.view)) return [w.nextStep, () => act({ do: 'next' })];
     const next = following.value;
     if (next === undefined) return [w.allLessons, closeLesson];
     return [next.isExercise ? w.nextExercise : w.nextLesson, () => resume(next)];
   }
   if (isDriving) return [isBusy ? w.running : w.waiting];
+  if (awaitsPrediction.value) return [w.choose, showChoices];
   const block = nextBlockOf(step);
   if (block === undefined || isBusy) return [waitLabel(step), () => act({ do: 'wait' })];
-  // Only focus the choices of an open question, so that a double click on "Next step" does not skip it.
-  if (isAsking(step)) return [w.choose, showChoices];
+  if (isAsking(step) && !isTest) return [w.choose, showChoices];
   return [w.runCommands(block.commands.length), () => act({ do: 'run' })];
+}
+
+function leaveLabel(): string {
+  const test = currentTest.value;
+  return test !== undefined && nextItem(test) === undefined ? words.value.showScore : words.value.nextItem;
 }
 
 /** On a phone, the choices may be below the text that a step opens on. */
@@ -214,19 +219,26 @@ function Buttons(step: StepProps): JSX.Element {
   const lessonBranch = branches.value.find(({ isLesson }) => isLesson);
   const link = fragment.value;
   const solve = (): void => replay({ kind: 'solve-step' });
+  const { answer, result } = currentItem.value ?? {};
+  const isAtStake = view.isTest && result === undefined;
+  const lastHint = isAtStake ? w.lastHintInTest : w.lastHint;
+  // The commands of a question may run once it has its prediction.
+  const cost = isAtStake && answer === undefined ? { more: w.costsPoint } : {};
   const choices: readonly Choice[] = [
-    ...(phase === 'working' ? [{ what: w.check, choose: () => act({ do: 'check' }) }] : []),
+    ...(phase === 'working' && !awaitsPrediction.value
+      ? [{ what: w.check, choose: () => act({ do: 'check' }) }]
+      : []),
     ...(isAsking(step) && nextBlockOf(step)
-      ? [{ what: w.runWithoutAnswer, choose: () => act({ do: 'run' }) }]
+      ? [{ what: w.runWithoutAnswer, ...cost, choose: () => act({ do: 'run' }) }]
       : []),
     {
       what: view.isRepair ? w.restartExercise : w.restart,
       choose: () => replay({ kind: 'go-to-step', position }),
     },
     ...(phase === 'working' && solutionOf(section).length > 0 && !view.state.showsSolution
-      ? [{ what: w.showSolution, choose: () => act({ do: 'solution' }) }]
+      ? [{ what: w.showSolution, ...cost, choose: () => act({ do: 'solution' }) }]
       : []),
-    { what: w.solve, more: w.solveMore, choose: solve },
+    { what: w.solve, more: w.solveMore, ...cost, choose: solve },
     ...(link === undefined ? [] : [{ what: w.copyLink, choose: () => void copyLink(link) }]),
   ];
   return (
@@ -243,6 +255,16 @@ function Buttons(step: StepProps): JSX.Element {
           </button>
         </p>
       )}
+      {result?.isPassed === false && (
+        <p class="no-point" role="status">
+          {w.noPoint}{' '}
+          {phase !== 'done' && (
+            <button type="button" class="button second" onClick={leaveTestItem}>
+              {leaveLabel()}
+            </button>
+          )}
+        </p>
+      )}
       {view.isBusy && !view.isDriving && <p>{w.busy}</p>}
       <button
         ref={main}
@@ -257,7 +279,7 @@ function Buttons(step: StepProps): JSX.Element {
       </button>
       {phase === 'working' && hintsShown < section.hints.length && (view.isRepair || !view.isTest) && (
         <button type="button" class="quiet" onClick={() => act({ do: 'hint' })}>
-          {view.isRepair && hintsShown + 1 === section.hints.length ? w.lastHint : w.hint}
+          {view.isRepair && hintsShown + 1 === section.hints.length ? lastHint : w.hint}
         </button>
       )}
       {phase === 'working' && view.checklist !== undefined && !view.isTest && !view.isDriving && (

@@ -10,7 +10,12 @@ export const lessonTexts = {
   finalTestMore:
     'Ten questions and exercises. Only your first answer counts, and an exercise counts if you repair it before its last hint.',
   startTest: 'Start the test',
-  continueTest: 'Continue the test',
+  continueTest: (seed: string, answered: number, items: number) =>
+    `Continue test ${seed} (${answered} of ${items} answered)`,
+  predictFirst: 'Choose before you run the commands. Your first choice is final.',
+  costsPoint: 'The item then scores no point',
+  lastHintInTest: 'Hint (−1 point)',
+  noPoint: 'This item scores no point.',
   repeatTest: 'Take another test',
   testItem: (item: number, items: number, title: string) => `Test, ${item} of ${items}: ${title}`,
   nextItem: 'Next question',
