@@ -85,8 +85,7 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
   const silent = expected.comment === undefined ? noOutput : count === undefined ? untrue : t.counted(count);
   const nothing = fileTest.test(expected.text) ? noFile : silent;
   const later = isAfterRestart ? restart : isLater && relapse;
-  const observed = unmet.observation?.[language] ?? lessonTexts[language].labError(found);
-  const sentence = later ?? (found === '' ? nothing : observed);
+  const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);
   return {
     expected: conditionText(expected, language),
     found: sentence === undefined ? { kind: 'output', text: found } : { kind: 'sentence', text: sentence },

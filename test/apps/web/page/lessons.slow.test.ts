@@ -338,30 +338,34 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.getByText(en.score(0, 2)).waitFor();
   });
 
-  test('a repair survives a reload and is not discarded by a link, and Back leads to the list', async () => {
-    const page = await open('#lesson=', laptop);
-    await page.locator('.course ol').nth(1).getByRole('button').first().click();
-    await button(page, en.hint).dblclick();
-    await typeLine(page, mouse, 'touch notes');
-    await page.getByText(en.notRepaired).waitFor();
-    expect(await page.locator('.box.hint').count()).toBe(1);
-    await page.evaluate(() => location.assign('#lesson=1'));
-    await button(page, t.cancel).click();
-    await page.waitForURL(/#lesson=e1&/);
-    await typeLine(page, mouse, 'docker service update -d --constraint-rm node.labels.disk==ssd shop');
-    await inPhase(page, 'done');
-    const state = () =>
-      page.evaluate(() => [
-        document.querySelector('.lesson .text')?.textContent,
-        localStorage['swarmlab.lessons'],
-      ]);
-    const before = await state();
-    await page.reload();
-    await inPhase(page, 'done');
-    expect(await state()).toEqual(before);
-    await page.evaluate(() => history.go(-2));
-    await page.locator('.course').waitFor();
-  });
+  test(
+    'a repair survives a reload and is not discarded by a link, and Back leads to the list',
+    inFullRun,
+    async () => {
+      const page = await open('#lesson=', laptop);
+      await page.locator('.course ol').nth(1).getByRole('button').first().click();
+      await button(page, en.hint).dblclick();
+      await typeLine(page, mouse, 'touch notes');
+      await page.getByText(en.notRepaired).waitFor();
+      expect(await page.locator('.box.hint').count()).toBe(1);
+      await page.evaluate(() => location.assign('#lesson=1'));
+      await button(page, t.cancel).click();
+      await page.waitForURL(/#lesson=e1&/);
+      await typeLine(page, mouse, 'docker service update -d --constraint-rm node.labels.disk==ssd shop');
+      await inPhase(page, 'done');
+      const state = () =>
+        page.evaluate(() => [
+          document.querySelector('.lesson .text')?.textContent,
+          localStorage['swarmlab.lessons'],
+        ]);
+      const before = await state();
+      await page.reload();
+      await inPhase(page, 'done');
+      expect(await state()).toEqual(before);
+      await page.evaluate(() => history.go(-2));
+      await page.locator('.course').waitFor();
+    },
+  );
 
   test('a double click on "Next step" runs nothing, and Back leaves a lesson', inFullRun, async () => {
     const page = await open('', laptop);

@@ -78,4 +78,5 @@ test("`lab log` fits a lesson's terminal", async () => {
   const rows = page.output().split('INDEX')[1]?.split('\n') ?? [];
   expect(rows.length).toBeGreaterThan(3);
   expect(Math.max(...rows.map(widthOf))).toBeLessThanOrEqual(116);
+  expect(rows.join()).not.toMatch(/[\da-f]{13}/);
 });

@@ -1,4 +1,4 @@
-// The one way to replace a user's work: a world, a file, a stack check or an open test.
+// The one way to replace a user's work: a world, a file, a stack check or a step of a lesson.
 
 import { signal } from '@preact/signals';
 import { dismiss, notices, notify, type PageNotice } from './notices.ts';
@@ -6,7 +6,7 @@ import { branches } from './world.ts';
 
 /** The work that a replacement discards. */
 export type Loss =
-  | { readonly what: 'swarm' | 'check' | 'test' }
+  | { readonly what: 'swarm' | 'check' }
   | { readonly what: 'files' | 'edits'; readonly names: readonly string[] };
 
 /** New content that has been read and checked. */

@@ -1,5 +1,6 @@
 // What a failed `lab` command of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
 
+import type { ErrorFact } from '../../../../lab/base/error-fact.ts';
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
 import { serviceNames } from '../../../../lab/observe/views.ts';
@@ -7,29 +8,25 @@ import type { Condition, ConditionOf } from '../../../../lab/properties/conditio
 import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 
-/** The errors of the other `lab` commands that a goal can use, with their translations. */
-const labErrors: readonly (readonly [RegExp, string])[] = [
-  [/^(\d+) requests failed, but at most (\d+) may fail$/, '有 $1 个请求失败，最多只允许 $2 个'],
-  [
-    /^(\d+) requests to (\S+) failed, but at most (\d+) may fail$/,
-    '发往 $2 的请求有 $1 个失败，最多只允许 $3 个',
-  ],
-  [/^no machine and no container is called (\S+)$/, '没有名为 $1 的机器或容器'],
-  [/^(\S+) is down and sends nothing$/, '$1 已关机，无法发送请求'],
-  [/^no proxy has a route for (\S+); .*/, '没有代理转发 $1 的请求'],
-  [/^at \S+ (\S+) is down, so its volumes cannot be accessed$/, '$1 已关机，无法读取它的卷'],
-  [/^(\S+) has no volume (\S+)$/, '$1 上没有卷 $2'],
-  [/^nothing was written to (\S+) of (\S+) on (\S+)$/, '$3 上的卷 $2 中没有 $1'],
-  [/^there is no leader: .*/, '没有领导者'],
-  [/^(\S+) is not a running manager, .*/, '$1 不是正在运行的管理节点'],
-  [/^the command does not end$/, '命令一直没有结束'],
-];
-
-/** Undefined for an error of Docker, bash or curl, which a learner has to know in English. */
-export function labError(error: string): string | undefined {
-  const message = error.replace(/^lab [a-z-]+: /, '');
-  const known = labErrors.find(([pattern]) => pattern.test(message));
-  return known && `${message.replace(...known)}。`;
+export function factText(fact: ErrorFact): string {
+  switch (fact.kind) {
+    case 'requests failed':
+      return `发往 ${fact.to} 的请求有 ${fact.failed} 个失败，最多只允许 ${fact.max} 个。`;
+    case 'no sender':
+      return `没有名为 ${fact.name} 的机器或容器。`;
+    case 'no route':
+      return `没有代理转发发往 ${fact.name} 的请求。`;
+    case 'machine down':
+      return `${fact.name} 已关机。`;
+    case 'no manager':
+      return `${fact.name} 不是正在运行的管理节点。`;
+    case 'no volume':
+      return fact.key === undefined
+        ? `${fact.host} 上没有卷 ${fact.volume}。`
+        : `${fact.host} 上的卷 ${fact.volume} 中没有 ${fact.key}。`;
+    case 'no leader':
+      return '没有领导者。';
+  }
 }
 
 /**

@@ -14,7 +14,7 @@ export const lessonTexts = {
     `Continue test ${seed} (${answered} of ${items} answered)`,
   predictFirst: 'Choose before you run the commands. Your first choice is final.',
   costsPoint: 'The item then scores no point',
-  lastHintInTest: 'Last hint (no point)',
+  lastHintInTest: 'Hint (−1 point)',
   noPoint: 'This item scores no point.',
   repeatTest: 'Take another test',
   testItem: (item: number, items: number, title: string) => `Test, ${item} of ${items}: ${title}`,

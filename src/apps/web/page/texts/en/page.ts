@@ -62,8 +62,6 @@ export const pageTexts = {
           'Its fixes, edits and answers will be lost. To keep its files, download them first.',
           discard,
         ];
-      case 'test':
-        return ['Discard the open test?', 'Its answers will be lost.', discard];
       case 'edits':
         return ['Undo the fix?', `Your later edits of ${list(loss.names)} will be lost with it.`, discard];
       case 'files':

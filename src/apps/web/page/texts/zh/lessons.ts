@@ -14,7 +14,7 @@ export const lessonTexts: typeof english = {
   continueTest: (seed, answered, items) => `继续测验 ${seed}（已答 ${answered}/${items}）`,
   predictFirst: '请先选择，再运行命令。选定之后不能更改。',
   costsPoint: '这一题将不得分',
-  lastHintInTest: '最后的提示（不得分）',
+  lastHintInTest: '提示（扣 1 分）',
   noPoint: '这一题不得分。',
   repeatTest: '再测一次',
   testItem: (item, items, title) => `测验 ${item}/${items}：${title}`,

@@ -52,8 +52,6 @@ export const pageTexts: typeof english = {
           '其中的修复、修改和回答都会丢失。如需保留其中的文件，请先下载。',
           discard,
         ];
-      case 'test':
-        return ['放弃未完成的测验？', '已有的答案都会丢失。', discard];
       case 'edits':
         return ['撤销这项修复？', `你之后对 ${loss.names.join('、')} 所做的修改也会丢失。`, discard];
       case 'files':
