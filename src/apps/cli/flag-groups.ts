@@ -6,17 +6,7 @@ const commonHeading = 'Options:';
 
 /** By the name of the command, in the order of its help. */
 const commonFlags: Readonly<Record<string, readonly string[]>> = {
-  run: [
-    '--seed',
-    '--seeds',
-    '--faults',
-    '--property',
-    '--set',
-    '--vary',
-    '--verbose',
-    '--quiet',
-    '--help-all',
-  ],
+  run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet', '--help-all'],
   check: ['--diff', '--show', '--env-file', '--swarm', '--verbose', '--html'],
   tolerance: ['--up-to', '--property', '--require', '--fault', '--verbose', '--html'],
   campaign: ['--seeds', '--for', '--property', '--fault-kinds', '--verbose', '--html'],

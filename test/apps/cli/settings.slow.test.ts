@@ -154,33 +154,27 @@ describe('--set', () => {
       expect((await swarmlab(again)).text).toMatch(/repeat .*--set web.restart-delay=2m/);
       expect((await swarmlab(`${again} --set web.restart-delay=1s`)).code).toBe(0);
     },
-    120_000,
   );
 
   test.each([
     ['campaign', '--seeds 1..2 --fault-kinds crash --rounds 1'],
     ['tolerance', '--seeds 1 --up-to 1'],
-  ])(
-    'shards of %s with different settings do not merge',
-    inFullRun,
-    async (command, flags) => {
-      const shard = async (n: number, delay: string) =>
-        write(
-          `${n}-${delay}.json`,
-          (
-            await swarmlab(
-              `${command} web.sh ${flags} --processes 1 --json --shard ${n}/2 --set web.restart-delay=${delay}`,
-            )
-          ).out,
-        );
-      const [first, same, other] = [await shard(1, '1s'), await shard(2, '1s'), await shard(2, '2s')];
-      expect((await swarmlab(`${command} merge ${first} ${same}`)).text).toMatch(
-        /repeat .*--set web.restart-delay=1s/,
+  ])('shards of %s with different settings do not merge', inFullRun, async (command, flags) => {
+    const shard = async (n: number, delay: string) =>
+      write(
+        `${n}-${delay}.json`,
+        (
+          await swarmlab(
+            `${command} web.sh ${flags} --processes 1 --json --shard ${n}/2 --set web.restart-delay=${delay}`,
+          )
+        ).out,
       );
-      expect((await swarmlab(`${command} merge ${first} ${other}`)).text).toMatch(/different|another/);
-    },
-    240_000,
-  );
+    const [first, same, other] = [await shard(1, '1s'), await shard(2, '1s'), await shard(2, '2s')];
+    expect((await swarmlab(`${command} merge ${first} ${same}`)).text).toMatch(
+      /repeat .*--set web.restart-delay=1s/,
+    );
+    expect((await swarmlab(`${command} merge ${first} ${other}`)).text).toMatch(/different|another/);
+  });
 
   test('a fix is printed as settings with which the test passes, unless an update undoes them', async () => {
     const withFix = inProcessWith('fix');
@@ -195,7 +189,7 @@ describe('--set', () => {
     );
     const { text } = await swarmlab('run undo.sh', withFix);
     expect(text.replace(/\s+/g, ' ')).toContain('(--update-order start-first), also in the update of web');
-  }, 120_000);
+  });
 });
 
 describe('--vary', () => {
@@ -218,35 +212,30 @@ describe('--vary', () => {
       [''],
     ]);
     expect(read('page.html').match(/class="figure"/g)).toHaveLength(8);
-  }, 120_000);
+  });
 
-  test(
-    'gives the same records in one process and in several',
-    inFullRun,
-    () => {
-      const records = (processes: string) => {
-        const args = splitCommandLine(
-          `tolerance web.sh --seeds 1 --up-to 1 --spare managers --vary web.replicas=1..2 --json`,
-        );
-        const { stdout, status } = spawnSync(process.execPath, [cli, ...args, '--processes', processes], {
-          cwd: folder,
-          encoding: 'utf8',
-        });
-        return [
-          status,
-          ...stdout
-            .trim()
-            .split('\n')
-            .map((line) => ({ ...JSON.parse(line), command: '' })),
-        ];
-      };
-      const alone = records('1');
-      expect(alone).toMatchObject([0, { values: { 'web.replicas': '1' }, tolerates: 0 }, { tolerates: 1 }]);
-      // Each of the two variants gets two processes of its own.
-      expect(records('4')).toEqual(alone);
-    },
-    240_000,
-  );
+  test('gives the same records in one process and in several', inFullRun, () => {
+    const records = (processes: string) => {
+      const args = splitCommandLine(
+        `tolerance web.sh --seeds 1 --up-to 1 --spare managers --vary web.replicas=1..2 --json`,
+      );
+      const { stdout, status } = spawnSync(process.execPath, [cli, ...args, '--processes', processes], {
+        cwd: folder,
+        encoding: 'utf8',
+      });
+      return [
+        status,
+        ...stdout
+          .trim()
+          .split('\n')
+          .map((line) => ({ ...JSON.parse(line), command: '' })),
+      ];
+    };
+    const alone = records('1');
+    expect(alone).toMatchObject([0, { values: { 'web.replicas': '1' }, tolerates: 0 }, { tolerates: 1 }]);
+    // Each of the two variants gets two processes of its own.
+    expect(records('4')).toEqual(alone);
+  });
 
   test('a variant that cannot run is a row, and fails the comparison', async () => {
     write(
@@ -260,7 +249,7 @@ describe('--vary', () => {
       1,
       expect.stringMatching(/1 +NOT TESTED +-\n +2 +passed +0 of 1\n.*workers=1: .*fix that first/s),
     ]);
-  }, 120_000);
+  });
 
   test.each([
     ['wbe.replicas=1,2', 'names no service'],
@@ -302,7 +291,7 @@ describe('the options set and args', () => {
         ['worker1', 'worker2', 'worker3'],
       ]);
     });
-  }, 120_000);
+  });
 
   test('plans', async () => {
     const faults = { kinds: ['crash'], targets: ['workers'], concurrent: 1, rounds: 1 } as const;
@@ -313,5 +302,5 @@ describe('the options set and args', () => {
       });
     await quietly(() => check(options.set));
     await expect(check(['wbe.replicas=2'])).rejects.toThrow('names no service');
-  }, 120_000);
+  });
 });

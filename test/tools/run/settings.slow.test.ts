@@ -74,56 +74,51 @@ const systems = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
 });
 
-test(
-  '--set gives the verdict and the outages of the file edited by hand',
-  inBothTiers,
-  async () => {
-    const verdicts = new Set<boolean>();
-    await fc.assert(
-      fc.asyncProperty(systems, async ({ own, set, isStack, workers, setWorkers, event, seed }) => {
-        const run = async (all: Values, size: number, settings: readonly string[]) => {
-          const text = [
-            `lab cluster --managers 1 --workers ${size}`,
-            (isStack ? deployLine : createLine)(all),
-            "sleep 40; lab measure 'shop_web responds'; lab measure 'converged shop_web'",
-            "lab property 'shop_web.running >= 1 within 10s'",
-            `${event}; sleep 60`,
-          ].join('\n');
-          const workload = withSet(
-            scriptWorkload({ file: 'a.sh', text }, () => {}),
-            settings,
-          );
-          const checked = await checkTest(
-            { workload, seed: String(seed) },
-            { keepsGoing: true, hasStory: false },
-          );
-          const {
-            broken,
-            workloadFailure,
-            run: { session },
-          } = checked;
-          expect(workloadFailure?.found).toBeUndefined();
-          return {
-            verdict: broken?.verdict,
-            at: broken?.at,
-            readings: readingsOf(session).map(withoutValues),
-          };
-        };
-        const settings = set.map(([flag, value]) => `${isStack ? 'web' : 'shop_web'}.${flag}=${value}`);
-        const kept = own.filter(
-          ([flag, value]) =>
-            !set.some(([other, same]) => other === flag && (!flag.endsWith('-add') || same === value)),
+test('--set gives the verdict and the outages of the file edited by hand', inBothTiers, async () => {
+  const verdicts = new Set<boolean>();
+  await fc.assert(
+    fc.asyncProperty(systems, async ({ own, set, isStack, workers, setWorkers, event, seed }) => {
+      const run = async (all: Values, size: number, settings: readonly string[]) => {
+        const text = [
+          `lab cluster --managers 1 --workers ${size}`,
+          (isStack ? deployLine : createLine)(all),
+          "sleep 40; lab measure 'shop_web responds'; lab measure 'converged shop_web'",
+          "lab property 'shop_web.running >= 1 within 10s'",
+          `${event}; sleep 60`,
+        ].join('\n');
+        const workload = withSet(
+          scriptWorkload({ file: 'a.sh', text }, () => {}),
+          settings,
         );
-        const edited = await run([...kept, ...set], setWorkers ?? workers, []);
-        verdicts.add(edited.verdict === undefined);
-        expect(edited.readings).toHaveLength(2);
-        expect(
-          await run(own, workers, [...settings, ...(setWorkers ? [`workers=${setWorkers}`] : [])]),
-        ).toEqual(edited);
-      }),
-      { seed: firstSeed, numRuns: caseCount(12, 300), endOnFailure: true },
-    );
-    expect(verdicts.size).toBe(2);
-  },
-  600_000,
-);
+        const checked = await checkTest(
+          { workload, seed: String(seed) },
+          { keepsGoing: true, hasStory: false },
+        );
+        const {
+          broken,
+          workloadFailure,
+          run: { session },
+        } = checked;
+        expect(workloadFailure?.found).toBeUndefined();
+        return {
+          verdict: broken?.verdict,
+          at: broken?.at,
+          readings: readingsOf(session).map(withoutValues),
+        };
+      };
+      const settings = set.map(([flag, value]) => `${isStack ? 'web' : 'shop_web'}.${flag}=${value}`);
+      const kept = own.filter(
+        ([flag, value]) =>
+          !set.some(([other, same]) => other === flag && (!flag.endsWith('-add') || same === value)),
+      );
+      const edited = await run([...kept, ...set], setWorkers ?? workers, []);
+      verdicts.add(edited.verdict === undefined);
+      expect(edited.readings).toHaveLength(2);
+      expect(
+        await run(own, workers, [...settings, ...(setWorkers ? [`workers=${setWorkers}`] : [])]),
+      ).toEqual(edited);
+    }),
+    { seed: firstSeed, numRuns: caseCount(12, 300), endOnFailure: true },
+  );
+  expect(verdicts.size).toBe(2);
+});
