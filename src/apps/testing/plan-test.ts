@@ -1,7 +1,7 @@
 // Runs one plan (a test of `swarmlab/testing`) for `holds`, and returns its verdict. A failure is shrunk and
 // reported only when the caller asks for the report.
 
-import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
@@ -39,7 +39,7 @@ export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
 export async function testPlan(given: TestPlan, expectations: Expectations): Promise<PlanVerdict> {
   const plan = planToRun(given);
   const subject = await subjectOf(plan, expectations);
-  const wrongSetting = await checkSettingsOnce(plan, subject);
+  await checkSettingsOnce(plan, subject);
   const { deployments } = subject;
   const forks: Fork[] = [];
   const checked = await runPlanOnce(plan, subject, (fork) => forks.push(fork));
@@ -49,7 +49,7 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   if (withFaultData !== plan && checked.run.session.faults.isRequested)
     return testPlan(withFaultData, expectations);
 
-  const problem = wrongSetting ?? (await whyNotTested(plan, subject, checked));
+  const problem = await whyNotTested(plan, subject, checked);
   if (problem !== undefined)
     return {
       plan,
@@ -65,22 +65,16 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
 /** The options `set` that have been checked. All plans of one generator share the list. */
 const checkedSettings = new WeakSet<readonly string[]>();
 
-/** @returns what is wrong with a setting, if anything */
-async function checkSettingsOnce(
-  { set, seed }: TestPlan,
-  { workload }: PlanSubject,
-): Promise<string | undefined> {
-  if (set === undefined || checkedSettings.has(set)) return undefined;
+async function checkSettingsOnce({ set, seed }: TestPlan, { workload }: PlanSubject): Promise<void> {
+  if (set === undefined || checkedSettings.has(set)) return;
   // A generated swarm may happen to have the size of a setting.
-  const sizes = set.filter((text) => 'role' in parseSetting(text));
-  try {
-    await announceSettings(workload, seed, set, sizes);
-  } catch (error) {
-    if (error instanceof UsageError) return error.message;
-    throw error;
-  }
+  await announceSettings(
+    workload,
+    seed,
+    set,
+    set.filter((text) => 'role' in parseSetting(text)),
+  );
   checkedSettings.add(set);
-  return undefined;
 }
 
 /** As `tryHarmfulSides`, for a plan without a schedule. Its report repeats only lines, so a line sets the race. */

@@ -301,6 +301,9 @@ describe('the options set and args', () => {
         seed: 1,
       });
     await quietly(() => check(options.set));
-    await expect(check(['wbe.replicas=2'])).rejects.toThrow('names no service');
+    await expect(check([...options.set, 'wbe.replicas=2'])).rejects.toHaveProperty(
+      'cause.message',
+      expect.stringContaining('names no service'),
+    );
   });
 });
