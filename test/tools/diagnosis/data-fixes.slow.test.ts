@@ -9,7 +9,7 @@ const create = 'docker service create -q --name db';
 const rows = '--mount source=rows,target=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
 const crash = "lab crash $(docker service ps db --format '{{.Node}}' | head -n 1)";
 const pin = (machine: string) =>
-  `pin db to the machine with its data (--constraint node.hostname==${machine}), which keeps db down while ${machine} is`;
+  `pin db to the machine with its data (--set db.constraint-add=node.hostname==${machine}), which keeps db down while ${machine} is`;
 
 const onOnlyManager = (flags: string) => [
   'lab cluster --managers 1 --workers 2',
@@ -21,10 +21,10 @@ const onOnlyManager = (flags: string) => [
 test('more managers come with a pin for the database that the only manager has held', async () => {
   const lines = onOnlyManager(rows);
   const [fix = ''] = fixesIn((await run(lines)).text);
-  expect(fix).toBe(`Use 3 managers, and ${pin('manager1')}. Tested in this run only.`);
+  expect(fix).toBe(`Use 3 managers (--set managers=3), and ${pin('manager1')}. Tested in this run only.`);
   expect((await run([withFix(lines.join('\n'), fix)])).code).toBe(0);
   expect(fixesIn((await run(onOnlyManager('nginx'))).text)).toEqual([
-    'Use 3 managers. Tested in this run only.',
+    'Use 3 managers (--set managers=3). Tested in this run only.',
   ]);
 });
 
@@ -54,7 +54,7 @@ test.each([
   ['redis:7', []],
   [
     'redis:7 redis-server --replicaof main 6379',
-    ['Give db 2 replicas (--replicas 2). Tested in this run only.'],
+    ['Give db 2 replicas (--set db.replicas=2). Tested in this run only.'],
   ],
 ])('only a server that follows another one gets a second replica: %s', async (image, fixes) => {
   const { text } = await run([
@@ -115,6 +115,6 @@ test.each(["lab property 'db keeps its data'; BREAK", "BREAK; lab expect 'db kee
       ),
     ]);
     const [, home] = /stays\s+on\s+(worker\d)/.exec(text) ?? [];
-    expect(fixesIn(text).join()).toContain(`--constraint node.hostname==${home})`);
+    expect(fixesIn(text).join()).toContain(`--set db.constraint-add=node.hostname==${home})`);
   },
 );

@@ -7,7 +7,7 @@ import { diagnose } from '../../../src/tools/diagnosis/diagnose.ts';
 import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
-import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
+import { asEdits, fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
@@ -21,7 +21,7 @@ const script = (image: string, flags: string, property: string) => [
   `lab property '${property}'`,
 ];
 const flagsIn = (report: string) =>
-  [...(/ fix (.*) repeat /.exec(unwrapped(report))?.[1] ?? '').matchAll(/\((--.*?)\)/g)].map(
+  [...(/ fix (.*) repeat /.exec(asEdits(unwrapped(report)))?.[1] ?? '').matchAll(/\((--.*?)\)/g)].map(
     ([, flags]) => flags,
   );
 
@@ -85,7 +85,7 @@ test.each([
     `sleep 200; set -e; lab expect '${condition}'`,
   ];
   const { text } = await run(lines(flags), {});
-  const [, fix] = / fix .*?\((--.*?)\)/.exec(unwrapped(text)) ?? [];
+  const [, fix] = / fix .*?\((--.*?)\)/.exec(asEdits(unwrapped(text))) ?? [];
   expect(fix).toContain(expected);
   expect((await run(lines(`${flags} ${fix}`), {})).code).toBe(0);
 });
@@ -100,7 +100,7 @@ test.each([
     "lab property 'web.running >= 1'; docker service rollback -q web",
   ];
   const { text } = await run(lines(flags), {});
-  const [, fix] = / fix .*?\((--.*?)\)/.exec(unwrapped(text)) ?? [];
+  const [, fix] = / fix .*?\((--.*?)\)/.exec(asEdits(unwrapped(text))) ?? [];
   expect(fix, text).toBe(expected);
   expect((await run(lines(`${flags} ${fix}`), {})).code).toBe(0);
 });
@@ -112,7 +112,7 @@ test('a change that passes only because it blocks the update is no fix', inFullR
     'lab image web:2 --listens-after 40s; docker service update -d --no-healthcheck --image web:2 web';
   const { code, text } = await run([...lines, update, 'sleep 180'], {});
   expect(code).toBe(1);
-  expect(text).not.toContain('--replicas-max-per-node');
+  expect(text).not.toContain('replicas-max-per-node');
 });
 
 test('a change that breaks another property is no fix', async () => {
@@ -123,8 +123,8 @@ test('a change that breaks another property is no fix', async () => {
   ];
   const reportOf = async (...more: string[]) =>
     (await run([...lines, ...more], { faults: 'crash worker2 for 1m' })).text;
-  expect(await reportOf()).toContain('--replicas 2');
-  expect(await reportOf("lab property 'web.running <= 1'")).not.toContain('--replicas');
+  expect(await reportOf()).toContain('--set web.replicas=2');
+  expect(await reportOf("lab property 'web.running <= 1'")).not.toContain('web.replicas');
 });
 
 test('a fix says so if the update of the script would undo it', async () => {
@@ -170,5 +170,7 @@ test('a service behind a silent manager is kept off the managers', async () => {
     "lab crash manager1; sleep 2; ssh manager2 'docker ps -q | xargs -r docker kill'; sleep 150",
   ];
   const [fix = ''] = fixesIn((await run(lines, {})).text);
-  expect(fix).toBe('Keep web off the managers (--constraint node.role==worker). Tested in this run only.');
+  expect(fix).toBe(
+    'Keep web off the managers (--set web.constraint-add=node.role==worker). Tested in this run only.',
+  );
 });

@@ -35,7 +35,9 @@ test(
       '--property',
       'site_web.running >= 1 within 10s',
     ]);
-    expect(unwrapped(out)).toContain('(deploy: { replicas: 2 }). Tested in the same campaign.');
+    expect(unwrapped(out)).toContain(
+      '(deploy: { replicas: 2 }, or --set site_web.replicas=2). Tested in the same campaign.',
+    );
   },
 );
 

@@ -42,13 +42,13 @@ test.each([
     'a full machine',
     fullMachine('--limit-memory 3500m'),
     /manager1 ran out of memory, and the kernel killed db\.1\..* need 5\.01GiB, and manager1 has 4GiB\. The task app\.1 has moved there from worker1\./,
-    /^Reserve the memory that db uses \(--reserve-memory 3072m\), and reserve the memory that app uses \(--reserve-memory 2048m\), which leaves a task pending/,
+    /^Reserve the memory that db uses \(--set db.reserve-memory=3072m\), and reserve the memory that app uses \(--set app.reserve-memory=2048m\), which leaves a task pending/,
   ],
   [
     'a limit of its own',
     fullMachine('--limit-memory 2g --detach').slice(0, -1).concat('sleep 60'),
     /db\.1 runs out of memory at its own limit of 2GiB/,
-    /^Raise the memory limit of db \(--limit-memory 4096m\)\. /,
+    /^Raise the memory limit of db \(--set db.limit-memory=4096m\)\. /,
   ],
   [
     'a bind source on one machine',
@@ -82,7 +82,7 @@ test.each([
       `lab property 'eventually web.running >= 2 within 1m'`,
     ],
     /insufficient resources/,
-    /^Use 1 worker\. /,
+    /^Use 1 worker \(--set workers=1\)\. /,
   ],
   [
     'a reservation that is too high for any machine',
@@ -92,7 +92,7 @@ test.each([
       `lab property 'eventually web.running >= 2 within 1m'`,
     ],
     /insufficient resources/,
-    /^Lower the reservation of web \(--reserve-memory 8192m\), which /,
+    /^Lower the reservation of web \(--set web.reserve-memory=8192m\), which /,
   ],
   [
     'hardware that only one machine has',
@@ -127,7 +127,7 @@ test.each([
       'docker ps -q | xargs docker kill',
     ],
     /--health-start-interval 2m/,
-    /\(--health-start-interval 5s\)\. /,
+    /\(--set web.health-start-interval=5s\)\. /,
   ],
 ])('%s', async (_, lines, cause, expected) => {
   const { text } = await run(lines);
@@ -184,7 +184,9 @@ test('a health check for an unknown image names no program, and a pin names its 
     `${create} web --replicas 2 -p 80:5678 echo:1; sleep 5; lab property 'web responds within 2s'`,
     'docker service update -q --image echo:2 web',
   ]);
-  expect(fixesIn(slow.text)[0]).toMatch(/\(--health-cmd CHECK .*, which needs a command CHECK in the image/);
+  expect(fixesIn(slow.text)[0]).toMatch(
+    /\(--set web.health-cmd=CHECK .*, which needs a command CHECK in the image/,
+  );
   const cut = await run([
     'lab cluster --managers 1 --workers 2',
     `${create} db --constraint node.role==worker nginx; lab property 'db.running <= 1'`,

@@ -30,17 +30,17 @@ const badRelease = script(
 
 test.each([
   [
-    'Roll back one task of shop_web at a time (deploy: { rollback_config: { parallelism: 1 } })',
+    'Roll back one task of shop_web at a time (deploy: { rollback_config: { parallelism: 1 } }, or --set shop_web.rollback-parallelism=1)',
     rollback,
     'deploy: { replicas: 2, rollback_config: { parallelism: 2 } }',
   ],
   [
-    'Roll shop_web back start-first (deploy: { rollback_config: { order: start-first } })',
+    'Roll shop_web back start-first (deploy: { rollback_config: { order: start-first } }, or --set shop_web.rollback-order=start-first)',
     rollback,
     'deploy: { replicas: 1 }',
   ],
   [
-    'Let shop_web roll back a version that fails (deploy: { update_config: { failure_action: rollback, monitor: 2m } })',
+    'Let shop_web roll back a version that fails (deploy: { update_config: { failure_action: rollback, monitor: 2m } }, or --set shop_web.update-failure-action=rollback --set shop_web.update-monitor=2m)',
     badRelease,
     'deploy: { replicas: 1 }',
   ],

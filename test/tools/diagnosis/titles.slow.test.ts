@@ -46,7 +46,7 @@ const cases = [
     expected: [
       /stop-first\), and app\.1 cannot pull app:2 while the registry is down/,
       /s app\.1 waits for the registry/,
-      /fix Update app start-first \(--update-order start-first\), which [^.]+\. Tested/,
+      /fix Update app start-first \(--set app.update-order=start-first\), which [^.]+\. Tested/,
     ],
   },
   {

@@ -29,7 +29,7 @@ describe('a report', () => {
         [
           'leaves out a pull that ran beside the restart delay, and fixes both long phases',
           [small, 'lab image web:1 --pull 8s', `${create} ${slow}`, within('30s'), crash],
-          /worker\d is off\..* 1\ds the managers wait for worker\d's heartbeats \(--dispatcher-heartbeat 5s\) 20s web.1 waits for its restart delay \(--restart-delay 20s\) 30s web.1 waits for its next health check \(--health-interval 30s\) (1s other steps )?fix .*--health-interval 5s.*, and .*--restart-delay 5s.* Tested/,
+          /worker\d is off\..* 1\ds the managers wait for worker\d's heartbeats \(--dispatcher-heartbeat 5s\) 20s web.1 waits for its restart delay \(--restart-delay 20s\) 30s web.1 waits for its next health check \(--health-interval 30s\) (1s other steps )?fix .*--set web.health-interval=5s.*, and .*--set web.restart-delay=5s.* Tested/,
         ],
         [
           'leaves out a restart delay that ran beside a pull',
@@ -57,7 +57,7 @@ describe('a report', () => {
             "lab property 'web responds within 20s'",
             'docker service update -q --force web',
           ],
-          /5\ds web.1 waits for its old task to stop \(--stop-grace-period 50s\).* fix .*--stop-grace-period 10s\), which cuts off requests/,
+          /5\ds web.1 waits for its old task to stop \(--stop-grace-period 50s\).* fix .*--set web.stop-grace-period=10s\), which cuts off requests/,
         ],
         [
           'names the new leader that has stopped the old task of a start-first update (R-O79)',
@@ -78,7 +78,7 @@ describe('a report', () => {
             "lab property 'eventually image web web:2 within 3m'",
             'docker service update -d --image web:2 web; sleep 6; lab crash worker1; sleep 30; lab restart worker1; sleep 60',
           ],
-          /rolled back, because worker1 was marked down .* 1 of 2 tasks failed.*--update-max-failure-ratio 0\).* fix .*--update-max-failure-ratio 0\.5\), which/,
+          /rolled back, because worker1 was marked down .* 1 of 2 tasks failed.*--update-max-failure-ratio 0\).* fix .*--set web.update-max-failure-ratio=0\.5\), which/,
         ],
         [
           'names the dependency of a crash loop',

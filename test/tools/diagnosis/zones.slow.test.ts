@@ -37,7 +37,7 @@ test.each(
       ],
     ],
     [
-      'Give web 2 replicas (--replicas 2), and spread web by node.labels.zone (--placement-pref spread=node.labels.zone).',
+      'Give web 2 replicas (--set web.replicas=2), and spread web by node.labels.zone (--set web.placement-pref-add=spread=node.labels.zone).',
       'web.running >= 1',
       [`lab cluster --managers 1 --workers 4 ${labels('worker', 'aabb')}`, `${web} nginx`],
     ],
@@ -55,7 +55,7 @@ test.each(
       [`lab cluster --managers 3 --workers 0 ${labels('manager', 'aab')}`],
     ],
     [
-      'Let web run elsewhere too (remove --constraint node.labels.zone==a).',
+      'Let web run elsewhere too (--set web.constraint-rm=node.labels.zone==a).',
       'web.running >= 1 within 1m',
       [
         `lab cluster --managers 1 --workers 2 ${labels('worker', 'ab')}`,
@@ -63,7 +63,7 @@ test.each(
       ],
     ],
     [
-      'Use 4 workers, with worker4 in zone=b.',
+      'Use 4 workers, with worker4 in zone=b (--set workers=4).',
       'web.running >= 2 within 1m',
       [
         `lab cluster --managers 1 --workers 3 ${labels('worker', 'aab')}`,

@@ -84,7 +84,7 @@ test.each([
     `${pinned} --restart-condition none`,
     'web.running >= 1 within 1m',
     'restart worker1',
-    /\(none\) does not replace web\.1.*fix .*--restart-condition any/,
+    /\(none\) does not replace web\.1.*fix .*--set web.restart-condition=any/,
   ],
   [
     `${pinned} --mode global`,
@@ -102,7 +102,7 @@ test.each([
     `${pinned} --health-cmd true --health-interval 90s`,
     'web.running >= 1 within 1m',
     'restart worker1',
-    /1m30s web.1 waits for its next health check.*fix .*--health-interval 5s/,
+    /1m30s web.1 waits for its next health check.*fix .*--set web.health-interval=5s/,
   ],
   [
     `${onWorkers} --replicas 2 --reserve-memory 6G`,

@@ -15,7 +15,7 @@ export function comparisonHtml(rows: readonly ComparisonRow[]): Html {
     return html`<span class="figure">${text}<i class="${value === undefined && 'endless'}" style="width:${width}"></i></span>`;
   };
   const body = rows.map((row) => [
-    ...row.values.map(([, value]) => html`<code>${value}</code>`),
+    ...row.values.map(([name, value]) => html`<code data-name="${name}">${value}</code>`),
     html`<span class="badge ${verdictTags[row.verdict].tone}">${verdictWord(row)}</span>`,
     ...figureHeadings(rows).map((heading) => bar(row, heading)),
   ]);

@@ -114,7 +114,7 @@ const histogram = `
 .bin span { position: absolute; bottom: 100%; left: 50%; translate: -50%; }
 .plain:has(.figure) tbody th { width: auto; }
 .plain:has(.figure) td:not(:has(.figure)) { min-width: 0; }
-.figure { display: grid; grid-template-columns: 7em minmax(96px, 1fr); align-items: center; gap: 8px; }
+.figure { display: grid; grid-template-columns: 7em minmax(96px, 1fr); align-items: center; gap: 8px; text-align: right; }
 .figure i { height: 14px; min-width: 2px; border-radius: 0 2px 2px 0; background: var(--h4); forced-color-adjust: none; print-color-adjust: exact; }
 .figure i.endless { border: 1px solid var(--bad); background: var(--hatch); }
 .bins .tick { top: 100%; }
@@ -189,6 +189,7 @@ const media = `
   .plain tr, .plain th, .plain td, .plain tbody th { display: block; width: auto; padding: 2px 0; }
   .plain tr:first-child { border: 0; }
   .plain tr + tr { margin-top: 6px; padding-top: 6px; }
+  .plain th [data-name]::before { content: attr(data-name) "="; }
   .plain td::before { content: attr(data-heading) ": "; font-size: 13px; color: var(--ink-2); }
   .grid td { min-width: 36px; padding: 0 2px; }
   .grid th { max-width: 110px; }

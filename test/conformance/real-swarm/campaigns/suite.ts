@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { asEdits } from '../../../pairs/apply-fix.ts';
 import { unwrapped } from '../../../tools/report/unwrapped.ts';
 import { exportGenerated } from '../verdicts/draw.ts';
 import { readTrials, type Trial } from './recordings.ts';
@@ -68,7 +69,12 @@ export async function runCampaigns(
     }
     if (triedFix === undefined) continue;
     const fix = testedFixOf(flawed);
-    all.push({ figure: 'fix', name, agrees: triedFix.test(fix ?? ''), details: fix ?? 'no tested fix' });
+    all.push({
+      figure: 'fix',
+      name,
+      agrees: triedFix.test(asEdits(fix ?? '')),
+      details: fix ?? 'no tested fix',
+    });
   }
 
   let failed = 0;
