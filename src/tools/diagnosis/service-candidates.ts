@@ -58,14 +58,22 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
     const setting = fileChanges(spec, change)[0]?.at.slice(2).join('.');
     if (setting === undefined) return false;
     const written = form(spec, change);
-    const { set, edit = change } = settingsFor(spec, change, session.swarm) ?? {};
+    // Most candidates are never tried, and finding their settings takes milliseconds.
+    let found: Partial<ReturnType<typeof settingsFor>>;
+    const asSettings = () => {
+      found ??= settingsFor(spec, change, session.swarm) ?? {};
+      return found;
+    };
     // A setting shows Docker's flag, but not the keys of a file.
     const besideSet = form === createFlags ? '' : `${written}, or `;
     return {
       setting,
       text: `${action} (${written})`,
-      settings: set && { set, text: `${action} (${besideSet}${setFlags(set)})` },
-      service: { name, change: edit },
+      get settings() {
+        const { set } = asSettings();
+        return set && { set, text: `${action} (${besideSet}${setFlags(set)})` };
+      },
+      service: { name, change: (given) => (asSettings().edit ?? change)(given) },
       ...(price !== undefined && { price }),
     };
   };
