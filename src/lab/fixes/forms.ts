@@ -94,7 +94,7 @@ export function settingsFor(
       (all, each) => attempt(ScenarioFailure, () => withSetting(all, each, swarm)) ?? all,
       given,
     );
-  if (differences(edit(spec), () => wanted(spec)).length > 0) return undefined;
+  if (fileChanges(edit(spec), () => wanted(spec)).length > 0) return undefined;
   return { set: settings.map(({ service, flag, value }) => `${service}.${flag}=${value}`), edit };
 }
 
