@@ -45,7 +45,8 @@ const flags = (serviceUpdate.flags ?? []).filter(({ name }) => !commandFlags.inc
 export function checkFlag({ service, flag }: ServiceSetting): void {
   const names = flags.map(({ name }) => name);
   if (names.includes(flag)) return;
-  const meant = commandFlags.includes(flag) ? undefined : nearestWord(flag, names);
+  const nearest = names.includes(`${flag}-add`) ? `${flag}-add` : nearestWord(flag, names);
+  const meant = commandFlags.includes(flag) ? undefined : nearest;
   throw new ScenarioFailure(
     `the setting ${service}.${flag} is unknown: ${meant ? `did you mean ${service}.${meant}?` : 'name a flag with which `docker service update` changes the definition of a service'}`,
   );
@@ -59,7 +60,11 @@ export function checkFlag({ service, flag }: ServiceSetting): void {
 export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, swarm: Swarm): ServiceSpec {
   try {
     // An update also sorts lists that it does not change. Comparing it with an empty update leaves those alone.
-    const [before, after] = [updated(spec, [], swarm), updated(spec, [`--${flag}=${value}`], swarm)];
+    const words = companionsOf(flag, spec);
+    const [before, after] = [
+      updated(spec, words, swarm),
+      updated(spec, [...words, `--${flag}=${value}`], swarm),
+    ];
     const read = (each: api.ServiceSpec): ServiceSpec => fromServiceSpec(each, spec.name);
     const isAdded = flag.endsWith('-add');
     const [plain, full] = [read(withDefaults(before)), read(withDefaults(after))];
@@ -75,6 +80,12 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     );
     throw isRejection && error instanceof Error ? new ScenarioFailure(error.message) : error;
   }
+}
+
+/** `docker service update` ignores `--health-start-interval` unless it gets another flag of the health check. */
+function companionsOf(flag: string, { task }: ServiceSpec): readonly string[] {
+  const retries = task.container.healthCheck?.retries ?? 0;
+  return flag === 'health-start-interval' ? [`--health-retries=${retries}`] : [];
 }
 
 function isValid(spec: ServiceSpec): boolean {

@@ -14,7 +14,7 @@ export function fixText(
 ): string {
   // A setting holds only until the workload overrides it.
   const printed = changes.map((each) =>
-    test.takesSet && !remedy.overridden.has(each) ? each.settings : undefined,
+    test.takesSet && !workload.isRecording && !remedy.overridden.has(each) ? each.settings : undefined,
   );
   const sentence = sentenceOf(
     changes,

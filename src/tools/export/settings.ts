@@ -8,6 +8,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { parseSetting, setFlags, settingName } from '../../lab/setup/settings.ts';
 import { parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import { serviceCreate } from '../../simulation/docker/commands/service-create.ts';
+import { masked } from '../io/hiding/masks.ts';
 import type { Project } from '../project/project.ts';
 import type { ExportedWorkload } from './workloads.ts';
 
@@ -15,6 +16,8 @@ import type { ExportedWorkload } from './workloads.ts';
 function changesIn({ beginning: { set = [] }, settingEffects }: Session) {
   return [...new Set(set)].flatMap((text) => {
     const [setting, change] = [parseSetting(text), settingEffects.get(text)?.change];
+    // The user has not written this password into the file.
+    if (masked(text) !== text) throw refusal(text);
     return 'service' in setting && change !== undefined ? { text, ...setting, ...change } : [];
   });
 }

@@ -5,7 +5,7 @@ import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { readFolder } from '../io/folder.ts';
 import type { TestDefinition } from '../run/check-test.ts';
-import { withSet } from '../run/settings.ts';
+import { requireEditable, withSet } from '../run/settings.ts';
 import { parseStandIn } from '../run/stand-ins.ts';
 import { onEngine, type Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, withFiles, workloadOf } from '../run/workload-file.ts';
@@ -71,10 +71,6 @@ export function readSource(
     const workload = withVariables(withScriptOptions(readWorkload(file), options), options);
     if (engine !== undefined && workload.kind === 'session')
       throw new UsageError('a saved session has its own engines: remove --engine');
-    if (set !== undefined && workload.kind === 'session')
-      throw new UsageError(
-        'a saved session has its machines and services already: give settings to a script or a plan',
-      );
     // An exported script runs in a copy of its own folder.
     const placed = isExported ? { workload, files: filesBeside(file) } : withFiles(workload);
     return { spec: { workload: placed.workload, engine, ...set }, files: placed.files };
@@ -136,6 +132,7 @@ export function sourceOfWorkload(
   options: SourceOptions,
   swarm: ChosenSwarm = {},
 ): Source {
+  requireEditable(workload, options.set);
   if (options.project === undefined)
     return {
       subject: (properties) => ({
@@ -154,6 +151,7 @@ export function projectOfTest(file: string, options: StackOptions, swarm: Chosen
 }
 
 function sourceOfProject(project: Project, next: Workload | undefined, set: SourceOptions['set']): Source {
+  if (next !== undefined) requireEditable(next, set);
   const deployments = new Deployments(project, set);
   return {
     deployments,

@@ -32,6 +32,14 @@ export function readSettings(set: readonly string[]): void {
     }
 }
 
+/** @throws UsageError for a recording. A plan would end at its recorded time, before the commands that a setting delays */
+export function requireEditable(workload: Workload, set: readonly string[] = []): void {
+  if (set.length > 0 && workload.isRecording)
+    throw new UsageError(
+      'a recorded plan or a saved session repeats one run, and takes no settings: give them to its script',
+    );
+}
+
 /**
  * The workload as if its author had made these changes, after any that it has already.
  * @throws ScenarioFailure for a malformed setting or an unknown flag
@@ -101,9 +109,27 @@ export function checkSettings(
     if (effect?.hasChanged) notes.push(...notesOn(text, effect));
     else if (mayBeOwn.includes(text)) unchanged.push(text);
     else
-      throw new UsageError(`the setting ${text} changes nothing, because the test has it already: remove it`);
+      throw new UsageError(
+        `the setting ${text} changes nothing, because the test is that way already: remove it`,
+      );
   }
+  requireOneName(set, sessions);
   return { notes, unchanged };
+}
+
+/** With and without its stack, a service has two names, and one setting would silently override the other. */
+function requireOneName(set: readonly string[], sessions: readonly Session[]): void {
+  const names = set.flatMap((text) => {
+    const setting = parseSetting(text);
+    const [service] = sessions.flatMap(({ settingEffects }) => settingEffects.get(text)?.services ?? []);
+    return 'service' in setting && service
+      ? { given: settingName(text), full: `${service}.${setting.flag}` }
+      : [];
+  });
+  for (const same of groupsOf(names, ({ full }) => full)) {
+    const given = [...new Set(same.map((each) => each.given))];
+    if (given.length > 1) throw new UsageError(`${listOf(given)} are the same setting: use one name`);
+  }
 }
 
 /** Completes a sentence that begins with the setting. */
@@ -113,13 +139,18 @@ function problemOf(
   sessions: readonly Session[],
 ): string | undefined {
   const { services = [], added = [], problem } = effect ?? {};
-  if (problem !== undefined) return `is rejected by Docker: ${problem}`;
+  const isList = /^[^=]*=[^=]*(?:,|\d\w*\.\.\d)/.test(text);
+  const remedy = isList ? '; to compare values, list them with --vary, as in NAME=A,B' : '';
+  if (problem !== undefined) return `is rejected by Docker: ${problem}${remedy}`;
   if (services.length > 1) return `matches ${listOf(services)}: write the name with its stack`;
   const setting = parseSetting(text);
   if ('service' in setting) {
     if (effect !== undefined) return undefined;
     const names = [...new Set(sessions.flatMap(({ swarm }) => serviceNames(swarm)))];
-    const meant = nearestWord(setting.service, names);
+    // A key of a stack file, such as `api.deploy.replicas`, is read as the service `api.deploy`.
+    const meant =
+      nearestWord(setting.service, names) ??
+      names.find((name) => `_${name}`.endsWith(`_${setting.service.split('.')[0]}`));
     const known = names.length === 0 ? 'it creates none' : `it has ${listOf(names, 10)}`;
     return `names no service of the test: ${meant ? `did you mean ${meant}?` : known}`;
   }

@@ -83,10 +83,10 @@ export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog
       // Only a recording has an end time.
       return {
         ...planWorkload(spec.plan, fill),
-        ...(spec.plan.until !== undefined && { seed: spec.plan.seed }),
+        ...(spec.plan.until !== undefined && { seed: spec.plan.seed, isRecording: true }),
       };
     case 'session':
-      return sessionWorkload(spec.text, fill);
+      return { ...sessionWorkload(spec.text, fill), isRecording: true };
     case 'scenario':
       return loadScenario(spec.file, watchdog);
   }

@@ -15,6 +15,8 @@ export interface Workload {
   readonly replacesWorld?: boolean;
   /** Whether its machines are generated for a project, so that the user cannot give one of them a label. */
   readonly hasGeneratedSwarm?: boolean;
+  /** Whether it is a recorded plan or a saved session, from a file. */
+  readonly isRecording?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
   readonly seed?: string;
   /** Whether the workload is a program that is restarted if it is killed, so that a search may kill it. */

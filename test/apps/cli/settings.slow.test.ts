@@ -43,6 +43,9 @@ describe('--set', () => {
     ['wbe.replicas=2', 'names no service of the test: did you mean web?'],
     ['web.v2.replicas=2', 'names no service of the test'],
     ['web.replica=2', 'is unknown: did you mean web.replicas?'],
+    ['web.env=A=b', 'did you mean web.env-add?'],
+    ['web.deploy.replicas=2', 'did you mean web?'],
+    ['web.replicas=4,5', 'list them with --vary'],
     ['web.force=true', 'is unknown: name a flag'],
     ['web.replicas=x', 'is rejected by Docker: invalid argument "x"'],
     ['web.constraint-add=ssd', 'is rejected by Docker: constraint expected one operator'],
@@ -111,6 +114,31 @@ describe('--set', () => {
       expect((await swarmlab(`run ${plan}`)).code).toBe(0);
     },
   );
+
+  test('a plan takes no settings, because it would end at its recorded time', async () => {
+    await swarmlab('run web.sh --plan recorded.json');
+    const { code, text } = await swarmlab('run recorded.json --set web.replicas=2');
+    expect([code, text]).toEqual([2, expect.stringContaining('give them to its script')]);
+  });
+
+  test('sets the start interval of a health check, which an update alone ignores', async () => {
+    write(
+      'probed.sh',
+      create.replace('-q', '-q --health-cmd true'),
+      'docker service inspect web | grep StartInterval',
+    );
+    const { code, out } = await swarmlab('run probed.sh --set web.health-start-interval=2s');
+    expect([code, out]).toEqual([0, expect.stringContaining('2000000000')]);
+  });
+
+  test('refuses both names of one service, and a password in an export', async () => {
+    const both = await swarmlab('run shop.yml --set web.replicas=2 --set shop_web.replicas=3');
+    expect([both.code, both.text]).toEqual([2, expect.stringContaining('are the same setting')]);
+    const { code, text } = await swarmlab(
+      `run web.sh --set web.env-add=PASSWORD=${password}3 --export real.sh`,
+    );
+    expect([code, text]).toEqual([2, expect.stringContaining('cannot carry the setting web.env-add')]);
+  });
 
   test('neither an error nor a queue gets a password', async () => {
     const { text } = await swarmlab(`run web.sh --set wbe.env-add=PASSWORD=${password}2`);
@@ -237,6 +265,12 @@ describe('--vary', () => {
     expect(records('4')).toEqual(alone);
   });
 
+  test('says why a variant breaks the workload', async () => {
+    write('worker2.sh', 'set -e', read('web.sh'), 'lab crash worker2');
+    const { out } = await swarmlab('run worker2.sh --vary workers=1,2');
+    expect(out).toMatch(/note: workers=1: .*no machine worker2/);
+  });
+
   test('a variant that cannot run is a row, and fails the comparison', async () => {
     write(
       'named.sh',
@@ -257,6 +291,7 @@ describe('--vary', () => {
     ['workers=1..11 --vary web.replicas=1..10', 'gives 110 variants, and the limit is 100'],
     ['workers=3..1', 'write 1..3'],
     ['workers', 'needs a list'],
+    ['web.env-add=HOSTS=a,b', 'put double quotes around it'],
     ['workers=1,2 --vary workers=3', 'is given twice'],
     ['workers=1,2 --shard 1/2', "cannot be used with option '--shard"],
   ])('refuses %s', async (flags, message) => {

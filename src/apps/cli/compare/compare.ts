@@ -4,9 +4,9 @@ import { availableParallelism } from 'node:os';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
-import { distinctBy, groupsOf } from '../../../lab/base/groups.ts';
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { count } from '../../../lab/base/wording.ts';
+import { count, listOf } from '../../../lab/base/wording.ts';
 import { settingName } from '../../../lab/setup/settings.ts';
 import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { inert, print, printError } from '../../../tools/io/output.ts';
@@ -165,10 +165,16 @@ async function report(
     ...new Set(rows.flatMap(({ notes = [] }) => notes)),
     ...rows.flatMap((row) => row.problems.map((problem) => `${nameOf(row)}: ${problem}`)),
   ];
-  const caveats = distinctBy(
-    rows.flatMap((row) => row.caveats ?? []),
-    ({ text }) => text,
-  );
+  const caveats = groupsOf(
+    rows.flatMap((row) => (row.caveats ?? []).map((caveat) => ({ row, caveat }))),
+    ({ caveat }) => caveat.text,
+  ).map((alike) => {
+    const names = [...new Set(alike.map(({ row }) => nameOf(row)))];
+    const { caveat } = alike[0];
+    return names.length === rows.length
+      ? caveat
+      : { ...caveat, text: `with ${listOf(names, 3)}: ${caveat.text}` };
+  });
   if (test.flags.json) for (const row of rows) print(JSON.stringify(recordOf(row)));
   else {
     const lines = [...remarks.map((text) => `note: ${text}`), ...caveatLines(caveats)].map(inert);

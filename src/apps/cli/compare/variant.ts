@@ -20,7 +20,7 @@ import { type CampaignFlags, campaignOptionsOf } from '../campaign/flags.ts';
 import { runSeeds } from '../campaign/seeds.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import type { RunFlags } from '../run/flags.ts';
-import { judgeRuns, measuredRun, runProgram } from '../run/program.ts';
+import { failureLines, judgeRuns, measuredRun, runProgram } from '../run/program.ts';
 import { checkSettingsOf, isScenario, programsIn } from '../run/programs.ts';
 import { checkFlags } from '../run/run.ts';
 import { runSweep } from '../run-sweep.ts';
@@ -116,6 +116,13 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
     ...new Set(runs.map(({ result }) => result.seed)),
   ];
   const [seeds, failedSeeds] = [seedsOf(outcomes).length, seedsOf(judged.failed)];
+  // A variant can break the workload itself, as when that names a machine which the variant lacks.
+  const errors = new Set(
+    judged.failed
+      .filter(({ properties }) => !properties.some(({ verdict }) => verdict === 'violated'))
+      .slice(0, 1)
+      .flatMap(failureLines),
+  );
   const measurements = summariesOf(outcomes.map(measuredRun));
   const finite = (seconds: number) => (Number.isFinite(seconds) ? seconds : didNotEnd);
   return {
@@ -139,7 +146,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
       })),
     },
     caveats: judged.caveats,
-    problems: [...judged.problems.map(({ message }) => message), ...problems],
+    problems: [...(errors.size > 0 ? errors : judged.problems.map(({ message }) => message)), ...problems],
   };
 }
 

@@ -44,6 +44,12 @@ function valuesOf(text: string): readonly string[] {
     throw new UsageError(
       `--vary ${name} needs a list such as ${name}=A,B or ${name}=2..6, with double quotes around a value that has a comma`,
     );
+  const given = items.filter((item) => item !== '');
+  // Only the first part of `HOSTS=a,b` has a key. The message omits the rest, which may be part of a password.
+  if (given[0]?.includes('=') && given.some((item) => !item.includes('=')))
+    throw new UsageError(
+      `--vary ${name} has a value with a comma: put double quotes around it, as in '${name}="KEY=a,b",KEY=c'`,
+    );
   const values = items.flatMap((item) => {
     const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(item) ?? [];
     if (from === undefined) return item;
