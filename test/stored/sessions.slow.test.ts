@@ -81,7 +81,7 @@ const later = {
   },
 };
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20])('format %i', (format) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21])('format %i', (format) => {
   test.each(tierItems(Object.entries(later)))('%s', inBothTiers, (name, expected) => {
     const session = open(releasedSession(format, name));
     session.swarm.advance(10 * minute);

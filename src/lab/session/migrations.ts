@@ -61,6 +61,8 @@ export const migrations: readonly Migration[] = [
     addSwarmIdentities(session);
     markInitialisedVolumes(session);
   },
+  // Format 21 only adds: the playground's files, logins and pause.
+  () => {},
 ];
 
 /** Format 19 adds three races. An earlier session has taken their harmless sides, and so must a plan of its commands. */

@@ -26,6 +26,29 @@ export interface SessionContent {
   readonly lines?: readonly PlanLine[];
   /** Absent if there was nothing, and before format 9. */
   readonly notSimulated?: readonly NotSimulatedEntry[];
+  /** Absent unless the playground has saved the session, and before format 21. */
+  readonly playground?: PlaygroundState;
+}
+
+/** What the playground adds to a session. Commands and the library do not restore it. */
+export interface PlaygroundState {
+  readonly workspace: Workspace;
+  readonly isPaused: boolean;
+  /** Whether `lines` has every command since the beginning, so that a plan can repeat the world. */
+  readonly hasAllLines: boolean;
+  /** The chapters that had ended, as JSON. Plans have the same format, and one reader converts both. */
+  readonly narration?: string;
+}
+
+export interface Workspace {
+  /** The files of the folder that all machines share. */
+  readonly files: readonly { readonly path: string; readonly text: string; readonly mode: number }[];
+  /** Without their passwords, because a simulated registry accepts any. */
+  readonly logins: readonly {
+    readonly machine: string;
+    readonly registry: string;
+    readonly username: string;
+  }[];
 }
 
 /** The version of the format. Each migration leads from one to the next. */

@@ -40,7 +40,7 @@ import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
 import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
-import { openSession, sessionText } from './saved-session.ts';
+import { openSession, type SessionContent, sessionText } from './saved-session.ts';
 import { chosenSeed } from './seed-format.ts';
 import { StoryLog } from './story-log.ts';
 import type { ValueWatcher } from './value-watcher.ts';
@@ -301,8 +301,8 @@ export class Session implements PropertyHost {
     return this.saveAt(this.#swarm);
   }
 
-  /** Like `save`, for an earlier state of the swarm. */
-  saveAt(swarm: Swarm): string {
+  /** Like `save`, for an earlier state of the swarm, or with the playground's own members. */
+  saveAt(swarm: Swarm, own: Pick<SessionContent, 'lines' | 'playground'> = {}): string {
     const story = this.#story.lines.filter(({ at }) => at <= swarm.world.now);
     const lines = this.#history?.until(swarm.world.now);
     return sessionText({
@@ -311,15 +311,17 @@ export class Session implements PropertyHost {
       swarm: swarm.save(),
       ...(lines && { lines }),
       ...this.notSimulated.member,
+      ...own,
     });
   }
 
   /**
    * Replaces the world with a saved one.
+   * @returns what the playground has added to the session, if it has saved it
    * @throws ScenarioFailure if the text is not a valid saved session; the session is then unchanged
    */
-  load(text: string): void {
-    const { beginning, story, swarm, lines, notSimulated = [] } = openSession(text);
+  load(text: string): SessionContent['playground'] {
+    const { beginning, story, swarm, lines, notSimulated = [], playground } = openSession(text);
     for (const entry of notSimulated) this.notSimulated.add(entry);
     this.#beginning = beginning;
     this.#history = lines && new CommandHistory(lines);
@@ -330,6 +332,7 @@ export class Session implements PropertyHost {
     this.#story.writer.resume(swarm);
     this.#watch(swarm);
     this.#enter(swarm);
+    return playground;
   }
 
   /**

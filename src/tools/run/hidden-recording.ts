@@ -49,11 +49,12 @@ function plansIn(text: string): readonly Plan[] | undefined {
 async function hiddenSession(text: string): Promise<HiddenRecording> {
   const workload = sessionWorkload(text);
   const saved = new Session({ ...workload.setup, seed: '1' }, { hasStory: false });
-  saved.load(text);
+  const { files = [] } = saved.load(text)?.workspace ?? {};
   const plan = saved.history && saved.plan;
   // The commands have values that the saved world lacks, such as the input of `docker login`.
   if (plan !== undefined) await findValues(plan);
   const original = await checkTest({ workload, seed: saved.beginning.seed }, settings);
+  for (const file of files) original.run.session.valueWatcher?.input([], file.text);
   if (runValues().every(({ kind }) => kind === 'name')) return { text, difference: undefined };
   if (plan === undefined)
     throw new ScenarioFailure(

@@ -93,3 +93,11 @@ test('a session with passwords and without its commands is refused', async () =>
   session.concealPast();
   await expect(hiddenRecording(session.save())).rejects.toThrow('cannot be hidden');
 });
+
+test('a session of the playground loses a file with a password that none of its commands shows', async () => {
+  const session = await savedAfter('true');
+  const files = [{ path: '/lab/.env', text: `DB_PASSWORD=${password}\n`, mode: 0o644 }];
+  const playground = { workspace: { files, logins: [] }, isPaused: true, hasAllLines: false };
+  const { text } = await hiddenRecording(session.saveAt(session.swarm, { playground }));
+  expect(text).not.toContain(password);
+});
