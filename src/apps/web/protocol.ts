@@ -24,7 +24,15 @@ import type { TrialFocus } from './trial-focus.ts';
 
 /** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
-  | { readonly kind: 'begin'; readonly world: WorldSource }
+  /** Replaces all branches, unless the new world cannot be read. Answered by `begun`. */
+  | {
+      readonly kind: 'begin';
+      readonly world: WorldSource;
+      /** That of the new world, unless it opens paused. Default: the current one. */
+      readonly speed?: number;
+      /** Leaves the branches as they are if they have work of the user's. */
+      readonly keepsWork?: boolean;
+    }
   /** The user typed a line at a machine. In the past, a line that is not read-only starts a branch. */
   | {
       readonly kind: 'line';
@@ -158,6 +166,9 @@ export type WorldSource =
   /** A plan, a saved session, the output of `docker inspect`, or a stored page. `watched`: it replays a finding. */
   | { readonly kind: 'file'; readonly name: string; readonly text: string; readonly watched?: Watched };
 
+/** After `failed`, a notice has the reason. */
+export type BeginOutcome = 'opened' | 'has work' | 'failed';
+
 export type Question =
   | { readonly about: 'completion'; readonly machine: string; readonly line: string }
   /**
@@ -170,8 +181,12 @@ export type Question =
   | { readonly about: 'steps'; readonly entrySince?: number }
   /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
   | { readonly about: 'what-if'; readonly name: string; readonly variation: Variation }
-  /** Exports the shown branch, with its digest. `page` exports all branches, for a reload. */
-  | { readonly about: 'file'; readonly as: 'plan' | 'script' | 'link' | 'session' | 'page' };
+  /** Exports the branch and moment that are shown, with the digest. `page` exports all branches, for a reload. */
+  | {
+      readonly about: 'file';
+      readonly as: 'plan' | 'script' | 'link' | 'session' | 'page';
+      readonly isPaused?: boolean;
+    };
 
 /** How a what-if branch differs from its parent. */
 export type Variation =
@@ -199,12 +214,14 @@ export interface Answers {
     readonly versions: VersionMap;
   };
   readonly 'what-if': { readonly branch: number };
-  readonly file: { readonly text: string; readonly digest: string };
+  /** `hasWork`, for `page`: whether the user has done anything in the world. */
+  readonly file: { readonly text: string; readonly digest: string; readonly hasWork?: boolean };
 }
 
 /** Messages to the page. */
 export type ToPage =
   | { readonly kind: 'frame'; readonly frame: Frame }
+  | { readonly kind: 'begun'; readonly outcome: BeginOutcome }
   /**
    * Terminal output of the shown branch. With `all` it replaces the earlier output. It includes submitted lines
    * with their prompts, so the page adds only the line being typed. `clickMark` precedes the prompt of a line that

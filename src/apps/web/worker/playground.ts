@@ -7,12 +7,12 @@
 import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
 import {
+  type BeginOutcome,
   clickMark,
   type LessonMessage,
   type Playback,
   type ToPage,
   type ToWorker,
-  type WorldSource,
 } from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
@@ -29,6 +29,7 @@ import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { focusOf, startOf } from './trial.ts';
 import { type Why, whyHere } from './why.ts';
+import { asGiven, hasWork, keptFromLesson, trialIndex } from './work.ts';
 import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
@@ -41,6 +42,7 @@ const querySpeed = 0.1;
 /** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
 const defaultMaxObjects = 60_000;
 
+type Begin = Extract<ToWorker, { readonly kind: 'begin' }>;
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 type ShowTrial = Extract<ToWorker, { readonly kind: 'show-trial' }>;
 
@@ -116,8 +118,12 @@ export class Playground {
   /** Handles a message from the page. */
   async take(message: ToWorker): Promise<void> {
     if (message.kind === 'begin') {
-      if (message.world.kind === 'live') this.#followServer(message.world.address);
-      else await this.#begin(message.world);
+      let outcome: BeginOutcome = 'failed';
+      try {
+        outcome = await this.#begin(message);
+      } finally {
+        this.#post({ kind: 'begun', outcome });
+      }
       return;
     }
     if (message.kind === 'language') {
@@ -310,15 +316,27 @@ export class Playground {
     });
   }
 
-  async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
-    const { notice, branches, shown = 0, isRestored } = await openWorld(source);
+  async #begin({ world, speed = this.#pace.speed, keepsWork }: Begin): Promise<BeginOutcome> {
+    if (world.kind === 'live') {
+      this.#pace.speed = speed;
+      this.#followServer(world.address);
+      return 'opened';
+    }
+    const { notice, branches, shown = 0, isRestored, pausedAt } = await openWorld(world);
+    if (branches !== undefined && keepsWork && hasWork(this.#branches.all)) return 'has work';
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
-    // If nothing could be opened, the current world is kept.
-    if (branches === undefined) return;
+    if (branches === undefined) return 'failed';
     this.#replace(branches, shown);
+    this.#pace.speed = speed;
+    this.#lastTurnAt = this.#clock();
     this.#playChapter({ kind: 'chapter', to: -1, skipsWaits: true });
+    if (pausedAt !== undefined) {
+      this.#pace.speed = 0;
+      this.#seek(pausedAt);
+    }
     if (!isRestored) this.#pauseAtFirstViolation();
     this.#sendFrame();
+    return 'opened';
   }
 
   async #takeLesson(message: LessonMessage): Promise<void> {
@@ -380,6 +398,7 @@ export class Playground {
   };
 
   #showLesson(lesson: LessonRun): void {
+    this.#branches.all = this.#branches.all.map(keptFromLesson);
     const found = this.#branches.all.findIndex(({ isLesson }) => isLesson);
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
@@ -400,11 +419,14 @@ export class Playground {
     const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan });
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     if (opened === undefined) return;
-    const found = this.#branches.all.findIndex(({ trial }) => trial !== undefined);
-    const index = found < 0 ? this.#branches.all.length : found;
+    const index = trialIndex(this.#branches.all);
     this.#questions.cancelWhatIf();
     const { run } = opened;
-    this.#branches.all[index] = { name, run, trial: focusOf({ ...replay, written: sample?.places }, run) };
+    this.#branches.all[index] = {
+      ...opened,
+      name,
+      trial: focusOf({ ...replay, written: sample?.places }, run),
+    };
     this.#comparison = undefined;
     this.#show(index);
     if (skipsWaits) {
@@ -418,6 +440,7 @@ export class Playground {
   #closeLesson(): void {
     if (this.#lesson === undefined) return;
     this.#lesson.close();
+    this.#branches.all = this.#branches.all.map((branch) => (branch.isLesson ? asGiven(branch) : branch));
     this.#lesson = undefined;
     this.#post({ kind: 'lesson', view: undefined });
   }

@@ -105,7 +105,7 @@ export class Questions {
           });
         }
         case 'file':
-          return await saveWorld(question.as, this.#branches.all, this.#branches.shown);
+          return await saveWorld(question, this.#branches);
       }
     } catch (error) {
       if (error instanceof ScenarioFailure) return { refused: error.message };

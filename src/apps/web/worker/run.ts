@@ -6,10 +6,12 @@ import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import type { Translation } from '../../../lab/base/translation.ts';
+import { maskedPassword } from '../../../lab/bash/interact.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
+import type { PlaygroundState } from '../../../lab/session/saved-session.ts';
 import { Session } from '../../../lab/session/session.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
@@ -26,12 +28,13 @@ import { Requests } from './requests.ts';
 import type { ServerRun } from './server-run.ts';
 import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
+import { restoreSession } from './workspace.ts';
 
 /** The starting point of a run. */
 export type Base =
   | { readonly kind: 'cluster'; readonly beginning: WorldSetup }
-  /** The text of a saved session. */
-  | { readonly kind: 'session'; readonly text: string };
+  /** The text of a saved session. `isFile`: the user has opened it, and no run has its past. */
+  | { readonly kind: 'session'; readonly text: string; readonly isFile?: true };
 
 /** A typed line. `at` is virtual time in microseconds. */
 export interface TypedLine {
@@ -97,6 +100,8 @@ export class Run {
   /** Adapts the output of a command to the terminal. */
   formatOutput = (text: string): string => text;
   base: Base;
+  /** What the playground has added to the session of `base`. */
+  saved: PlaygroundState | undefined;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
   served: ServerRun | undefined;
@@ -118,7 +123,7 @@ export class Run {
     this.base = base;
     const first: WorldSetup = { seed: '1', cluster: { managers: 1 }, fresh: true };
     this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
-    if (base.kind === 'session') this.session.load(base.text);
+    if (base.kind === 'session') this.saved = this.session.load(base.text);
     this.properties = new PropertyHistory(this.session);
     this.terminals = new Terminals({
       session: this.session,
@@ -127,6 +132,7 @@ export class Run {
         if (!isTyped) this.onOutput?.(text);
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
+      onPassword: (machine, password) => this.#maskTypedAhead(machine, password),
       screen: this.screen,
       formatTime: (now) => this.formatTime(now),
       programs: {
@@ -136,9 +142,11 @@ export class Run {
       },
     });
     [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
+    if (base.kind === 'session' && base.isFile) restoreSession(this);
     // `lab cluster` and similar commands switch to another world, whose time starts again.
     this.session.onWorldReplaced(() => {
       const { session } = this;
+      this.saved = undefined;
       this.base =
         session.swarm.world.origin === undefined
           ? { kind: 'cluster', beginning: session.beginning }
@@ -200,7 +208,19 @@ export class Run {
     return this.session.swarm.world.now;
   }
 
-  type(machine: string, text: string, clicked: boolean, hidden?: TypedLine['hidden']): void {
+  /** A password that was typed before its prompt is known as one only when the program reads it. */
+  #maskTypedAhead(machine: string, password: string): void {
+    const index = this.lines.findLastIndex(
+      (line) => line.machine === machine && line.text.split(/\r?\n/).includes(password),
+    );
+    const line = this.lines[index];
+    if (line === undefined) return;
+    const rows = line.text.split(/\r?\n/);
+    this.lines[index] = { ...line, text: rows.with(rows.lastIndexOf(password), maskedPassword).join('\n') };
+  }
+
+  type(machine: string, typed: string, clicked: boolean, hidden?: TypedLine['hidden']): void {
+    const text = this.terminals.masked(machine, typed);
     this.lines.push({ at: this.now, machine, text, clicked, ...(hidden && { hidden }) });
     this.#isMuted = hidden !== undefined;
     if (hidden === undefined) {

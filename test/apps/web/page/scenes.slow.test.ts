@@ -193,6 +193,8 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     expect(await page.evaluate(() => window.said.find(({ kind }) => kind === 'begin'))).toEqual({
       kind: 'begin',
       world: { kind: 'file', name: 'mine.json', text: '{"swarmlab": "plan"}' },
+      speed: 1,
+      keepsWork: true,
     });
     await page.close();
   });

@@ -355,6 +355,7 @@ test('a world that is too large for a tab is paused, and can still be rewound an
   expect(visitor.frame).toMatchObject({ now, speed: 0 });
   await visitor.tell({ kind: 'seek', to: now - 2 * second });
   expect(visitor.frame.now).toBe(now - 2 * second);
+  await visitor.tell({ kind: 'seek', to: now });
   expect((await visitor.ask({ about: 'file', as: 'script' })).text).toContain('docker service scale');
 });
 

@@ -1,7 +1,13 @@
 // A page that only keeps what the worker sends, for tests of properties.
 
 import { stateAt } from '../../../../src/apps/web/property-view.ts';
-import type { Frame, ToPage, ToWorker, WorldSource } from '../../../../src/apps/web/protocol.ts';
+import type {
+  BeginOutcome,
+  Frame,
+  ToPage,
+  ToWorker,
+  WorldSource,
+} from '../../../../src/apps/web/protocol.ts';
 import type { TrialFocus } from '../../../../src/apps/web/trial-focus.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import type { MachineViewModel } from '../../../../src/lab/observe/view-model/view-model.ts';
@@ -20,6 +26,9 @@ export class Visit {
   trial: TrialFocus | undefined;
   files: readonly string[] = [];
   readonly notices: unknown[] = [];
+  /** That of the last `begin`. */
+  outcome: BeginOutcome | undefined;
+  #answer: Extract<ToPage, { kind: 'answer' }>['answer'] | undefined;
 
   /** Opens a world in a page whose time runs. */
   static async of(world: WorldSource): Promise<Visit> {
@@ -39,6 +48,8 @@ export class Visit {
       this.trial = message.branches[message.shown]?.trial;
     } else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
     else if (message.kind === 'notice') this.notices.push(message.notice);
+    else if (message.kind === 'begun') this.outcome = message.outcome;
+    else if (message.kind === 'answer') this.#answer = message.answer;
   }
 
   tell(message: ToWorker): Promise<void> {
@@ -47,6 +58,14 @@ export class Visit {
 
   type(text: string): Promise<void> {
     return this.tell({ kind: 'line', machine: 'manager1', text, clicked: false });
+  }
+
+  /** Pauses, and saves or shares. Rejects if the worker refuses. */
+  async save(as: 'plan' | 'link' | 'session' | 'page'): Promise<string> {
+    await this.tell({ kind: 'speed', speed: 0 });
+    await this.tell({ kind: 'ask', id: 0, question: { about: 'file', as, isPaused: true } });
+    if (this.#answer !== undefined && 'digest' in this.#answer) return this.#answer.text;
+    throw new Error(JSON.stringify(this.#answer));
   }
 
   /** Lets wall-clock seconds pass. */

@@ -11,7 +11,7 @@ import { compareWith } from '../state/comparison.ts';
 import { namedInLesson, showLessons } from '../state/lesson.ts';
 import { notify } from '../state/notices.ts';
 import { phone } from '../state/preferences.ts';
-import { presentation, taskVersions } from '../state/presentation.ts';
+import { presentation, presentedStep, taskVersions } from '../state/presentation.ts';
 import { ask, tell } from '../state/worker-link.ts';
 import { beside, end, now, shown, speed, swarm } from '../state/world.ts';
 // Imported as text, because the build would add a style sheet to the first download.
@@ -115,7 +115,10 @@ function load(onLoad: (position: Position) => void): () => void {
     if (!isWanted) return;
     if ('versions' in answer) {
       taskVersions.value = answer.versions;
-      const index = answer.steps.findIndex(({ at }) => at >= from);
+      const index = Math.min(
+        presentedStep.peek() ?? answer.steps.findIndex(({ at }) => at >= from),
+        answer.steps.length - 1,
+      );
       onLoad(show({ ...answer, index: Math.max(0, index) }));
     } else {
       presentation.value = undefined;
@@ -124,6 +127,7 @@ function load(onLoad: (position: Position) => void): () => void {
   });
   return () => {
     isWanted = false;
+    presentedStep.value = undefined;
   };
 }
 
@@ -131,6 +135,7 @@ function show(position: Position, previous?: Step): Position {
   const step = position.steps[position.index];
   if (step === undefined) return position;
   showStep(step, previous);
+  presentedStep.value = position.index;
   namedInLesson.value = new Set(machinesOf(step));
   return position;
 }
