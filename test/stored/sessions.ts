@@ -4,9 +4,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { emptyPlan } from '../../src/apps/web/first-plan.ts';
 import { formatVersion } from '../../src/lab/session/saved-session.ts';
 import { Session } from '../../src/lab/session/session.ts';
 import { millisecond } from '../../src/simulation/model/duration.ts';
+import { Visit } from '../apps/web/worker/visit.ts';
 import { type } from '../support/typist.ts';
 
 const folder = new URL('sessions/', import.meta.url);
@@ -81,10 +83,23 @@ const makers: Readonly<Record<string, () => Session>> = {
   },
 };
 
+/** The playground's session, paused, with a stack file, a script in a folder, and a login. */
+async function playgroundSession(): Promise<string> {
+  const visit = await Visit.of({ kind: 'plan', plan: emptyPlan });
+  await visit.type(
+    "printf 'services:\\n  web: { image: nginx }\\n' > shop.yml; docker stack deploy -d -c shop.yml shop",
+  );
+  await visit.type("mkdir bin; echo 'echo hello' > bin/greet; chmod +x bin/greet");
+  await visit.type('docker login -u ann -p made-up registry.example.com');
+  await visit.wait(1);
+  return await visit.save('session');
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const target = new URL(`${formatVersion}/`, folder);
   mkdirSync(target, { recursive: true });
   for (const [name, make] of Object.entries(makers)) {
     writeFileSync(new URL(`${name}.json.gz`, target), gzipSync(make().save(), { level: 9 }));
   }
+  writeFileSync(new URL('playground.json.gz', target), gzipSync(await playgroundSession(), { level: 9 }));
 }

@@ -17,6 +17,8 @@ export type Answer =
   /** Ctrl-D, or the end of a file. */
   | { readonly kind: 'end' };
 
+export const maskedPassword = '********';
+
 /** Terminal input. The host polls `prompt` and calls `answer`. */
 export class Keyboard extends Input {
   override readonly isTerminal = true;
@@ -31,7 +33,7 @@ export class Keyboard extends Input {
    * end up in a plan or a saved session.
    */
   masked(text: string): string {
-    return this.isSecret && text.trim() !== '' ? '********' : text;
+    return this.isSecret && text.trim() !== '' ? maskedPassword : text;
   }
 
   *secretLine(): Fiber<string> {

@@ -34,6 +34,8 @@ export interface TerminalOptions {
   readonly edit?: Typing['edit'];
   /** Receives each failure that a line does not handle itself. */
   readonly onFailure?: (machine: string, failure: CommandFailure) => void;
+  /** Receives each password that a program reads. The program gets asterisks in its place. */
+  readonly onPassword?: (machine: string, password: string) => void;
   readonly skipsLab?: ProgramContext['skipsLab'];
   /** Additional programs, by name. */
   readonly programs?: Readonly<Record<string, AsyncProgram>>;
@@ -102,6 +104,13 @@ export class Terminals {
   /** Whether a program is reading a password at a machine's terminal. */
   isSecretAt(machine: string): boolean {
     return this.#terminals.get(machine)?.keyboard.isSecret === true;
+  }
+
+  /** The text with asterisks in place of its first line, if a program is reading a password at the terminal. */
+  masked(machine: string, text: string): string {
+    const keyboard = this.#terminals.get(machine)?.keyboard;
+    if (keyboard === undefined || text === interruptLine || text === endLine) return text;
+    return text.replace(/.*/, (line) => keyboard.masked(line));
   }
 
   /** The shell that last prompted at a machine's terminal; undefined before the first line is typed there. */
@@ -186,6 +195,7 @@ export class Terminals {
       if (terminal.isOpen && terminal.keyboard.prompt === undefined) continue;
       if (terminal.isOpen) {
         this.#queue.splice(i, 1);
+        if (this.masked(machine, line) !== line) this.#options.onPassword?.(machine, line);
         terminal.answer(line);
       } else terminal.open();
       return true;

@@ -4,27 +4,43 @@ import type { Frame, ToPage, WorldSource } from '../protocol.ts';
 import { fileStart, readOwnFiles } from './one-file/contents.ts';
 import { start, take } from './start.tsx';
 import { startWorker } from './start-worker.ts';
-import { beforeReload } from './state/before-reload.ts';
-import { begin } from './state/begin.ts';
+import { beforeReload, forReload, writeForReload } from './state/before-reload.ts';
 import { firstWorld } from './state/first-world.ts';
 import { isLessonLink, withLessons } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
+import { openWorld } from './state/open-world.ts';
+import { currentPlace, repeatChanges, returnTo } from './state/place.ts';
 import { pace, slowElections } from './state/preferences.ts';
 import { present } from './state/presentation.ts';
-import { keepWorlds, lastWorld } from './state/storage.ts';
+import { fingerprintOf, isFreshStart, keepWorlds, lastWorld, type RestoredWorld } from './state/storage.ts';
 import { openNamedView } from './state/views.ts';
 import { tell } from './state/worker-link.ts';
-import { speed, swarm } from './state/world.ts';
+import { branches } from './state/world.ts';
 
 /** The first frame of `firstWorld`. vite.web.config.ts defines it, from bundling/first-frame.json. */
 declare const FIRST_FRAME: Frame;
 
-/** The world in the URL's fragment. The fragment is removed, so that a reload restores the user's later changes. */
-function worldOfAddress(): WorldSource | undefined {
+/** A world to open, and the speed at which it starts. */
+interface Opening {
+  readonly world: WorldSource;
+  readonly speed: number;
+}
+
+/**
+ * The world in the URL's fragment. It opens paused, at exactly the moment that was shared. The fragment is
+ * removed, so that a reload restores the user's later changes.
+ */
+function takeLink(): Opening | undefined {
   const { hash } = location;
   if (hash.length < 2 || isLessonLink(hash)) return undefined;
   history.replaceState(null, '', location.href.replace(/#.*/, ''));
-  return { kind: 'link', text: hash };
+  return { world: { kind: 'link', text: hash }, speed: 0 };
+}
+
+/** Loads the lesson code while the world opens. That code clears the address until a lesson is open. */
+function preloadLesson(): void {
+  const { hash, href } = location;
+  if (isLessonLink(hash)) withLessons(() => history.replaceState(null, '', href));
 }
 
 function followLessonLink(): void {
@@ -32,73 +48,111 @@ function followLessonLink(): void {
   if (isLessonLink(hash)) withLessons(({ openLink }) => openLink(hash));
 }
 
-async function firstOf({ open, watched, live }: DOMStringMap): Promise<WorldSource> {
-  // A server names its own world in a data attribute.
-  if (live !== undefined) return { kind: 'live', address: new URL(live, location.href).href };
-  if (open !== undefined) {
-    const name = decodeURIComponent(open.replace(/.*\//, ''));
-    const text = await (await fetch(open)).text();
-    return { kind: 'file', name, text, watched: watched && JSON.parse(decodeURIComponent(watched)) };
+/** The world that the one file holds, or that the server names in a data attribute. */
+async function givenWorld(
+  { open, watched, live, paused }: DOMStringMap,
+  hasLink: boolean,
+): Promise<Opening | undefined> {
+  const packed = await fileStart();
+  if (packed !== undefined && 'world' in packed)
+    return { world: { kind: 'file', ...packed.world }, speed: packed.isPaused ? 0 : pace.value };
+  // After a reload, the address has the step that the learner has reached.
+  if (packed !== undefined && !hasLink && !isLessonLink(location.hash))
+    history.replaceState(null, '', packed.lesson);
+  const speed = paused === undefined ? pace.value : 0;
+  if (live !== undefined)
+    return { world: { kind: 'live', address: new URL(live, location.href).href }, speed };
+  if (open === undefined) return undefined;
+  const name = decodeURIComponent(open.replace(/.*\//, ''));
+  const text = await (await fetch(open)).text();
+  return {
+    world: { kind: 'file', name, text, watched: watched && JSON.parse(decodeURIComponent(watched)) },
+    speed,
+  };
+}
+
+/**
+ * Opens the stored world where the user has left it, or else the default one.
+ * @returns its `workedAt`. A new swarm counts as work if it takes the place of one that did not open
+ */
+async function restore(stored: RestoredWorld | undefined): Promise<number> {
+  if (isFreshStart()) return await startAgain();
+  const { place, unsaved } = beforeReload;
+  // A new tab shows another tab's world, to which neither applies.
+  const isReload = place !== undefined && (stored === undefined || stored.isOwn);
+  if (stored === undefined && !isReload && !isLessonLink(location.hash))
+    take({ kind: 'frame', frame: FIRST_FRAME });
+  const world: WorldSource =
+    stored === undefined ? firstWorld : { kind: 'file', name: 'page', text: stored.text };
+  if (!(await openWorld(world, isReload ? 0 : pace.value))) return await startAgain();
+  // A reload starts from this world anyway.
+  forReload.unsaved = forReload.unsaved.filter(({ message }) => message.kind !== 'begin');
+  if (isReload) {
+    repeatChanges(unsaved.filter(({ serial }) => serial > (stored?.at ?? 0)));
+    // A lesson opens its own step.
+    if (isLessonLink(location.hash)) tell({ kind: 'speed', speed: pace.value });
+    else returnTo(place);
   }
-  const text = await lastWorld();
-  return text === undefined ? firstWorld : { kind: 'file', name: 'page', text };
+  return stored?.workedAt ?? 0;
+}
+
+async function startAgain(): Promise<number> {
+  await openWorld(firstWorld);
+  return Date.now();
 }
 
 async function play(root: HTMLElement): Promise<void> {
-  /** The speed before a link was opened. It is restored if the link cannot be read. */
-  let before = 0;
   const worker = startWorker();
-  worker.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
-    take(data);
-    // If the first world cannot be opened, start the default one.
-    if (data.kind !== 'notice' || (data.notice.what !== 'damaged' && data.notice.what !== 'newer')) return;
-    if (swarm.value === undefined) {
-      begin(firstWorld);
-      followLessonLink();
-    }
-    if (before > 0) tell({ kind: 'speed', speed: before });
-    before = 0;
-  });
+  worker.addEventListener('message', ({ data }: MessageEvent<ToPage>) => take(data));
   worker.addEventListener('error', ({ message }) => notify({ what: 'broken', text: message }));
   start(root, worker);
-  const linked = worldOfAddress();
-  await readOwnFiles();
-  const given = linked === undefined ? await fileStart() : undefined;
-  // After a reload, the address has the step that the learner has reached.
-  if (given !== undefined && 'lesson' in given && !isLessonLink(location.hash))
-    history.replaceState(null, '', given.lesson);
-  const packed = given !== undefined && 'world' in given ? given : undefined;
-  const world: WorldSource = packed
-    ? { kind: 'file', ...packed.world }
-    : (linked ?? (await firstOf(root.dataset)));
-  if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
   tell({ kind: 'slow-elections', on: slowElections.value });
-  // A link opens paused, at exactly the moment that was shared.
-  if (linked !== undefined) before = pace.value;
-  const isSandbox =
-    (linked ?? packed) === undefined &&
-    !isLessonLink(location.hash) &&
-    (root.dataset.open ?? root.dataset.live) === undefined;
-  const pausedAt = isSandbox ? beforeReload.pausedAt : undefined;
-  const isPaused =
-    linked !== undefined || packed?.isPaused || 'paused' in root.dataset || pausedAt !== undefined;
-  // The speed comes first, because a world with a violation pauses.
-  tell({ kind: 'speed', speed: isPaused ? 0 : pace.value });
-  begin(world);
-  if (isSandbox) for (const line of beforeReload.unsaved) tell(line);
-  if (pausedAt !== undefined) tell({ kind: 'catch-up', to: pausedAt });
-  keepWorlds();
-  if ('present' in root.dataset) present();
+  const linked = takeLink();
+  const isLive = linked === undefined && root.dataset.live !== undefined;
+  // A frame shares the storage of its tab, so an embedded link must leave that alone.
+  const isStored = !isLive && (linked === undefined || self === top);
+  let isOpen = false;
+  addEventListener('pagehide', () => {
+    if (!isStored) return;
+    // A reload while the world is opening passes on what the previous page has left.
+    if (isOpen) forReload.place = currentPlace();
+    else
+      Object.assign(forReload, {
+        place: beforeReload.place,
+        unsaved: [...beforeReload.unsaved, ...forReload.unsaved],
+      });
+    writeForReload();
+  });
+  await readOwnFiles();
+  const given = await givenWorld(root.dataset, linked !== undefined);
+  preloadLesson();
+  const stored = isStored && !isFreshStart() ? await lastWorld() : undefined;
+  const fingerprint = given && fingerprintOf(given.world);
+  const wanted = linked ?? (stored?.isOwn && stored.given === fingerprint ? undefined : given);
+  // The tab's own work is restored first, so that it is still there if the new world is damaged or declined.
+  const hasWork = stored?.isOwn === true && (stored.workedAt > 0 || beforeReload.unsaved.length > 0);
+  const isNew = wanted !== undefined && !hasWork && (await openWorld(wanted.world, wanted.speed));
+  const workedAt = isNew ? 0 : await restore(stored);
+  if (isNew && 'present' in root.dataset) present();
+  isOpen = true;
+  if (isStored) keepWorlds(workedAt, fingerprint);
+  if (isLive)
+    addEventListener('beforeunload', (event) => {
+      if (branches.value.length > 1) event.preventDefault();
+    });
   followLessonLink();
+  const followLink = async (link: Opening | undefined): Promise<boolean> => {
+    const hasOpened = link !== undefined && (await openWorld(link.world, link.speed));
+    if (hasOpened) openNamedView();
+    return hasOpened;
+  };
   addEventListener('hashchange', () => {
     followLessonLink();
-    const world = worldOfAddress();
-    if (world === undefined) return;
-    before = speed.value;
-    openNamedView();
-    begin(world);
-    tell({ kind: 'speed', speed: 0 });
+    void followLink(takeLink());
   });
+  // The address may also have changed while the world was opening.
+  const isReplaced = await followLink(takeLink() ?? (hasWork ? wanted : undefined));
+  if (isReplaced && 'present' in root.dataset) present();
 }
 
 document.getElementById('not-started')?.remove();

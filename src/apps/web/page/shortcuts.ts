@@ -2,7 +2,7 @@
 
 import { showKeys } from './panels/dialogs.tsx';
 import { goToChapter, narration } from './state/chapters.ts';
-import { edit } from './state/editor.ts';
+import { editNewest } from './state/editor.ts';
 import { tab } from './state/preferences.ts';
 import { present } from './state/presentation.ts';
 import { tell } from './state/worker-link.ts';
@@ -19,7 +19,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '-': () => changePace(-1),
   p: present,
   t: focusTerminal,
-  e: () => edit(),
+  e: editNewest,
   s: () => {
     tab.value = 'story';
   },

@@ -6,10 +6,11 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { scriptText } from '../../../lab/session/export/script-text.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { linkText, NewerLink, readLink } from '../../../lab/session/plan/link.ts';
-import type { Narration } from '../../../lab/session/plan/narration.ts';
+import { chapterAt, type Narration } from '../../../lab/session/plan/narration.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { readPlanList } from '../../../lab/session/plan/plan-list.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
+import { readNarration } from '../../../lab/session/plan/read-narration.ts';
 import { racesMember, setupOfPlan } from '../../../lab/session/races.ts';
 import { recordedSeed } from '../../../lab/session/seed-format.ts';
 import { currentLines, currentPlan } from '../../../lab/session/stored/current-commands.ts';
@@ -18,14 +19,18 @@ import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { printable } from '../../../tools/report/printable.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
+import type { Branches } from './branches.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 import { focusOf } from './trial.ts';
+import { asGiven, hasWork } from './work.ts';
+import { workspaceOf } from './workspace.ts';
 
 /** A run with its name and origin. */
 export interface PageBranch {
@@ -41,6 +46,8 @@ export interface PageBranch {
   readonly narration?: Narration | undefined;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
+  /** Identifies the run as it was opened, before the user's commands (work.ts). Absent if all are the user's. */
+  readonly givenVersion?: string;
 }
 
 /** All branches of a page, as they are stored for a reload. */
@@ -61,9 +68,14 @@ export interface OpenedWorld {
   readonly branches?: readonly PageBranch[];
   readonly shown?: number;
   readonly notice?: Notice;
-  /** It is the page as it was before a reload. */
+  /** It is a stored page or a session, and continues after its violations. */
   readonly isRestored?: true;
+  /** The moment at which it opens paused. */
+  readonly pausedAt?: number | undefined;
 }
+
+/** The most events that are replayed to give a session its past. They take about two seconds. */
+const maxReplayedEvents = 300_000;
 
 export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<OpenedWorld> {
   try {
@@ -105,7 +117,35 @@ async function openFile(text: string): Promise<OpenedWorld> {
     const { cluster } = readRealSwarm(text);
     return await openPlan({ swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] });
   }
-  return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }) }] };
+  return await openSession(text);
+}
+
+/** A replay of its commands also has the past, the shells and the running commands, so it is preferred. */
+async function openSession(text: string): Promise<OpenedWorld> {
+  const loaded = new Run({ kind: 'session', text, isFile: true });
+  const { isPaused = false, narration: told } = loaded.saved ?? {};
+  const narration = told === undefined ? undefined : readNarration(JSON.parse(told));
+  const replayed = await replayOf(loaded, narration);
+  const branch =
+    replayed === undefined ? { name: 'main', run: loaded } : { name: 'main', run: replayed, narration };
+  const pausedAt = isPaused || branch.narration !== undefined ? loaded.now : undefined;
+  return { branches: [asGiven(branch)], isRestored: true, pausedAt };
+}
+
+/** Undefined unless the commands of a loaded session lead to the same world, files and logins. */
+async function replayOf(
+  { session, swarm, saved }: Run,
+  narration: Narration | undefined,
+): Promise<Run | undefined> {
+  if (saved?.hasAllLines === false || swarm.world.handled > maxReplayedEvents) return undefined;
+  try {
+    const run = await runOf({ ...session.plan, ...(narration && { narration }) });
+    const hasWorkspace = saved === undefined || equalData(workspaceOf(run), saved.workspace);
+    return hasWorkspace && run.swarm.world.digest === swarm.world.digest ? run : undefined;
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return undefined;
+    throw error;
+  }
 }
 
 /** A property may be violated only after the end of a recording. The plan then goes on to that moment. */
@@ -114,18 +154,22 @@ async function openToVerdict(plan: Plan): Promise<OpenedWorld> {
   const { isEmpty, hasFailed } = run.session.properties;
   const judged = isEmpty || hasFailed ? undefined : await planToVerdict(plan);
   if (judged?.failure?.verdict === 'violated') return await openPlan(judged.plan);
-  return { branches: [{ name: 'main', run, narration: plan.narration }] };
+  return worldOf(run, plan);
 }
 
 async function openPlan(plan: Plan): Promise<OpenedWorld> {
-  return { branches: [{ name: 'main', run: await runOf(plan), narration: plan.narration }] };
+  return worldOf(await runOf(plan), plan);
+}
+
+function worldOf(run: Run, { narration }: Plan): OpenedWorld {
+  return { branches: [asGiven({ name: 'main', run, narration })], pausedAt: narration?.opensAt };
 }
 
 /** Each scenario of a file gets a branch. */
 async function openScenarios(plans: readonly Plan[]): Promise<OpenedWorld> {
   const branches: PageBranch[] = [];
   for (const [i, plan] of plans.entries())
-    branches.push({ name: `scenario ${i + 1}`, run: await runOf(plan), narration: plan.narration });
+    branches.push(asGiven({ name: `scenario ${i + 1}`, run: await runOf(plan), narration: plan.narration }));
   return { branches };
 }
 
@@ -211,20 +255,28 @@ function isPage(content: unknown): content is SavedPage {
 }
 
 export async function saveWorld(
-  as: Extract<Question, { readonly about: 'file' }>['as'],
-  branches: readonly PageBranch[],
-  shown: number,
+  { as, isPaused = false }: Extract<Question, { readonly about: 'file' }>,
+  branches: Branches,
 ): Promise<Answers['file']> {
-  const run = branches[shown]?.run;
-  if (run === undefined) throw new ScenarioFailure('no branch is shown');
+  const { all, shown, branch, now } = branches;
+  if (as === 'page') {
+    const text = JSON.stringify(savedPage(all, shown));
+    return { text, digest: branch.run.swarm.world.digest, hasWork: hasWork(all) };
+  }
+  // A scenario is a recording, so its plan keeps the later chapters, and names the moment.
+  const isWhole = as !== 'session' && branch.narration !== undefined;
+  const run = isWhole || branches.past === undefined ? branch.run : await branches.replayToNow();
   const { digest } = run.swarm.world;
-  const narration = narrationOf(branches, shown);
-  const narrated = (): Plan => ({ ...planOf(run), ...(narration && { narration }) });
+  const narration = isWhole ? branch.narration : endedChapters(all, branch, now);
+  const narrated = (): Plan => ({
+    ...planOf(run),
+    ...(narration && {
+      narration: { ...narration, opensAt: chapterAt(narration, now) < 0 ? undefined : now },
+    }),
+  });
   switch (as) {
     case 'session':
-      return { text: run.session.save(), digest };
-    case 'page':
-      return { text: JSON.stringify(savedPage(branches, shown)), digest };
+      return { text: sessionOf(run, isPaused, narration), digest };
     case 'plan':
       return { text: planText(narrated()), digest };
     case 'link':
@@ -234,13 +286,29 @@ export async function saveWorld(
   }
 }
 
-/** A branch on which the user has taken over keeps the chapters that had ended by then. */
-function narrationOf(branches: readonly PageBranch[], index: number): Narration | undefined {
-  const { narration, parted } = branches[index] ?? {};
-  if (parted === undefined) return narration;
-  const whole = branches[parted.from]?.narration;
-  const chapters = whole?.chapters.filter(({ to }) => to <= parted.at) ?? [];
+/** The chapters that had ended by `now`. On a branch of a scenario, they end where the user has taken over. */
+function endedChapters(
+  branches: readonly PageBranch[],
+  { narration, parted }: PageBranch,
+  now: number,
+): Narration | undefined {
+  const whole = parted === undefined ? narration : branches[parted.from]?.narration;
+  const chapters = whole?.chapters.filter(({ to }) => to <= Math.min(now, parted?.at ?? now)) ?? [];
   return whole && chapters.length > 0 ? { ...whole, chapters } : undefined;
+}
+
+function sessionOf(run: Run, isPaused: boolean, narration: Narration | undefined): string {
+  const hasAllLines = whyNoPlan(run) === undefined;
+  return run.session.saveAt(run.swarm, {
+    // Unlike the session's own history, these lines also write the files of earlier worlds.
+    ...(hasAllLines && { lines: planOf(run).lines }),
+    playground: {
+      workspace: workspaceOf(run),
+      isPaused,
+      hasAllLines,
+      ...(narration && { narration: JSON.stringify(narration) }),
+    },
+  });
 }
 
 function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
@@ -258,15 +326,19 @@ function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
   };
 }
 
-/** @throws ScenarioFailure if the run started from a saved session, which a plan cannot contain */
-function planOf({ base, lines, now, session }: Run): Plan {
+function whyNoPlan({ base, saved, served, session }: Run): string | undefined {
   if (session.explanations.refusal !== undefined)
-    throw new ScenarioFailure('it would show the hidden setup of the exercise: finish the exercise first');
-  if (base.kind === 'session') {
-    throw new ScenarioFailure(
-      'this world began with a saved session, which is too large for a link or a plan: save it as a session',
-    );
-  }
+    return 'it would show the hidden setup of the exercise: finish the exercise first';
+  if (served === undefined && (base.kind === 'cluster' || saved?.hasAllLines)) return undefined;
+  return 'the commands that have led to this world are not known, so it has no link and no plan: save it as a session';
+}
+
+/** @throws ScenarioFailure if its commands are hidden or not known */
+function planOf(run: Run): Plan {
+  const { base, lines, now, session } = run;
+  const refusal = whyNoPlan(run);
+  if (refusal !== undefined) throw new ScenarioFailure(refusal);
+  if (base.kind === 'session') return session.plan;
   const { seed, cluster, fresh }: WorldSetup = base.beginning;
   return {
     swarmlab: 'plan',

@@ -81,6 +81,8 @@ export interface Narration {
   /** The title in Chinese. */
   readonly zh?: string;
   readonly chapters: readonly Chapter[];
+  /** The virtual time at which the playground opens the plan, in microseconds. Default: before the first chapter. */
+  readonly opensAt?: number | undefined;
 }
 
 /** The index of the chapter that a moment belongs to; -1 up to the start of the first. */

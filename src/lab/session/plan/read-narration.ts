@@ -99,5 +99,7 @@ const chapter = record({
 function isNarration(
   value: unknown,
 ): value is Omit<Narration, 'chapters'> & { readonly chapters: readonly StoredChapter[] } {
-  return record({ title: text, zh: optional(text), chapters: list(chapter) })(value);
+  return record({ title: text, zh: optional(text), chapters: list(chapter), opensAt: optional(integer) })(
+    value,
+  );
 }

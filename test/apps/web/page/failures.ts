@@ -69,6 +69,7 @@ export function testFailures(open: Open, folder: string): void {
     const button = page.getByRole('button', { name: 'Start over' });
     await button.waitFor();
     await button.click();
+    await page.getByRole('button', { name: 'Discard and continue' }).click();
     await ready(page);
     expect(await page.getByRole('article').count()).toBe(6);
   });

@@ -95,10 +95,12 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
       await page.close();
 
       const saved = await openFile(name);
-      // A run with chapters opens at its start, as its link does.
-      await saved.getByText(t.scenarios.howToStart).waitFor();
-      await saved.getByRole('slider').press('End');
+      // It opens at the moment that was saved, and a reload keeps later changes.
       await onScreen(saved, 'sum 42');
+      await type(saved, 'echo "sum $((40 + 3))"');
+      await onScreen(saved, 'sum 43');
+      await saved.reload();
+      await onScreen(saved, 'sum 43');
       await saved.getByRole('button', { name: t.keys }).click();
       await saved.getByText(t.licenses, { exact: true }).click();
       expect(await saved.locator('.licenses').textContent()).toMatch(/Apache License.*## preact/s);
@@ -180,7 +182,7 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
       ]);
       await button(page, t.scenarios.title).click();
       await page.locator('.scenario-list button').first().click();
-      await button(page, t.discardSwarm).click();
+      await button(page, t.loss({ what: 'swarm' })[2]).click();
       await button(page, t.scenarios.next).click();
       await page.locator('.chapter-text').getByText('My own chapter').waitFor();
     },

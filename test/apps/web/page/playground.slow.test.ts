@@ -184,17 +184,15 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await shows(page, /This node joined a swarm as a worker/);
     await button(page, t.pause).click();
 
+    const [question, , discard] = t.loss({ what: 'swarm' });
     const startOver = async (answer: string) => {
       await page.getByRole('button', { name: `${t.branch} main` }).click();
       await page.getByRole('menuitem', { name: t.startOver }).click();
-      await page
-        .getByRole('dialog', { name: t.startOverQuestion })
-        .getByRole('button', { name: answer })
-        .click();
+      await page.getByRole('dialog', { name: question }).getByRole('button', { name: answer }).click();
     };
     await startOver(t.cancel);
     expect(await page.getByRole('article').count()).toBe(3);
-    await startOver(t.discardSwarm);
+    await startOver(discard);
     await page.getByRole('article', { name: 'worker3' }).waitFor();
   });
 

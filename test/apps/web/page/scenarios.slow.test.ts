@@ -122,13 +122,12 @@ describePage('scenarios', 'vite.web.config.ts', (open) => {
     await shows(page, texts.at(-2));
   });
 
-  test('a link keeps the narration, also on a phone', inFullRun, async () => {
+  test('a link keeps the narration and the chapter, also on a phone', inFullRun, async () => {
     const { page, texts } = await playAll('sixty-seconds', clickNext);
     await button(page, t.share).click();
     await page.getByText(t.linkCopied).waitFor();
     const shared = await open(await page.evaluate(() => navigator.clipboard.readText()), phone);
-    await clickNext(shared);
-    await shows(shared, texts[0]);
+    await shows(shared, texts.at(-1));
     expect(await barriers(shared)).toEqual([]);
   });
 });

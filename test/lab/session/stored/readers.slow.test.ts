@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { Branches } from '../../../../src/apps/web/worker/branches.ts';
 import { openWorld, saveWorld } from '../../../../src/apps/web/worker/worlds.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { header, lineByLine } from '../../../../src/lab/session/export/header.ts';
@@ -55,11 +56,15 @@ test.each([
   const link = await linkText({ plan, digest: '', release: by });
   expect(await linesOf({ kind: 'link', text: link })).toEqual([line]);
 
-  const branches = await branchesOf({ kind: 'plan', plan });
+  const branches = new Branches(() => {});
+  branches.all = [...(await branchesOf({ kind: 'plan', plan }))];
   const saved = async (as: 'page' | 'session') =>
-    (await saveWorld(as, branches, 0)).text.replace(`"release":"${release}"`, `"release":"${by}"`);
+    (await saveWorld({ about: 'file', as }, branches)).text.replace(
+      `"release":"${release}"`,
+      `"release":"${by}"`,
+    );
   expect(await linesOf({ kind: 'file', name: 'page', text: await saved('page') })).toEqual([line]);
-  expect(openSession(await saved('session')).lines).toEqual([{ at: '5s', type: line }]);
+  expect(openSession(await saved('session')).lines).toEqual([{ at: '5s', on: 'manager1', type: line }]);
 });
 
 test('a saved counterexample', () => {

@@ -23,7 +23,7 @@ export function CheckDialog(): JSX.Element | null {
   // The swarm behind the dialog would take processor time from the check.
   const [speedBefore] = useState(speed.peek());
   useEffect(() => tell({ kind: 'speed', speed: 0 }), []);
-  // The language can change only while the dialog is closed.
+  // The language can change only while the dialog is closed. After a reload, the check has no findings yet.
   useEffect(() => {
     if (check !== undefined && check.language !== language.value) checkAgain(check);
   }, []);

@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { Code } from '../editor/code.tsx';
 import { checkDialog } from '../state/check.ts';
 import { download } from '../state/download.ts';
-import { draft } from '../state/editor.ts';
+import { draft, isSaved, leaveReplay } from '../state/editor.ts';
 import { texts } from '../texts/texts.ts';
 import { type Check, editFile, withFiles } from './run.ts';
 
@@ -41,9 +41,13 @@ export function Files({ check }: { readonly check: Check }): JSX.Element | null 
         <button
           type="button"
           class="quiet"
-          onClick={() => {
+          onClick={async () => {
             checkDialog.value = 'closed';
-            draft.value = { name, text: file.text };
+            await leaveReplay();
+            // If the check has started from the page's file, this is a later version of it.
+            const versions = [...request.files, ...applied.flatMap(({ before }) => before)];
+            const isOwn = versions.some((each) => each.name === file.name && isSaved(each));
+            draft.value = { name, text: file.text, ...(isOwn && { of: name }) };
           }}
         >
           {t.check.toEditor}

@@ -1,21 +1,20 @@
-// Checks a folder of the user's computer. Its files are read in the page, and get onto no machine.
+// Reads a folder of the user's computer for a check. Its files get onto no machine.
 
 import { fileText } from '../../../../lab/base/file-text.ts';
 import { mayBeRead } from '../../../../tools/project/load/file-names.ts';
-import { startCheck } from './run.ts';
+import type { CheckRequest } from '../../check-protocol.ts';
 
 const maxFileBytes = 1_000_000;
 
-/** @param onChosen is called before the check starts */
-export function chooseFolder(onChosen: () => void): void {
+export function chooseFolder(onChosen: (request: CheckRequest) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.webkitdirectory = true;
-  input.addEventListener('change', () => void checkFolder([...(input.files ?? [])], onChosen));
+  input.addEventListener('change', () => void readFolder([...(input.files ?? [])], onChosen));
   input.click();
 }
 
-async function checkFolder(chosen: readonly File[], onChosen: () => void): Promise<void> {
+async function readFolder(chosen: readonly File[], onChosen: (request: CheckRequest) => void): Promise<void> {
   const [folder = ''] = chosen[0]?.webkitRelativePath.split('/') ?? [];
   const pathOf = (file: File): string => file.webkitRelativePath.slice(folder.length + 1);
   const wanted = chosen.filter((file) => mayBeRead(pathOf(file)) && file.size <= maxFileBytes);
@@ -25,6 +24,5 @@ async function checkFolder(chosen: readonly File[], onChosen: () => void): Promi
       text: fileText(new Uint8Array(await file.arrayBuffer())),
     })),
   );
-  onChosen();
-  startCheck({ folder, files, path: '.' });
+  onChosen({ folder, files, path: '.' });
 }

@@ -16,22 +16,41 @@ import {
 } from '../../check-protocol.ts';
 import type { UserFile } from '../../protocol.ts';
 import { startWorker } from '../start-worker.ts';
-import { checkDialog } from '../state/check.ts';
+import { checkDialog, storeCheck, storedCheck } from '../state/check.ts';
+import { draft } from '../state/editor.ts';
 import { forget } from '../state/explanation.ts';
 import { language, part, prefersReducedMotion, tab } from '../state/preferences.ts';
+import { replace } from '../state/replace.ts';
 import { openNamedView } from '../state/views.ts';
 import { tell } from '../state/worker-link.ts';
 import { texts } from '../texts/texts.ts';
 import { choosePace } from '../timeline/controls.tsx';
 
-export interface Check {
-  readonly request: CheckRequest;
-  /** That of its findings. */
-  readonly language: Language;
-  /** The fixes that have led to its files, each with the request before it. */
-  readonly applied: readonly { readonly fix: FileFix; readonly before: CheckRequest }[];
-  /** The files that the user has changed since. */
+interface AppliedFix {
+  readonly fix: FileFix;
+  /** The files before the fix. */
+  readonly before: readonly UserFile[];
+  /** The answers and edits since the fix, which its undoing keeps. */
+  readonly answers: readonly Change[];
   readonly edited: readonly UserFile[];
+}
+
+/** What the user has given a check. A reload keeps it. */
+interface CheckInput {
+  readonly request: CheckRequest;
+  /** The fixes that have led to its files. */
+  readonly applied: readonly AppliedFix[];
+  /** The answers that are not in the settings among its files yet. */
+  readonly answers: readonly Change[];
+  /** The files that the user has changed since it has started. */
+  readonly edited: readonly UserFile[];
+  /** Whether the user has ever applied a fix, answered or edited. */
+  readonly hasWork: boolean;
+}
+
+export interface Check extends CheckInput {
+  /** That of its findings. Undefined after a reload, until it runs again. */
+  readonly language: Language | undefined;
   readonly phase: 'trials' | 'findings' | 'done' | 'failed' | 'cancelled';
   readonly lines?: readonly string[];
   readonly part?: number;
@@ -45,23 +64,37 @@ export interface Check {
 /** The speed of a replay. Most failures take between 20 s and 2 minutes. */
 const replayPace = 10;
 
-export const check = signal<Check | undefined>(undefined);
+const stored = storedCheck();
+export const check = signal<Check | undefined>(
+  stored === undefined ? undefined : { ...JSON.parse(stored), language: undefined, phase: 'trials' },
+);
 let worker: Worker | undefined;
 
-export function startCheck(
-  request: CheckRequest,
-  applied: Check['applied'] = [],
-  answers: readonly Change[] = [],
-): void {
+addEventListener('pagehide', () => {
+  if (check.value === undefined) return;
+  const { request, applied, answers, edited, hasWork } = check.value;
+  storeCheck(JSON.stringify({ request, applied, answers, edited, hasWork } satisfies CheckInput));
+});
+
+/** Closes the editor, and checks these files in place of those of an earlier check. */
+export function newCheck(request: CheckRequest): void {
+  const apply = (): void => {
+    draft.value = undefined;
+    startCheck({ request, applied: [], answers: [], hasWork: false });
+  };
+  void replace(() => ({ loss: check.value?.hasWork ? { what: 'check' } : undefined, apply }));
+}
+
+function startCheck({ request, applied, answers, hasWork }: Omit<CheckInput, 'edited'>): void {
   worker?.terminate();
-  check.value = { request, language: language.value, applied, edited: [], phase: 'trials' };
+  check.value = { request, applied, answers, hasWork, language: language.value, edited: [], phase: 'trials' };
   checkDialog.value = 'open';
   const own = startWorker(checkerName);
   worker = own;
   const take = (progress: CheckProgress): void => {
     if (worker !== own) return;
     if (progress.kind === 'settings') {
-      update({ request: { ...request, files: withFiles(request.files, [progress.file]) } });
+      update({ request: { ...request, files: withFiles(request.files, [progress.file]) }, answers: [] });
       return;
     }
     const { kind, ...news } = progress;
@@ -96,24 +129,54 @@ export function withFiles(files: readonly UserFile[], changed: readonly UserFile
 }
 
 export function editFile({ edited }: Check, file: UserFile): void {
-  update({ edited: withFiles(edited, [file]) });
+  update({ edited: withFiles(edited, [file]), hasWork: true });
 }
 
-/** An edit or an answer cannot be undone together with a fix, so it ends the list of those. */
-export function checkAgain({ request, applied, edited }: Check, answers?: readonly Change[]): void {
-  const isChanged = edited.length > 0 || answers !== undefined;
-  startCheck({ ...request, files: withFiles(request.files, edited) }, isChanged ? [] : applied, answers);
+/** @param given the answers of the form, if it was submitted */
+export function checkAgain(
+  { request, applied, answers, edited, hasWork }: Check,
+  given?: readonly Change[],
+): void {
+  startCheck({
+    request: { ...request, files: withFiles(request.files, edited) },
+    applied: applied.map((each) => ({
+      ...each,
+      answers: [...each.answers, ...(given ?? [])],
+      edited: withFiles(each.edited, edited),
+    })),
+    answers: [...answers, ...(given ?? [])],
+    hasWork: hasWork || given !== undefined,
+  });
 }
 
 export function applyFix({ request, applied }: Check, fix: FileFix): void {
-  startCheck({ ...request, files: withFiles(request.files, fix.files) }, [
-    ...applied,
-    { fix, before: request },
-  ]);
+  startCheck({
+    request: { ...request, files: withFiles(request.files, fix.files) },
+    applied: [...applied, { fix, before: request.files, answers: [], edited: [] }],
+    answers: [],
+    hasWork: true,
+  });
 }
 
+/** Later answers and edits stay. A fix replaces whole files, so the edits of those files are lost with it. */
 export function undoFix({ request, applied }: Check): void {
-  startCheck(applied.at(-1)?.before ?? request, applied.slice(0, -1));
+  const last = applied.at(-1);
+  if (last === undefined) return;
+  const names = last.fix.files
+    .map(({ name }) => name)
+    .filter((name) => last.edited.some((file) => file.name === name));
+  const files = withFiles(
+    last.before,
+    last.edited.filter(({ name }) => !names.includes(name)),
+  );
+  const apply = (): void =>
+    startCheck({
+      request: { ...request, files },
+      applied: applied.slice(0, -1),
+      answers: last.answers,
+      hasWork: true,
+    });
+  void replace(() => ({ loss: names.length === 0 ? undefined : { what: 'edits', names }, apply }));
 }
 
 /** @param name that of the branch on which it is played */

@@ -9,7 +9,7 @@ const loaded = signal<typeof import('./dialogs.ts') | undefined>(undefined);
 
 export function EditorLayer(): JSX.Element | null {
   useSignalEffect(() => {
-    if (draft.value === undefined || loaded.value !== undefined) return;
+    if ((draft.value === undefined && checkDialog.value !== 'open') || loaded.value !== undefined) return;
     void import('./dialogs.ts').then((module) => {
       loaded.value = module;
     });

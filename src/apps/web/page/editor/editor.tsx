@@ -4,56 +4,48 @@ import '../styles/editor.css';
 import type { JSX } from 'preact';
 import { isScenarioName } from '../../../../lab/base/scenario-name.ts';
 import { quoted } from '../../../../lab/base/shell-words.ts';
-import type { UserFile } from '../../protocol.ts';
 import { chooseFolder } from '../check/folder.ts';
-import { startCheck } from '../check/run.ts';
+import { newCheck } from '../check/run.ts';
 import { Modal } from '../panels/dialogs.tsx';
-import { commandFor, draft, edit, isSaved, kindOf, run, unusedName, write } from '../state/editor.ts';
+import {
+  commandFor,
+  type Draft,
+  draft,
+  edit,
+  isChanged,
+  kindOf,
+  run,
+  saveDraft,
+  unusedName,
+} from '../state/editor.ts';
 import { chooseFile } from '../state/files.ts';
 import { files } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Code } from './code.tsx';
 
-/** A new file that is still empty does not count as changed. */
-function isChanged(file: UserFile): boolean {
-  return !isSaved(file) && (file.text !== '' || files.value.some(({ name }) => name === file.name));
-}
-
-function save(): void {
-  const file = draft.value;
-  if (file !== undefined && isChanged(file))
-    write({ ...file, name: file.name || unusedName('stack', 'yml') });
-}
-
 function close(): void {
   draft.value = undefined;
 }
 
-function saveAndClose(): void {
-  save();
-  close();
+/** Saves the file, and continues unless the user has declined to replace another one. */
+function saveAnd(next: () => void): void {
+  void saveDraft().then((isSaved) => isSaved && next());
 }
 
-export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
+export function Editor({ file }: { readonly file: Draft }): JSX.Element {
   const t = texts.value;
   const kind = kindOf(file);
   const command = commandFor(file);
   const isNamed = file.name !== '';
   const all = [...files.value.filter(({ name }) => name !== file.name), file];
-  const check = (path: string) => {
-    saveAndClose();
-    startCheck({ folder: 'stack', files: all, path });
-  };
-  const switchTo = (name: string) => {
-    save();
-    edit(name);
-  };
+  const check = (path: string) => saveAnd(() => newCheck({ folder: 'stack', files: all, path }));
+  const switchTo = (name: string) => saveAnd(() => edit(name));
   return (
     <Modal
       title={t.files}
       class="editor"
       closeLabel={isChanged(file) ? t.saveAndClose : t.close}
-      onClose={saveAndClose}
+      onClose={() => saveAnd(close)}
     >
       <div class="row file-row">
         <label class="field">
@@ -78,17 +70,14 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         <button type="button" class="quiet" onClick={() => switchTo(unusedName('stack', 'yml'))}>
           {t.newFile}
         </button>
+        <button type="button" class="quiet" onClick={chooseFile}>
+          {t.openFile}
+        </button>
         <button
           type="button"
           class="quiet"
-          onClick={() => {
-            save();
-            chooseFile();
-          }}
+          onClick={() => chooseFolder((request) => saveAnd(() => newCheck(request)))}
         >
-          {t.openFile}
-        </button>
-        <button type="button" class="quiet" onClick={() => chooseFolder(saveAndClose)}>
           {t.check.openFolder}
         </button>
       </div>
@@ -97,21 +86,13 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         label={t.fileContent}
         autofocus
         onInput={(changed) => {
-          draft.value = changed;
+          draft.value = { ...file, ...changed };
         }}
       />
       <footer class="row">
         <ScenarioNote name={file.name} />
         {command !== undefined && (
-          <button
-            type="button"
-            class="button"
-            disabled={!isNamed}
-            onClick={() => {
-              run(file);
-              close();
-            }}
-          >
+          <button type="button" class="button" disabled={!isNamed} onClick={() => void run(file)}>
             {kind === 'stack' ? t.deploy : t.runScript}
           </button>
         )}

@@ -96,12 +96,16 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
   const box = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const opener = document.activeElement;
-    box.current?.showModal();
     return () => {
       // The browser restores the focus only when a dialog is closed, not when it is removed.
       if (opener instanceof HTMLElement) queueMicrotask(() => opener.focus());
     };
   }, []);
+  // The dialog that opens last is on top, so one that appears during the question waits for the answer.
+  const mayOpen = question.value === undefined || kind === 'question';
+  useEffect(() => {
+    if (mayOpen && box.current?.open === false) box.current.showModal();
+  }, [mayOpen]);
   const onEscape = (): void => {
     if (box.current?.isConnected) box.current.showModal();
     onClose();
@@ -125,7 +129,13 @@ export function DiscardQuestion(): JSX.Element | null {
   const { loss, answer } = question.value;
   const [title, warning, confirm] = texts.value.loss(loss);
   return (
-    <Modal key={title} title={title} closeLabel={texts.value.cancel} onClose={() => answer(false)}>
+    <Modal
+      key={title}
+      class="question"
+      title={title}
+      closeLabel={texts.value.cancel}
+      onClose={() => answer(false)}
+    >
       <div class="stack">
         <p class="soft">{warning}</p>
         <button type="button" class="button" onClick={() => answer(true)}>

@@ -1,7 +1,7 @@
 // A short introduction for a first visit: the main terms, and other ways to start.
 
 import type { JSX } from 'preact';
-import { edit } from '../state/editor.ts';
+import { editNewest } from '../state/editor.ts';
 import { bareMachines } from '../state/first-world.ts';
 import { withLessons } from '../state/lesson.ts';
 import { openWorld } from '../state/open-world.ts';
@@ -40,7 +40,7 @@ export function Intro(): JSX.Element {
             <button type="button" class="button second" onClick={() => void openWorld(bareMachines)}>
               {t.buildSwarm}
             </button>
-            <button type="button" class="button second" onClick={() => edit()}>
+            <button type="button" class="button second" onClick={editNewest}>
               {t.ownStack}
             </button>
           </>

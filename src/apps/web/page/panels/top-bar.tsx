@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { saveOneFile } from '../one-file/save.ts';
 import { checkDialog } from '../state/check.ts';
 import { compareWith, other } from '../state/comparison.ts';
-import { edit } from '../state/editor.ts';
+import { editNewest } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
 import { bareMachines, emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
@@ -128,7 +128,7 @@ function Buttons(): JSX.Element {
           {t.manual}
         </a>
       )}
-      {button(t.files, () => edit())}
+      {button(t.files, editNewest)}
       {button(t.share, () => void share())}
       <button type="button" class="quiet" {...menuOpener(t.save, saveChoices)}>
         {t.save}
@@ -160,7 +160,7 @@ function PhoneButtons(): JSX.Element {
       : [{ what: t.manual, choose: () => location.assign(`${site}docs/index.html`) }]),
     { what: t.scenarios.title, choose: showScenarios },
     { what: t.present, choose: present },
-    { what: t.files, choose: () => edit() },
+    { what: t.files, choose: editNewest },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },
     { what: t[other], choose: () => chooseTheme(other) },

@@ -2,12 +2,21 @@
 // tab's own storage, because only that can be written at once.
 
 import type { LessonView, ToWorker } from '../../protocol.ts';
+import type { Place } from './place.ts';
+
+/** A change of the world, with the branch and the moment that were shown. */
+export interface Change {
+  readonly message: Extract<ToWorker, { readonly kind: 'line' | 'begin' }>;
+  readonly branch: number;
+  readonly at: number;
+  /** See `nextSerial`. */
+  readonly serial: number;
+}
 
 export interface BeforeReload {
-  /** The end of the run, if time was paused. */
-  pausedAt?: number | undefined;
-  /** The lines that were typed since the world was last stored. */
-  unsaved: Extract<ToWorker, { readonly kind: 'line' }>[];
+  place?: Place | undefined;
+  /** The changes since the world was last stored. */
+  unsaved: Change[];
   /** A guided step that is finished, and the answer that it got. */
   finished?:
     | { readonly position: LessonView['state']['position']; readonly answer: number | 'skipped' }
@@ -16,15 +25,16 @@ export interface BeforeReload {
 
 const key = 'swarmlab.reload';
 
-function take(): BeforeReload {
+/** `wasLeft` is false in a new tab, and in a duplicated one, which has a copy of the open tab's storage. */
+function take(): BeforeReload & { readonly wasLeft: boolean } {
   try {
     const text = sessionStorage.getItem(key);
     sessionStorage.removeItem(key);
-    const { hash, ...kept } = JSON.parse(text ?? '{}');
-    // Another link in the same tab is no reload.
-    return { unsaved: [], ...(hash === location.hash && kept) };
+    const { hash, place, unsaved = [], ...ofLesson } = JSON.parse(text ?? '{}');
+    // Another link in the same tab is no reload of a lesson.
+    return { place, unsaved, ...(hash === location.hash && ofLesson), wasLeft: text !== null };
   } catch {
-    return { unsaved: [] };
+    return { unsaved: [], wasLeft: false };
   }
 }
 
@@ -32,6 +42,14 @@ function take(): BeforeReload {
 export const beforeReload = take();
 /** For the page that will replace this one. */
 export const forReload: BeforeReload = { unsaved: [] };
+
+let serial = 0;
+
+/** A time in milliseconds that is never repeated, so that it shows whether a stored world includes a change. */
+export function nextSerial(): number {
+  serial = Math.max(Date.now(), serial + 1);
+  return serial;
+}
 
 export function writeForReload(): void {
   try {

@@ -5,14 +5,24 @@ import { quoted } from '../../../../lab/base/shell-words.ts';
 import { stackName } from '../../../../lab/base/stack-name.ts';
 import { withInput } from '../../../../lab/session/plan/input.ts';
 import type { UserFile } from '../../protocol.ts';
+import { pace } from './preferences.ts';
+import { replace } from './replace.ts';
+import { replayFocus } from './replay.ts';
 import { prompts } from './terminals.ts';
 import { machinesFor, typeLine } from './typing.ts';
-import { end, files, now } from './world.ts';
+import { shownTrial } from './views.ts';
+import { tell } from './worker-link.ts';
+import { branches, end, files, now, shown, swarm } from './world.ts';
 
 const draftKey = 'swarmlab.draft';
 
+export interface Draft extends UserFile {
+  /** The name of the file that is being edited. Saving under another file's name discards that file. */
+  readonly of?: string;
+}
+
 /** The editor's content, saved or not; undefined while the editor is closed. */
-export const draft = signal<UserFile | undefined>(undefined);
+export const draft = signal<Draft | undefined>(undefined);
 
 const exampleName = 'shop.yml';
 const example = `services:
@@ -34,7 +44,35 @@ volumes:
 /** Opens a file, or an empty one of that name. @param name default: the newest file, or an example stack */
 export function edit(name = files.value.at(-1)?.name): void {
   const text = files.value.find((file) => file.name === name)?.text ?? '';
-  draft.value = name === undefined ? { name: exampleName, text: example } : { name, text };
+  draft.value = name === undefined ? { name: exampleName, text: example } : { name, text, of: name };
+}
+
+/** As `edit`, on the user's own branch. */
+export function editNewest(): void {
+  void leaveReplay().then(() => edit());
+}
+
+/** The branch from which the user has come to the replay of a trial. */
+let ownBranch = 0;
+effect(() => {
+  if (shownTrial.value === undefined) ownBranch = shown.value;
+});
+
+/** A replay has none of the user's files, and the next one replaces it. So files are edited on the user's branch. */
+export async function leaveReplay(): Promise<void> {
+  const own = branches.value[ownBranch]?.trial === undefined ? ownBranch : 0;
+  if (replayFocus.value === undefined || own === shown.value) return;
+  tell({ kind: 'branch', branch: own });
+  tell({ kind: 'speed', speed: pace.value });
+  // The worker sends the files of a branch before its first picture.
+  await new Promise<void>((resolve) => {
+    const stop = effect(() => {
+      swarm.value;
+      if (shown.peek() !== own) return;
+      stop();
+      resolve();
+    });
+  });
 }
 
 /** `stack.yml`, or `stack-2.yml` if that exists. */
@@ -55,15 +93,21 @@ export function editPasted(pasted: string): boolean {
   const text = pasted.replaceAll('\r\n', '\n');
   // A command that writes a stack file, such as a here-document, does not start with a YAML key.
   const firstLine = text.split('\n').find((line) => !/^\s*(?:#|---|$)/.test(line)) ?? '';
-  if (text.startsWith('#!')) draft.value = { name: unusedName('script', 'sh'), text };
-  else if (/^[\w-]+:(?:\s|$)/.test(firstLine) && /^services:/m.test(text)) {
-    draft.value = { name: unusedName('stack', 'yml'), text };
-  } else return false;
+  const isScript = text.startsWith('#!');
+  if (!isScript && !(/^[\w-]+:(?:\s|$)/.test(firstLine) && /^services:/m.test(text))) return false;
+  void leaveReplay().then(() => {
+    draft.value = { name: isScript ? unusedName('script', 'sh') : unusedName('stack', 'yml'), text };
+  });
   return true;
 }
 
 export function isSaved({ name, text }: UserFile): boolean {
   return files.value.some((file) => file.name === name && file.text === withFinalNewline(text));
+}
+
+/** A new file that is still empty does not count as changed. */
+export function isChanged(file: Draft): boolean {
+  return !isSaved(file) && (file.text !== '' || files.value.some(({ name }) => name === file.of));
 }
 
 function withFinalNewline(text: string): string {
@@ -83,18 +127,43 @@ function pathAt(machine: string | undefined, name: string): string {
 }
 
 /** Writes a file by typing a command. That makes it part of the plan, and so of reloads and links. */
-export function write({ name, text }: UserFile, machine = machinesFor('cat')[0]): void {
+function write({ name, text }: UserFile, machine = machinesFor('cat')[0]): void {
   typeLine(withInput(`cat > ${pathAt(machine, name)}`, withFinalNewline(text)), machine);
 }
 
-/** Writes a file if necessary, then deploys or runs it. */
-export function run(file: UserFile): void {
+/** Writes files, and asks first if they replace others. @returns whether they were written */
+export function writeFiles(written: readonly Draft[], machine?: string): Promise<boolean> {
+  return replace(() => {
+    const names = written
+      .filter((file) => file.of !== file.name && !isSaved(file))
+      .map(({ name }) => name)
+      .filter((name) => files.value.some((file) => file.name === name));
+    const apply = (): void => {
+      for (const file of written) write(file, machine);
+    };
+    return { loss: names.length === 0 ? undefined : { what: 'files', names }, apply };
+  });
+}
+
+/** @returns false if the user has declined to replace another file, so that the editor has to stay open */
+export async function saveDraft(): Promise<boolean> {
+  const file = draft.value;
+  if (file === undefined || !isChanged(file)) return true;
+  const name = file.name || unusedName('stack', 'yml');
+  if (!(await writeFiles([{ ...file, name }]))) return false;
+  draft.value = { ...file, name, of: name };
+  return true;
+}
+
+/** Writes a file if necessary, then deploys or runs it, and closes the editor. */
+export async function run(file: Draft): Promise<void> {
   const [machine] = machinesFor('docker');
   const command = commandFor(file, pathAt(machine, file.name));
-  if (command === undefined) return;
   // The file may not have existed yet at a moment in the past.
-  if (!isSaved(file) || now.value < end.value) write(file, machine);
+  const isWritten = (isSaved(file) && now.value >= end.value) || (await writeFiles([file], machine));
+  if (command === undefined || !isWritten) return;
   typeLine(command, machine);
+  draft.value = undefined;
 }
 
 /** Restores the open editor after a reload. */

@@ -6,12 +6,12 @@ import { pictureSvg, toPng } from '../diagram/export-image.ts';
 import { isLocalPage } from '../one-file/save.ts';
 import { showLink } from '../panels/dialogs.tsx';
 import { texts } from '../texts/texts.ts';
-import { begin } from './begin.ts';
 import { chapterText } from './chapters.ts';
 import { download } from './download.ts';
-import { draft, editPasted, kindOf, write } from './editor.ts';
+import { draft, editPasted, kindOf, leaveReplay, saveDraft, writeFiles } from './editor.ts';
 import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
 import { notify } from './notices.ts';
+import { openWorld } from './open-world.ts';
 import { terminal } from './preferences.ts';
 import { isIdle } from './terminals.ts';
 import { shownView } from './views.ts';
@@ -67,25 +67,38 @@ function isWorld({ name, text }: UserFile): boolean {
   return /\.(?:json|session)$/i.test(name) || /^\s*(?:\{|\[\s*\{)/.test(text);
 }
 
-/** Opens a world or a lesson, or writes the files to the machines and shows the first stack file or script. */
+function isLesson({ name }: UserFile): boolean {
+  return /\.(?:md|markdown)$/i.test(name);
+}
+
+/** @returns the file, or why it cannot be opened */
+async function read(chosen: File): Promise<UserFile | string> {
+  const [t, { name }] = [texts.value, chosen];
+  if (chosen.size > maxMegabytes * 1_000_000) return t.tooLarge(name, maxMegabytes);
+  const file = { name, text: fileText(new Uint8Array(await chosen.arrayBuffer())) };
+  if (isLesson(file) || isWorld(file)) return file;
+  if (file.text.length > maxFileLength || file.text.includes('\0'))
+    return t.notEditable(name, maxFileLength / 1_000);
+  return { name, text: file.text.replaceAll('\r\n', '\n') };
+}
+
+/**
+ * Opens a world and lessons, writes the other files to the machines, and shows the first stack file or script.
+ * If one of them cannot be read, none is opened.
+ */
 async function open(chosen: Iterable<File>): Promise<void> {
-  const t = texts.value;
-  const written: UserFile[] = [];
-  for (const each of [...chosen]) {
-    const { name } = each;
-    if (each.size > maxMegabytes * 1_000_000) {
-      notify({ what: 'damaged', reason: t.tooLarge(name, maxMegabytes) });
-      continue;
-    }
-    const text = fileText(new Uint8Array(await each.arrayBuffer()));
-    if (/\.(?:md|markdown)$/i.test(name)) withLessons(({ openFile }) => openFile({ name, text }));
-    else if (isWorld({ name, text })) begin({ kind: 'file', name, text });
-    else if (text.length > maxFileLength || text.includes('\0')) {
-      notify({ what: 'damaged', reason: t.notEditable(name, maxFileLength / 1_000) });
-    } else written.push({ name, text: text.replaceAll('\r\n', '\n') });
-  }
-  for (const file of written) write(file);
-  draft.value = written.find((file) => kindOf(file) !== 'other') ?? written[0] ?? draft.value;
+  const contents = await Promise.all([...chosen].map(read));
+  const reason = contents.find((content) => typeof content === 'string');
+  if (reason !== undefined) return notify({ what: 'damaged', reason });
+  const all = contents.filter((content) => typeof content !== 'string');
+  const world = all.findLast((file) => !isLesson(file) && isWorld(file));
+  const others = all.filter((file) => !isLesson(file) && !isWorld(file));
+  if (world !== undefined && !(await openWorld({ kind: 'file', ...world }))) return;
+  for (const lesson of all.filter(isLesson)) withLessons(({ openFile }) => openFile(lesson));
+  const first = others.find((file) => kindOf(file) !== 'other') ?? others[0];
+  if (first === undefined || !(await saveDraft())) return;
+  await leaveReplay();
+  if (await writeFiles(others)) draft.value = { ...first, of: first.name };
 }
 
 export function chooseFile(): void {

@@ -1,6 +1,7 @@
 // Replaces the world that the worker runs.
 
 import type { BeginOutcome, ToWorker, WorldSource } from '../../protocol.ts';
+import { forReload, nextSerial } from './before-reload.ts';
 import { forget } from './explanation.ts';
 import { pace } from './preferences.ts';
 import { replace } from './replace.ts';
@@ -13,11 +14,17 @@ export function takeOutcome(outcome: BeginOutcome): void {
   waiting.shift()?.(outcome);
 }
 
-export function begin(message: Extract<ToWorker, { readonly kind: 'begin' }>): Promise<BeginOutcome> {
-  return new Promise((resolve) => {
+export async function begin(message: Extract<ToWorker, { readonly kind: 'begin' }>): Promise<BeginOutcome> {
+  const serial = nextSerial();
+  const outcome = await new Promise<BeginOutcome>((resolve) => {
     waiting.push(resolve);
     tell(message);
   });
+  if (outcome === 'opened') {
+    const later = forReload.unsaved.filter((change) => change.serial > serial);
+    forReload.unsaved = [{ message: { ...message, keepsWork: false }, branch: 0, at: 0, serial }, ...later];
+  }
+  return outcome;
 }
 
 /**

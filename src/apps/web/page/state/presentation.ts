@@ -11,7 +11,16 @@ export const presentation = signal<typeof Presentation | undefined>(undefined);
 /** The version of each task, by its ID. Empty outside the presentation. */
 export const taskVersions = signal<VersionMap>(new Map());
 
+/** The index of the step that is presented. Undefined until the presentation has chosen its first one. */
+export const presentedStep = signal<number | undefined>(undefined);
+
 export function present(): void {
+  presentFrom(undefined);
+}
+
+/** @param step undefined for the step at the moment that is shown */
+export function presentFrom(step: number | undefined): void {
+  presentedStep.value = step;
   import('../presentation/presentation.tsx').then(
     (module) => {
       presentation.value = module.Presentation;

@@ -7,7 +7,7 @@ import { branches } from './world.ts';
 /** The work that a replacement discards. */
 export type Loss =
   | { readonly what: 'swarm' | 'check' | 'test' }
-  | { readonly what: 'files'; readonly names: readonly string[] };
+  | { readonly what: 'files' | 'edits'; readonly names: readonly string[] };
 
 /** New content that has been read and checked. */
 export interface Replacement {

@@ -10,7 +10,8 @@ import type {
   ToWorker,
   Variation,
 } from '../../protocol.ts';
-import { forReload } from './before-reload.ts';
+import { forReload, nextSerial } from './before-reload.ts';
+import { now, shown, speed } from './world.ts';
 
 /** A worker, or a test double. */
 export interface WorkerPort {
@@ -28,7 +29,8 @@ export function connect(worker: WorkerPort): void {
 }
 
 export function tell(message: ToWorker): void {
-  if (message.kind === 'line') forReload.unsaved.push(message);
+  if (message.kind === 'line')
+    forReload.unsaved.push({ message, branch: shown.peek(), at: now.peek(), serial: nextSerial() });
   post?.postMessage(message);
 }
 
@@ -75,6 +77,6 @@ export async function askWhatIf(name: string, variation: Variation): Promise<Ans
 export async function askFile(
   as: Extract<Question, { about: 'file' }>['as'],
 ): Promise<Answers['file'] | Refusal> {
-  const answer = await ask({ about: 'file', as });
+  const answer = await ask({ about: 'file', as, isPaused: speed.peek() === 0 });
   return 'digest' in answer || 'refused' in answer ? answer : noAnswer;
 }

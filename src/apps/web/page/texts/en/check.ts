@@ -63,7 +63,10 @@ export const checkTexts = {
       name: 'error',
       meaning: 'An outage or a loss that you can avoid, however short it is. See its finding.',
     },
-    warning: { name: 'warning', meaning: 'The same, if what was assumed is right.' },
+    warning: {
+      name: 'warning',
+      meaning: 'An outage or a loss that you can avoid, if what was assumed is right.',
+    },
     down: {
       name: 'no finding',
       meaning: 'It lasts until a machine is back or you act, or you have accepted it.',

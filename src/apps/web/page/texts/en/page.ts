@@ -64,6 +64,8 @@ export const pageTexts = {
         ];
       case 'test':
         return ['Discard the open test?', 'Its answers will be lost.', discard];
+      case 'edits':
+        return ['Undo the fix?', `Your later edits of ${list(loss.names)} will be lost with it.`, discard];
       case 'files':
         return [
           `Replace ${list(loss.names)}?`,
@@ -141,7 +143,10 @@ export const pageTexts = {
   notice: (notice: Notice): readonly [what: string, more: string] => {
     switch (notice.what) {
       case 'damaged':
-        return ['This link or file cannot be read.', `${notice.reason} Your swarm is unchanged.`];
+        return [
+          'This link or file cannot be read.',
+          `${notice.reason.replace(/\.?$/, '.')} Your swarm is unchanged.`,
+        ];
       case 'newer':
         return [`This comes from swarmlab ${notice.release}, which is newer.`, 'Your swarm is unchanged.'];
       case 'differs':

@@ -21,7 +21,7 @@ export const checkTexts: typeof english = {
   clickToWatch: '点击单元格即可观看过程。',
   legend: {
     error: { name: '错误', meaning: '可以避免的中断或丢失，无论多短。详见对应的问题。' },
-    warning: { name: '警告', meaning: '同样可以避免，前提是所作的假设成立。' },
+    warning: { name: '警告', meaning: '可以避免的中断或丢失，前提是所作的假设成立。' },
     down: { name: '不算问题', meaning: '会持续到机器恢复或你动手处理为止，或者你已经接受了它。' },
     expected: {
       name: '意料之中',

@@ -54,6 +54,8 @@ export const pageTexts: typeof english = {
         ];
       case 'test':
         return ['放弃未完成的测验？', '已有的答案都会丢失。', discard];
+      case 'edits':
+        return ['撤销这项修复？', `你之后对 ${loss.names.join('、')} 所做的修改也会丢失。`, discard];
       case 'files':
         return [`替换 ${loss.names.join('、')}？`, '已有同名文件，它原来的内容会丢失。', '替换'];
     }

@@ -1,0 +1,45 @@
+// Tells a user's work from what a link, a file or a replay has brought, and can bring again.
+
+import { interruptLine } from '../../../lab/session/plan/command-history.ts';
+import type { Run } from './run.ts';
+import type { PageBranch } from './worlds.ts';
+
+/**
+ * Changes with every command, also with one that starts a new world, such as `lab cluster`. The page itself types
+ * Ctrl-C, so that does not count.
+ */
+function versionOf({ base, lines }: Run): string {
+  const last = lines.findLastIndex(({ text }) => text !== interruptLine);
+  return JSON.stringify([base.kind === 'cluster' ? base.beginning : base.text.length, last, lines[last]?.at]);
+}
+
+/** Marks the commands that a branch has so far as none of the user's. */
+export function asGiven(branch: PageBranch): PageBranch {
+  return { ...branch, givenVersion: versionOf(branch.run) };
+}
+
+function hasOwnCommands({ run, givenVersion }: PageBranch): boolean {
+  return versionOf(run) !== givenVersion;
+}
+
+export function hasWork(branches: readonly PageBranch[]): boolean {
+  return branches.some((branch) => branch.parted !== undefined || branch.isLesson || hasOwnCommands(branch));
+}
+
+/** The index for the replay of a trial. It replaces an earlier replay, unless the user has continued that one. */
+export function trialIndex(branches: readonly PageBranch[]): number {
+  const index = branches.findIndex(
+    (branch, i) =>
+      branch.trial !== undefined &&
+      !hasOwnCommands(branch) &&
+      !branches.some(({ parted }) => parted?.from === i),
+  );
+  return index < 0 ? branches.length : index;
+}
+
+/** If the user has continued a closed lesson's branch, it becomes an ordinary one, named after its last command. */
+export function keptFromLesson(branch: PageBranch): PageBranch {
+  if (!branch.isLesson || branch.givenVersion === undefined || !hasOwnCommands(branch)) return branch;
+  const last = branch.run.lines.findLast(({ text }) => text !== interruptLine);
+  return { name: last?.text.split('\n')[0] ?? branch.name, run: branch.run };
+}
