@@ -118,5 +118,12 @@ async function pipeThrough(
     }
   }
   await written;
-  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+  // In WebKit, the worker of a page that was opened from the disk cannot read a Blob.
+  const output = new Uint8Array(length);
+  let offset = 0;
+  for (const chunk of chunks) {
+    output.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return output;
 }
