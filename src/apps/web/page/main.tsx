@@ -119,6 +119,7 @@ async function play(root: HTMLElement): Promise<void> {
   });
   await readOwnFiles();
   const given = await givenWorld(root.dataset, linked !== undefined);
+  // The code of lessons loads while the world opens.
   if (isLessonLink(location.hash)) withLessons();
   const stored = isStored && !isFreshStart() ? await lastWorld() : undefined;
   const fingerprint = given && fingerprintOf(given.world);

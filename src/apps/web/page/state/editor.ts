@@ -101,7 +101,7 @@ export function editPasted(pasted: string): boolean {
   return true;
 }
 
-function isSaved({ name, text }: UserFile): boolean {
+export function isSaved({ name, text }: UserFile): boolean {
   return files.value.some((file) => file.name === name && file.text === withFinalNewline(text));
 }
 
