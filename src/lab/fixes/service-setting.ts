@@ -60,11 +60,7 @@ export function checkFlag({ service, flag }: ServiceSetting): void {
 export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, swarm: Swarm): ServiceSpec {
   try {
     // An update also sorts lists that it does not change. Comparing it with an empty update leaves those alone.
-    const words = companionsOf(flag, spec);
-    const [before, after] = [
-      updated(spec, words, swarm),
-      updated(spec, [...words, `--${flag}=${value}`], swarm),
-    ];
+    const [before, after] = [updated(spec, [], swarm), updated(spec, [`--${flag}=${value}`], swarm)];
     const read = (each: api.ServiceSpec): ServiceSpec => fromServiceSpec(each, spec.name);
     const isAdded = flag.endsWith('-add');
     const [plain, full] = [read(withDefaults(before)), read(withDefaults(after))];
@@ -80,12 +76,6 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     );
     throw isRejection && error instanceof Error ? new ScenarioFailure(error.message) : error;
   }
-}
-
-/** `docker service update` ignores `--health-start-interval` unless it gets another flag of the health check. */
-function companionsOf(flag: string, { task }: ServiceSpec): readonly string[] {
-  const retries = task.container.healthCheck?.retries ?? 0;
-  return flag === 'health-start-interval' ? [`--health-retries=${retries}`] : [];
 }
 
 function isValid(spec: ServiceSpec): boolean {
