@@ -107,7 +107,12 @@ function updated(spec: ServiceSpec, words: readonly string[], swarm: Swarm): api
   const invocation = { flags: readFlags(serviceUpdate.flags ?? [], given), client, host };
   const { done, value } = updateSpec(invocation, normalizeSpec(toServiceSpec(spec))).next();
   if (done !== true) throw new CommandFailure('no manager answers');
-  return normalizeSpec(value);
+  const StartInterval = invocation.flags.ifGiven('health-start-interval', invocation.flags.nanoseconds);
+  if (StartInterval === undefined) return normalizeSpec(value);
+  // Docker's update accepts this flag and ignores it, but an author would give it to `docker service create`.
+  const { ContainerSpec: container, ...task } = value.TaskTemplate;
+  const ContainerSpec = { ...container, Healthcheck: { ...container?.Healthcheck, StartInterval } };
+  return normalizeSpec({ ...value, TaskTemplate: { ...task, ContainerSpec } });
 }
 
 /**

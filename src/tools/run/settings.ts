@@ -101,7 +101,9 @@ export function checkSettings(
     if (effect?.hasChanged) notes.push(...notesOn(text, effect));
     else if (mayBeOwn.includes(text)) unchanged.push(text);
     else
-      throw new UsageError(`the setting ${text} changes nothing, because the test has it already: remove it`);
+      throw new UsageError(
+        `the setting ${text} changes nothing in this test: remove it, or give another value`,
+      );
   }
   return { notes, unchanged };
 }

@@ -9,7 +9,7 @@ const functionLine = /\b(?:setup|script)\(lab\b.*\{$/;
 
 /** @param action such as `use 5 managers, with manager4 in zone=b and manager5 in zone=c` */
 export function withMachines(given: string, action: string): string {
-  const [, size, role, model] = /^use (\d+) (manager|worker)s(?: like (\w+))?/i.exec(action) ?? [];
+  const [, size, role, model] = /^use (\d+) (manager|worker)s?(?: like (\w+))?/i.exec(action) ?? [];
   const program = model === undefined ? given : withCopies(given, model, Number(size));
   const places = Array.from(
     action.matchAll(/(\w+\d+) (?:in|to|the label) (\S+=\S+(?: and \S+=\S+)*)/g),

@@ -24,6 +24,8 @@ const flags: Readonly<Record<string, readonly [key: string, ...values: string[]]
   'stop-grace-period': ['stop_grace_period', '1s', '30s'],
   'health-cmd': ['healthcheck.test', 'true', 'exit 0'],
   'health-interval': ['healthcheck.interval', '2s', '10s'],
+  'health-start-interval': ['healthcheck.start_interval', '1s', '8s'],
+  'health-start-period': ['healthcheck.start_period', '20s', '1m'],
   'env-add': ['environment', 'B=1', 'A=x,y=z'],
 };
 

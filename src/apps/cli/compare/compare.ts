@@ -134,9 +134,7 @@ function requireEffects(variants: readonly Variant[], results: readonly (Variant
   const [idle] =
     groupsOf(settings, ({ name }) => name).find((all) => all.every(({ isIdle }) => isIdle)) ?? [];
   if (idle !== undefined)
-    throw new UsageError(
-      `--vary ${idle.name} changes nothing, because the test has that value already: add another value`,
-    );
+    throw new UsageError(`--vary ${idle.name} changes nothing in this test: add another value`);
 }
 
 /** The user's command line for one variant, without the flags of the comparison and without the other files. */
