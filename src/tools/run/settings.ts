@@ -110,7 +110,7 @@ export function checkSettings(
     else if (mayBeOwn.includes(text)) unchanged.push(text);
     else
       throw new UsageError(
-        `the setting ${text} changes nothing, because the test is that way already: remove it`,
+        `the setting ${text} changes nothing in this test: remove it, or give another value`,
       );
   }
   requireOneName(set, sessions);
