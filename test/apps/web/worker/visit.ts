@@ -26,12 +26,10 @@ export class Visit {
   trial: TrialFocus | undefined;
   files: readonly string[] = [];
   readonly prompts = new Map<string, string | undefined>();
-  /** The latest one. */
-  answer: unknown;
   readonly notices: unknown[] = [];
   /** That of the last `begin`. */
   outcome: BeginOutcome | undefined;
-  #answer: Extract<ToPage, { kind: 'answer' }>['answer'] | undefined;
+  answer: Extract<ToPage, { kind: 'answer' }>['answer'] | undefined;
 
   /** Opens a world in a page whose time runs. */
   static async of(world: WorldSource): Promise<Visit> {
@@ -52,10 +50,9 @@ export class Visit {
       this.trial = message.branches[message.shown]?.trial;
     } else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
     else if (message.kind === 'prompt') this.prompts.set(message.machine, message.prompt);
-    else if (message.kind === 'answer') this.answer = message.answer;
     else if (message.kind === 'notice') this.notices.push(message.notice);
     else if (message.kind === 'begun') this.outcome = message.outcome;
-    else if (message.kind === 'answer') this.#answer = message.answer;
+    else if (message.kind === 'answer') this.answer = message.answer;
   }
 
   tell(message: ToWorker): Promise<void> {
@@ -70,8 +67,8 @@ export class Visit {
   async save(as: 'plan' | 'link' | 'session' | 'page'): Promise<string> {
     await this.tell({ kind: 'speed', speed: 0 });
     await this.tell({ kind: 'ask', id: 0, question: { about: 'file', as, isPaused: true } });
-    if (this.#answer !== undefined && 'digest' in this.#answer) return this.#answer.text;
-    throw new Error(JSON.stringify(this.#answer));
+    if (this.answer !== undefined && 'digest' in this.answer) return this.answer.text;
+    throw new Error(JSON.stringify(this.answer));
   }
 
   /** Lets wall-clock seconds pass. */
