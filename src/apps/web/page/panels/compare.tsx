@@ -100,7 +100,8 @@ function Future({ letter, id, picture, other, told: { timelineEvents }, found }:
   const own = found.lines[letters.indexOf(letter)];
   const first = own && notableEvents(timelineEvents).find(({ at }) => at >= own.at && at <= now.value);
   const branch = branches.value[id];
-  const goesOn = branch?.parted === undefined ? t.wentOn : branch.name;
+  const [typed = t.wentOn] = own !== undefined && own.at <= now.value ? own.text.split('\n') : [];
+  const goesOn = branch?.parted === undefined ? typed : branch.name;
   // A what-if branch is named after its question.
   const isAnswer = branch?.parted !== undefined && branch.line === undefined;
   const { running, wanted } = totalTasks(picture);
