@@ -45,12 +45,16 @@ export function slipsOf(lines: readonly SourceLine[], swarm: Swarm): Slip[] {
   });
 }
 
-/** A wrong node must be one whose role the command changes, and not the student's own, or it could not be changed back. */
+/**
+ * The correction of a wrong node must change only what the slip has changed. So the node is on, has the role that the
+ * command expects, and is not the student's own manager, which could not promote itself again.
+ */
 function machinesFor(line: string, swarm: Swarm): readonly string[] {
-  const names = swarm.machines.map(({ name }) => name);
+  const all = swarm.machines.map(({ name }) => name);
+  const names = all.filter((name) => swarm.world.isUp(name) || line.includes(name));
   const managers = swarm.managers().map(([name]) => name);
   if (line.startsWith('docker node promote')) return names.filter((name) => !managers.includes(name));
-  return line.startsWith('docker node demote') ? managers.filter((name) => name !== names[0]) : names;
+  return line.startsWith('docker node demote') ? managers.filter((name) => name !== all[0]) : names;
 }
 
 /** The line with one of the names in place of another. */
