@@ -60,7 +60,7 @@ export async function playClumsily(open: OpenDesk, seed: string): Promise<Attend
     const slip = drawSlip(desk, random);
     slips.push(...slip);
     let failure = await playStep(desk, slip[0]);
-    let blamed = [...earlier, ...slip];
+    let blamed: readonly StepSlip[] = [...earlier, ...slip];
     earlier = blamed;
     // The student restarts the step, which leaves out the earlier slips, and then also its own.
     for (const fewer of [slip, []]) {
