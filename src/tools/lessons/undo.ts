@@ -30,9 +30,10 @@ export function squeezed(command: string): string {
   return command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
 }
 
-/** Undefined if no single command is known to take it back. */
+/** Undefined for a list or a pipeline, and if no command is known to take it back. */
 export function undoOf(command: string): string | undefined {
   const line = squeezed(command);
+  if (/[;&|]/.test(line.replace(/'[^']*'|"[^"]*"/g, ''))) return undefined;
   const found = opposites.find(([pattern]) => pattern.test(line));
   return found && line.replace(...found);
 }

@@ -124,9 +124,9 @@ test('a whole final test ends with its score', inFullRun, () => {
 });
 
 test('after a mistake that the suggested command cannot repair, Enter restarts the step', inFullRun, () => {
-  const lines = ['docker node update --label-add disk=ssd worker2', '', '', ''];
+  const lines = ['docker service rm db', '', '', ''];
   const { stdout } = learn(['5', '--step', '2'], lines, { XDG_STATE_HOME: join(folder, 'dead-end') });
   expect(stdout.replace(/\s+/g, ' ')).toMatch(
-    /already has another node.*Neither waiting nor.*Press Enter to restart the step.*Step 2 of 5.*Step done/,
+    /There is no service db.*Neither waiting nor.*Press Enter to restart the step.*Step 2 of 5.*Step done/,
   );
 });
