@@ -15,7 +15,7 @@ export interface Slip {
 
 /** Commands in which a wrong node can be corrected. */
 const namesNodes =
-  /^(?:docker (?:service (?:create|update)|node (?:update|promote|demote))|lab (?:crash|restart|isolate|close-port|open-port)) /;
+  /^(?:docker (?:service (?:create|update)|node (?:update|promote|demote))|lab (?:crash|isolate|close-port|open-port)) /;
 /** Commands in which a missing flag can be corrected. */
 const takesFlags =
   /^(?:docker (?:service (?:create|update)|network create|stack deploy|swarm init|node rm)|tar) /;
