@@ -61,7 +61,7 @@ export const migrations: readonly Migration[] = [
     addSwarmIdentities(session);
     markInitialisedVolumes(session);
   },
-  // Format 21 only adds: the playground's files, logins and pause.
+  // Format 21 only adds: settings, and the playground's files, logins and pause.
   () => {},
 ];
 
