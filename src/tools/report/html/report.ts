@@ -90,7 +90,7 @@ function linkHtml(link: PlaygroundLink): Html {
   return html`<p><a href="${link.url}" rel="noreferrer">Open it in the playground</a></p>${link.warning !== undefined && note(link.warning)}`;
 }
 
-export function sectionHtml(content: Section): Content {
+function sectionHtml(content: Section): Content {
   return content.items.length > 0 && section(content.heading, plate(sectionBody(content)));
 }
 
