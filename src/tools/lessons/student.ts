@@ -26,7 +26,7 @@ type OpenDesk = (step: number) => Promise<Desk>;
 interface StepSlip extends Slip {
   /** The index of its step. */
   readonly step: number;
-  /** Whether the student waits, and so lets the slip take effect, before correcting it. */
+  /** Whether the student lets the slip take its full effect before correcting it. */
   readonly isNoticedLate: boolean;
 }
 
@@ -121,7 +121,7 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   const commands = linesOf(player.section).flatMap(({ line, text }) => {
     if (line !== slip?.meant.line) return text;
     const undo = slip.undo === undefined ? [] : [slip.undo, pause];
-    return [slip.typed, ...(slip.isNoticedLate ? ['lab wait 30s'] : []), ...undo, text];
+    return [slip.typed, `lab wait ${slip.isNoticedLate ? 30 : 2}s`, ...undo, text];
   });
   player.answer('skipped');
   let demandedAfter: string | undefined;
