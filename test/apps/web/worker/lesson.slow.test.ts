@@ -247,8 +247,9 @@ test('a cause disappears with its symptom', async () => {
 });
 
 test('a rollback that would return to the bad image is not offered', inFullRun, async () => {
-  const { view, type } = await openCourse('15-rollback', 3);
+  const { view, type, pass } = await openCourse('15-rollback', 3);
   await type('docker service update -d --image app:1 app; lab wait 20s');
+  await pass(25);
   expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/^Each update replaces the previous definition/);
   expect(plainText(view()?.unmet?.deadEnd ?? [])).toMatch(
     /tried both.*ended like this: The update is rollback_paused/,
