@@ -144,6 +144,8 @@ function isRefusal(failure: Failure | undefined): boolean {
   return failure?.kind === 'refused';
 }
 
-function isExplained({ reason, unmet }: Feedback): boolean {
-  return reason?.kind === 'mistake' || unmet.damage !== undefined;
+function isExplained({ reason, unmet, remedy }: Feedback): boolean {
+  // Docker itself has rejected a command, as during an election, and the student is told to repeat it.
+  const isRepeatable = unmet.commandError !== undefined && remedy?.kind === 'again';
+  return reason?.kind === 'mistake' || unmet.damage !== undefined || isRepeatable;
 }
