@@ -26,7 +26,7 @@ type OpenDesk = (step: number) => Promise<Desk>;
 interface StepSlip extends Slip {
   /** The index of its step. */
   readonly step: number;
-  /** Whether the student waits, and so lets the slip take effect, before correcting it. */
+  /** Whether the student lets the slip take its full effect before correcting it. */
   readonly isNoticedLate: boolean;
 }
 
@@ -121,7 +121,7 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   const commands = linesOf(player.section).flatMap(({ line, text }) => {
     if (line !== slip?.meant.line) return text;
     const undo = slip.undo === undefined ? [] : [slip.undo, pause];
-    return [slip.typed, ...(slip.isNoticedLate ? ['lab wait 30s'] : []), ...undo, text];
+    return [slip.typed, `lab wait ${slip.isNoticedLate ? 30 : 2}s`, ...undo, text];
   });
   player.answer('skipped');
   let demandedAfter: string | undefined;
@@ -144,6 +144,8 @@ function isRefusal(failure: Failure | undefined): boolean {
   return failure?.kind === 'refused';
 }
 
-function isExplained({ reason, unmet }: Feedback): boolean {
-  return reason?.kind === 'mistake' || unmet.damage !== undefined;
+function isExplained({ reason, unmet, remedy }: Feedback): boolean {
+  // Docker itself has rejected a command, as during an election, and the student is told to repeat it.
+  const isRepeatable = unmet.commandError !== undefined && remedy?.kind === 'again';
+  return reason?.kind === 'mistake' || unmet.damage !== undefined || isRepeatable;
 }
