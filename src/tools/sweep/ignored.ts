@@ -115,7 +115,7 @@ export function lostData(session: Session): readonly PropertyCaveat[] {
         return [];
       if (failed.some((each) => each.condition?.kind === 'keeps its data' && each.service === name))
         return [];
-      const text = `the data of ${name}, which was lost in this test: ${kind === 'loss' ? 'a task started without it' : 'its volume is gone'}`;
+      const text = `${name} has lost its data in this test (${kind === 'loss' ? 'a task started without it' : 'its volume is gone'}), and no property checks that`;
       return {
         id: 'ignored-data',
         subject: name,

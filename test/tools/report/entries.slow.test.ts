@@ -173,7 +173,7 @@ const startOnWorker1 = (flags: string) => [
 test.each(
   tierItems([
     [
-      /\(none\) does not replace.*worker1 is off.*--restart-condition any/,
+      /\(none\) does not replace.*worker1 is off.*--set web.restart-condition=any/,
       [...startOnWorker1('--restart-condition none'), staysUp],
       'crash worker1 for 2m',
     ],

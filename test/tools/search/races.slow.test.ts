@@ -84,7 +84,8 @@ describe.each(cases)('$race', (each) => {
   test('a campaign finds it with one seed, and its command and its fix work', async () => {
     const { code, text } = await campaign(script, quick);
     expect(code).toBe(1);
-    expect(unwrapped(text)).toMatch(new RegExp(`race ${race} at .* about \\d+% .*\\(${fix}\\)`));
+    const setting = fix.replace(/^--(\S+) /, '--set web.$1=');
+    expect(unwrapped(text)).toMatch(new RegExp(`race ${race} at .* about \\d+% .*\\(${setting}\\)`));
     const [, faults = ''] = /--faults '(.*?)'/.exec(text) ?? [];
     expect(faults).toBe(`race ${race} always`);
     expect((await run(script, { faults })).code).toBe(1);

@@ -64,13 +64,13 @@ describe('a pass', () => {
   const run = (script: string) => report(script, 'run', '--property', 'db.running >= 1 within 2m');
 
   test('says that data was lost', async () => {
-    expect(await run(`${create(volume)}; ${crashOfDb}`)).toContain(
-      'the data of db, which was lost in this test',
-    );
+    expect(await run(`${create(volume)}; ${crashOfDb}`)).toContain('db has lost its data in this test');
   });
 
   test('says so in a run without any check', async () => {
-    expect(await report(`${create(volume)}; ${crashOfDb}`, 'run')).toContain('which was lost in this test');
+    expect(await report(`${create(volume)}; ${crashOfDb}`, 'run')).toContain(
+      'db has lost its data in this test',
+    );
   });
 
   test.each([

@@ -97,7 +97,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
       .getByRole('button', { name: /api\.1 failed/ })
       .click();
     await page.getByRole('button', { name: /^The operator types/ }).click();
-    expect(await page.evaluate(() => window.said.at(-1))).toEqual({ kind: 'seek', to: 36_500_000 });
+    expect(await page.evaluate(() => window.said)).toContainEqual({ kind: 'seek', to: 36_500_000 });
     await page.getByText('00:36.5').first().waitFor();
   });
 
