@@ -40,9 +40,12 @@ const probe = '--health-interval 5s';
 const runs = (count: number, service = 'web') => `${service}.running >= ${count}`;
 const moreTime = (period: string) => ({
   remedy: new RegExp(`^docker service update (--image \\S+ )?--health-start-period ${period} web$`),
-  reported: /--health-start-period \d+m/,
+  reported: /health-start-period[ =]\d+m/,
 });
-const moreMemory = { remedy: /^docker service update --limit-memory 1024m \w+$/, reported: /memory:? 1024m/ };
+const moreMemory = {
+  remedy: /^docker service update --limit-memory 1024m \w+$/,
+  reported: /memory(?::? |=)1024m/,
+};
 const unpause = /^(ssh \w+ docker unpause [\w. ]+(; |$))+$/;
 const force = /^docker service update --force web$/;
 const job = (flags: string) => `${create} web ${flags} alpine true; sleep 30`;

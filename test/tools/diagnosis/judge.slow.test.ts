@@ -14,7 +14,7 @@ const create = 'docker service create -q --name';
 const rows = '--mount source=rows,target=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
 const edit = (name: string, ...all: SpecEdit[]): Candidate[] =>
   all.map((change, i) => ({
-    setting: i === 0 ? 'deploy.replicas' : `${i}`,
+    setting: `${i}`,
     text: '',
     service: { name, change },
   }));

@@ -9,7 +9,7 @@ import { firstWorld } from './state/first-world.ts';
 import { isLessonLink, withLessons } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
 import { openWorld } from './state/open-world.ts';
-import { currentPlace, repeatChanges, returnTo } from './state/place.ts';
+import { currentPlace, repeatChanges, returnBesideLesson, returnTo } from './state/place.ts';
 import { pace, slowElections } from './state/preferences.ts';
 import { present } from './state/presentation.ts';
 import { fingerprintOf, isFreshStart, keepWorlds, lastWorld, type RestoredWorld } from './state/storage.ts';
@@ -83,8 +83,7 @@ async function restore(stored: RestoredWorld | undefined): Promise<number> {
   forReload.unsaved = forReload.unsaved.filter(({ message }) => message.kind !== 'begin');
   if (isReload) {
     repeatChanges(unsaved.filter(({ serial }) => serial > (stored?.at ?? 0)));
-    // A lesson opens its own step.
-    if (isLessonLink(location.hash)) tell({ kind: 'speed', speed: pace.value });
+    if (isLessonLink(location.hash)) returnBesideLesson(place);
     else returnTo(place);
   }
   return stored?.workedAt ?? 0;

@@ -22,7 +22,12 @@ export function firstChangingLine(
 ): TypedLine | undefined {
   const since = candidates[0]?.at ?? Number.POSITIVE_INFINITY;
   for (const { input, given, sender } of swarm.world.journal.slice(from)) {
-    if (given < since || (input.kind === 'command' && !isMutation(input.body))) continue;
+    // The first request adds the machine of the clients, which is no change of the swarm.
+    const isChange =
+      input.kind === 'command'
+        ? isMutation(input.body)
+        : !(input.fault.kind === 'add' && input.fault.config.role === 'client');
+    if (given < since || !isChange) continue;
     const earlier = lines.filter(({ at, text }) => at <= given && !isKey(text));
     const line =
       earlier.findLast(({ text }) => sender?.words.every((word) => text.includes(word))) ?? earlier.at(-1);

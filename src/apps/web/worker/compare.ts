@@ -1,6 +1,7 @@
 // What differs between two branches at the same moment, and why.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { compareStrings } from '../../../lab/base/wording.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import {
   isRunning,
@@ -132,7 +133,7 @@ function imagesOf({ picture }: Side): readonly string[] {
   return swarmsOf(picture)
     .flatMap(({ services }) => services)
     .flatMap(({ id, name }) => {
-      const images = [...new Set(byService.get(id)?.map(({ image }) => image))].sort();
+      const images = [...new Set(byService.get(id)?.map(({ image }) => image))].sort(compareStrings);
       return images.length === 0 ? [] : `${name}: ${images.join(' + ')}`;
     });
 }

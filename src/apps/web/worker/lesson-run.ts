@@ -27,6 +27,7 @@ import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { fittedTable } from '../../../tools/lessons/table.ts';
 import { isTask } from '../../../tools/lessons/task.ts';
+import { isHarmless } from '../../../tools/lessons/undo.ts';
 import { conditionText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
 import type { LessonAction, LessonView } from '../protocol.ts';
@@ -99,6 +100,8 @@ export class LessonRun {
   #command = '';
   /** A command that the learner typed, and the lesson did not suggest, has not ended yet. */
   #awaitsOwnCommand = false;
+  /** The learner has run a command after the end of the lesson. */
+  hasFreePlay = false;
   /** The clock runs only until the learner's command ends or asks for input. */
   #runsForCommand = false;
   /** The learner has run a command other than the suggested ones. */
@@ -175,6 +178,11 @@ export class LessonRun {
     return restarted;
   }
 
+  /** Whether the learner has run commands of their own in a step that is not done. */
+  get hasOpenAttempt(): boolean {
+    return this.#hasDetour && this.#player.state.phase === 'working';
+  }
+
   /** Ends the lesson, and keeps its branch. `lab explain` no longer withholds the cause of an exercise. */
   close(): void {
     this.run.session.explanations.refusal = undefined;
@@ -244,6 +252,7 @@ export class LessonRun {
       this.#hasDetour ||= phase === 'working';
       // After the end of the lesson, the swarm is the learner's, and time runs on.
       this.#runsForCommand = !(isLast && phase === 'done');
+      this.hasFreePlay ||= !this.#runsForCommand && !isHarmless(text);
       this.#controls.setSpeed(1);
     }
   }

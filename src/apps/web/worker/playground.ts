@@ -26,12 +26,12 @@ import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
-import { printIn, Run } from './run.ts';
+import { printIn, Run, runsAnywhere } from './run.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { focusOf, startOf } from './trial.ts';
 import { type Why, whyHere } from './why.ts';
-import { asGiven, hasWork, keptFromLesson, trialIndex } from './work.ts';
+import { asGiven, asOwn, hasWork, keptFromLesson, trialIndex } from './work.ts';
 import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
@@ -47,9 +47,6 @@ const defaultMaxObjects = 60_000;
 type Begin = Extract<ToWorker, { readonly kind: 'begin' }>;
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 type ShowTrial = Extract<ToWorker, { readonly kind: 'show-trial' }>;
-
-/** A single `lab` command without files or variables does the same at every terminal. */
-const runsAnywhere = /^\s*lab [\w ,:=%-]+$/;
 
 /**
  * The machine at which to type a line: the first idle one of those that it names, or else the requested one.
@@ -384,6 +381,8 @@ export class Playground {
           return this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });
         const choice = { name: file.name, lesson: read, seed, isTest: position === 'test' };
         const opened = await LessonRun.open(choice, position, { ...this.#lessonControls, skipsWaits });
+        // With `work`, the same lesson is played again.
+        if (lesson?.hasFreePlay && message.work === undefined) this.#releaseLessonBranch(lesson);
         return await this.#recorder.open(message, () => this.#showLesson(opened));
       }
       case 'translate-lesson': {
@@ -429,7 +428,12 @@ export class Playground {
     const found = this.#branches.all.findIndex(({ isLesson }) => isLesson);
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
-    this.#branches.all[index] = { name: 'lesson', run: lesson.run, isLesson: true };
+    this.#branches.all[index] = {
+      name: 'lesson',
+      run: lesson.run,
+      isLesson: true,
+      isTest: this.#recorder.isTest,
+    };
     this.#lesson = lesson;
     this.#comparison = undefined;
     this.#pace.speed = 0;
@@ -458,10 +462,16 @@ export class Playground {
     this.#lastTurnAt = this.#clock();
   }
 
+  /** The next lesson replaces this branch, unless the learner has work of their own in it, now or later. */
+  #releaseLessonBranch({ hasFreePlay, hasOpenAttempt }: LessonRun): void {
+    const release = hasFreePlay || hasOpenAttempt ? asOwn : asGiven;
+    this.#branches.all = this.#branches.all.map((branch) => (branch.isLesson ? release(branch) : branch));
+  }
+
   #closeLesson(): void {
     if (this.#lesson === undefined) return;
     this.#lesson.close();
-    this.#branches.all = this.#branches.all.map((branch) => (branch.isLesson ? asGiven(branch) : branch));
+    this.#releaseLessonBranch(this.#lesson);
     this.#recorder.close();
     this.#lesson = undefined;
     this.#post({ kind: 'lesson', view: undefined });

@@ -33,6 +33,9 @@ import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 import { restoreSession } from './workspace.ts';
 
+/** A single `lab` command without files or variables does the same at every terminal. */
+export const runsAnywhere = /^\s*lab [\w ,:=%-]+$/;
+
 /** The starting point of a run. */
 export type Base =
   | { readonly kind: 'cluster'; readonly beginning: WorldSetup }

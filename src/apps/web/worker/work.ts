@@ -18,6 +18,11 @@ export function asGiven(branch: PageBranch): PageBranch {
   return { ...branch, givenVersion: versionOf(branch.run) };
 }
 
+/** Marks them as the user's. No run has this version. */
+export function asOwn(branch: PageBranch): PageBranch {
+  return { ...branch, givenVersion: '' };
+}
+
 function hasOwnCommands({ run, givenVersion }: PageBranch): boolean {
   return versionOf(run) !== givenVersion;
 }

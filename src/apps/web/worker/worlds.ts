@@ -28,6 +28,7 @@ import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
 import type { Branches } from './branches.ts';
+import { withoutLesson } from './lesson-record.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 import { focusOf, readWatched, watchedOf } from './trial.ts';
 import { asGiven, hasWork } from './work.ts';
@@ -47,6 +48,8 @@ export interface PageBranch {
   readonly narration?: Narration | undefined;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
+  /** Whether its lesson is an item of the final test. */
+  readonly isTest?: boolean;
   /** Identifies the run as it was opened, before the user's commands (work.ts). Absent if all are the user's. */
   readonly givenVersion?: string;
 }
@@ -260,9 +263,12 @@ export async function saveWorld(
   { as, isPaused = false }: Extract<Question, { readonly about: 'file' }>,
   branches: Branches,
 ): Promise<Answers['file']> {
-  const { all, shown, branch, now } = branches;
+  const { all, branch, now } = branches;
   if (as === 'page') {
-    const text = JSON.stringify(savedPage(all, shown));
+    // A new tab would show the answer to an item of the final test. A reload restores the item from its record.
+    const kept = all.some(({ isTest }) => isTest) ? withoutLesson(all) : all;
+    const index = kept.findIndex(({ run }) => run === branch.run);
+    const text = JSON.stringify(savedPage(kept, Math.max(0, index)));
     return { text, digest: branch.run.swarm.world.digest, hasWork: hasWork(all) };
   }
   // A scenario is a recording, so its plan keeps the later chapters, and names the moment.

@@ -16,19 +16,17 @@ const scenario = (body: string) =>
 
 test.each([
   ['good.sh', 'echo hello; lab crash worker1', undefined],
-  ['bad.sh', 'lab crash worker1; printf oops >&2; exit 3', /^oops\n.*bad\.sh: exit code 3\nwarning: .*\n$/],
+  ['bad.sh', 'lab crash worker1; printf oops >&2; exit 3', /^oops\n.*bad\.sh: exit code 3\n$/],
   ['good.cjs', scenario("lab.crash('worker1');"), undefined],
-  [
-    'bad.cjs',
-    scenario("lab.crash('worker1');\nthrow new Error('oops');"),
-    /^.*bad\.cjs:3:\d+: .*oops\nwarning: .*\n$/,
-  ],
+  ['bad.cjs', scenario("lab.crash('worker1');\nthrow new Error('oops');"), /^.*bad\.cjs:3:\d+: .*oops\n$/],
 ])('%s is recorded, and only a failure is printed', async (name, content, message) => {
   const file = join(folder, name);
   writeFileSync(file, content);
   const { code, out, err } = await captured(async () => {
     const { text, hasFailed } = await recordFile(file);
     expect(readPlan(text).lines.map(({ type }) => type)).toContain('lab crash worker1');
+    // The last chapter shows the failure, so the page needs no warning.
+    expect(JSON.stringify(readPlan(text).narration).includes('oops')).toBe(hasFailed);
     return Number(hasFailed);
   });
   expect([code, out]).toEqual([message === undefined ? 0 : 1, '']);

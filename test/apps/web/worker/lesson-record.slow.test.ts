@@ -80,3 +80,38 @@ test("`lab log` fits a lesson's terminal", async () => {
   expect(Math.max(...rows.map(widthOf))).toBeLessThanOrEqual(116);
   expect(rows.join()).not.toMatch(/[\da-f]{13}/);
 });
+
+const names = (page: Page) => page.branches()?.branches.map(({ name }) => name);
+const own = 'docker service create -d --name precious nginx';
+const opening = (id: string) =>
+  ({ kind: 'open-lesson', file: fileOf(id, 'en'), position: { step: 0 }, skipsWaits: false }) as const;
+
+test('the next lesson keeps free play as a branch, and nothing of a lesson as it is written', async () => {
+  const page = await openLesson(fileOf('1', 'en').text, 4);
+  await play(page);
+  await page.send({ ...opening('1'), position: { step: 4 } });
+  expect(names(page)).toEqual(['main', 'lesson']);
+  await play(page);
+  await page.type(own);
+  await page.send(opening('2'));
+  expect(names(page)).toEqual(['main', own, 'lesson']);
+});
+
+test('an attempt that the learner has left stays as a branch when the exercise starts again', async () => {
+  const page = await openLesson(fileOf('e1', 'en').text);
+  await page.type(own);
+  await page.send({ kind: 'close-lesson' });
+  await page.send(opening('e1'));
+  expect(names(page)).toEqual(['main', own, 'lesson']);
+});
+
+test('the stored world lacks an item of the final test, which a new tab would show', async () => {
+  const page = await openLesson(fileOf('e1', 'en').text);
+  const stored = async () => {
+    await page.send({ kind: 'ask', id: 1, question: { about: 'file', as: 'page' } });
+    return JSON.parse(Reflect.get(page.answer(), 'text')).branches.length;
+  };
+  expect(await stored()).toBe(2);
+  await page.send({ ...opening('e1'), position: 'test', test: '7' });
+  expect(await stored()).toBe(1);
+});

@@ -1,18 +1,21 @@
 // Where the user is in a world, so that a reload returns there.
 
+import { effect, untracked } from '@preact/signals';
 import type { Change } from './before-reload.ts';
 import { checkDialog } from './check.ts';
 import { compareWith, other } from './comparison.ts';
+import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
 import { begin } from './open-world.ts';
 import { type Part, pace, part, terminal } from './preferences.ts';
 import { presentation, presentedStep, presentFrom } from './presentation.ts';
 import { raftStage } from './views.ts';
 import { tell } from './worker-link.ts';
-import { end, now, shown, speed } from './world.ts';
+import { branches, end, now, shown, speed } from './world.ts';
 
 export interface Place {
   readonly branch: number;
+  readonly isInLesson: boolean;
   /** The branch that it is compared with. */
   readonly other: number | undefined;
   readonly now: number;
@@ -31,6 +34,7 @@ export interface Place {
 export function currentPlace(): Place {
   return {
     branch: shown.value,
+    isInLesson: branches.value[shown.value]?.isLesson === true,
     other: other.value,
     now: now.value,
     end: end.value,
@@ -77,4 +81,14 @@ export function returnTo(place: Place): void {
   if (place.isCheckOpen && checkDialog.value === 'closed') checkDialog.value = 'open';
   if (place.step !== undefined) presentFrom(place.step);
   tell({ kind: 'speed', speed: place.isPaused ? 0 : place.pace });
+}
+
+/** A lesson shows its own branch when it opens. A user who had left that branch returns to their place afterwards. */
+export function returnBesideLesson(place: Place): void {
+  if (place.isInLesson) return;
+  const stop = effect(() => {
+    if (lessonView.value === undefined) return;
+    queueMicrotask(() => stop());
+    untracked(() => returnTo(place));
+  });
 }
