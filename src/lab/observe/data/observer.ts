@@ -334,7 +334,10 @@ export class DataObserver {
       if (restored !== undefined) {
         homes.splice(homes.indexOf(home), 1, restored);
         for (const slot of [home.slot, restored.slot])
-          this.#homes.set(slot, homes.filter((each) => each.slot === slot));
+          this.#homes.set(
+            slot,
+            homes.filter((each) => each.slot === slot),
+          );
         continue;
       }
       const isIn = (all: readonly DataAccess[]): boolean =>

@@ -53,7 +53,15 @@ describe('a new world', () => {
 test('the replay of a cell replaces an earlier one only if the user has not continued it', async () => {
   const visit = await visitWith();
   const plan = { ...small, until: '30s' };
-  const replay = { plan, from: 20 * second, properties: [], omitted: [], service: '', route: [], about: 'tasks' } as const;
+  const replay = {
+    plan,
+    from: 20 * second,
+    properties: [],
+    omitted: [],
+    service: '',
+    route: [],
+    about: 'tasks',
+  } as const;
   const show = (name: string) => visit.tell({ kind: 'show-trial', name, replay, skipsWaits: true });
   await show('first');
   await show('second');
