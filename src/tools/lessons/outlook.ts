@@ -1,6 +1,6 @@
 // Finds out whether a step can still be finished, by trying it in copies of the learner's world. One copy only waits.
 // Others run the step's commands from each of their lines, because the learner may have done the lines before it in
-// other words. If a command fails, one starts a minute later, because the command may only have lacked a leader.
+// other words. One starts a minute later, because the commands may only have lacked a leader, or a machine that is returning.
 // The last copies look for a remedy: they first take back the learner's commands, or repeat those of the step.
 
 import type { FailedCondition } from './goal.ts';
@@ -66,7 +66,7 @@ export async function outlookOf(situation: Situation): Promise<Outlook> {
   const first = likeliest === undefined ? undefined : await attemptFrom(situation, likeliest);
   if (typeof first === 'string' || (await situation.isFinishedByWaiting())) return {};
   for (const start of others) if (typeof (await attemptFrom(situation, start)) === 'string') return {};
-  if (first?.hasCommandFailed && typeof (await attemptFrom(situation, likeliest, [pause])) === 'string')
+  if (first !== undefined && typeof (await attemptFrom(situation, likeliest, [pause])) === 'string')
     return {};
   let hasTriedCommands = first !== undefined;
   for (const { remedy, start, preparation } of remediesOf(situation)) {
