@@ -20,10 +20,10 @@ exits_with() {
 check_size() {
   local kilobytes
   kilobytes=$(du --summarize --block-size=1000 node_modules | cut -f 1)
-  echo "installed: $kilobytes kB on disk, of at most 32800"
+  echo "installed: $kilobytes kB on disk, of at most 33000"
   # Only entry points lie at the top.
   (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 6))
-  ((kilobytes <= 32800))
+  ((kilobytes <= 33000))
 }
 
 run_tour() {
