@@ -101,7 +101,7 @@ use_documented_install() {
   npx vitest run
   cp -r "$checkout/test/apps/testing/examples" .
   node_modules/.bin/tsc web.test.ts examples/*.ts --noEmit --strict --target esnext --module preserve --types node --skipLibCheck
-  example_of docs/guides/testing.md file=delay.mts >delay.mts
+  example_of docs/reference/testing.md file=delay.mts >delay.mts
   exits_with 1 node --import "$(node -p "require.resolve('tsx', { paths: [fs.realpathSync('node_modules/swarmlab')] })")" delay.mts >report 2>&1
   grep -F 'Counterexample: [3, generated faults]' report
   uses_own_fast_check
