@@ -143,7 +143,7 @@ export function addStackOptions(command: Command): Command {
     .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
 }
 
-/** The flags that need one test, or that would give the variants different runs. */
+/** The flags that `--vary` refuses: they need a single test, or would give the variants different runs. */
 const notWithVary = [
   'shard',
   'for',

@@ -72,8 +72,8 @@ export function playCommand(
 }
 
 /**
- * Slides always hide passwords. A talk also shows the terminal, the story and the explanations of the sandbox, so the
- * recording itself loses them, unless its run needs them.
+ * Removes the passwords from a recording, unless that changes its run. Slides hide them anyway, but a speaker also
+ * shows the terminal, the story and the explanations of the sandbox.
  */
 export async function forAudience(recording: string, path: string): Promise<string> {
   const { hiddenRecording } = await import('../../tools/run/hidden-recording.ts');

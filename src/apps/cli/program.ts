@@ -507,7 +507,7 @@ async function runCommandLine(): Promise<number> {
     const [file, extension] = /^[^-].*\.(\w+)$/.exec(args[0] ?? '') ?? [];
     const command = extension === 'yml' || extension === 'yaml' ? 'check' : 'run';
     if (file !== undefined) program.showHelpAfterError(`(did you mean \`swarmlab ${command} ${file}\`?)`);
-    // The flags that come with a script are unknown to `check`, which then never sees the script.
+    // With a script, `check` usually fails at an unknown flag before it reads the file, so add the hint here.
     const script = args.find((word) => /^[^-].*\.(?:sh|bash|[cm]?[jt]s)$/.test(word));
     if (script !== undefined) check.showHelpAfterError(`(did you mean \`swarmlab campaign ${script}\`?)`);
     if (args.length === 0 || lang) {

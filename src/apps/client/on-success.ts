@@ -39,7 +39,7 @@ export class SuccessCondition {
     return seen.slice(seen.findLastIndex(isWrite) + 1, this.#trueAfter).some((request) => !isPing(request));
   }
 
-  /** The faults before a second run excuse nothing in it. */
+  /** Call it when the program is run again. A fault of the first attempt cannot excuse a false success of the second. */
   onRerun(): void {
     this.#trueAfter = undefined;
   }

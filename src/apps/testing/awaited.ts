@@ -22,7 +22,7 @@ class WatchedPromise<Result> extends Promise<Result> {
 }
 
 /**
- * Runs a test of the public API, which owes its verdict until something has received it or its signal is aborted.
+ * Runs a test of the public API. The test file fails unless the result is awaited or the signal is aborted.
  * Masks the hidden values in its error.
  * @param entry the function that the user has called, and `name` its name
  */
@@ -55,7 +55,7 @@ export function awaitedRun(entry: (...args: never[]) => unknown, run: () => Prom
   const promise = awaitedTest(entry, 'holds(...)', () => running);
   // If fast-check is still at work, it starts its next run before the timers fire.
   allowToEnd(running.then(yieldToTimers, yieldToTimers));
-  // fast-check takes the promise for a failure, and does not say why.
+  // `fc.property` treats the returned promise as a failure without saying why, so print the reason.
   void yieldToTimers().then(
     () =>
       promise.isUsed ||

@@ -62,7 +62,7 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   return { ...verdictOf(plan, subject, checked), fork: forks[0] };
 }
 
-/** The options `set` that have been checked. All plans of one generator share the list. */
+/** The values of the option `set` that have been checked. All plans of one generator share one list. */
 const checkedSettings = new WeakSet<readonly string[]>();
 
 async function checkSettingsOnce({ set, seed }: TestPlan, { workload }: PlanSubject): Promise<void> {

@@ -28,7 +28,7 @@ export type ToWorker =
   | {
       readonly kind: 'begin';
       readonly world: WorldSource;
-      /** That of the new world, unless it opens paused. Default: the current one. */
+      /** The speed of the new world, unless it opens paused. Default: the current speed. */
       readonly speed?: number;
       /** Leaves the branches as they are if they have work of the user's. */
       readonly keepsWork?: boolean;
@@ -345,7 +345,7 @@ export interface Branch {
 export interface Comparison {
   /** The time of the first line that was typed in only one of them. It can be later than the moment that is shown. */
   readonly parted: number;
-  /** Of the lines that only one has, the first that changes its swarm, or else the first. None if they started differently. */
+  /** For each branch, the first line of its own, preferably one that changes the swarm. None if their starts differ. */
   readonly lines: readonly [a: OwnLine | undefined, b: OwnLine | undefined];
   readonly rows: readonly ComparisonRow[];
   /** The subject to explain in each branch, so that the causes show why they differ. */

@@ -88,7 +88,7 @@ export class Driver implements Caller {
     const whyEndless = watchForEndlessWait(this.session, limits.time);
     let endless: string | undefined;
     const isEndless = (): boolean => {
-      // A command with a timeout takes all of that time, because its caller may continue.
+      // Do not end a command with a timeout early, because its caller may continue after the timeout.
       if (timeout === Number.POSITIVE_INFINITY) endless = whyEndless();
       return endless !== undefined;
     };

@@ -8,7 +8,7 @@ import type { DataAccess, DataFate } from '../observe/data/observer.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { list } from './phrases.ts';
 
-/** For each service. */
+/** The most incidents that are listed for one service. */
 const maxIncidents = 4;
 
 export function incidentSentences(incidents: readonly DataIncident[], isPast: boolean): readonly Message[] {

@@ -44,7 +44,7 @@ export class EndlessWaits {
   #steadySince = 0;
   #changedAt = 0;
   #isReliable: boolean | undefined;
-  /** The containers that served at the last look. Undefined if one of them was about to change. */
+  /** The containers that served at the last check. Undefined if one of them was about to change. */
   #servers: string | undefined;
 
   constructor(swarm: Swarm) {
@@ -93,7 +93,7 @@ export class EndlessWaits {
     const names = awaited.map((each) => each?.service);
     const others = scopesOf(swarm).filter(({ service }) => !names.includes(service.spec.name));
     const isQuiet = world.now - this.#changedAt >= settlingTime && scopesOf(swarm).every(isUpdaterIdle);
-    // A look at all containers is slow, and only these two cases need it.
+    // Checking all containers is slow, so do it only in these two cases.
     const needsOthers = isQuiet || [...this.#loops.values()].some(({ hopes }) => hopes.has('containers'));
     const areOthersLasting = needsOthers && this.#areLasting(others, horizon);
     this.#isReliable ??= !isImpaired(world, world.hostNames());

@@ -20,7 +20,7 @@ import { hiddenTraits } from './machine-traits.ts';
 import { classesOf, eligibleMachines, fatalSet } from './placement.ts';
 import { limitsOutages, type Obligation, type PropertyResult, restartsNeeded } from './result.ts';
 
-/** An obligation, with the machines on which a fault would work towards it now. */
+/** An obligation (a fault that a property must be tested with), and the machines to hit now in order to meet it. */
 export interface Target {
   readonly obligation: Obligation;
   readonly hosts: readonly string[];

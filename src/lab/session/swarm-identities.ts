@@ -63,7 +63,7 @@ interface DiskFacts {
 interface Cluster {
   readonly id: string;
   readonly createdAt: number;
-  /** Also those of removed nodes. */
+  /** Includes the IDs of removed nodes. */
   readonly nodeIds: readonly string[];
   /** The ID of the first node, as `docker swarm init` chooses it. The cluster's own, if no log has that node any more. */
   swarmId: string;

@@ -42,8 +42,8 @@ function areAlone({ fibers, properties }: Session, commands: number): boolean {
 }
 
 /**
- * As `areAlone`, for a wait that asks after every event. A background job counts only while it waits, so the result is
- * true only once time has passed, in which such a job would have begun its next command.
+ * As `areAlone`, for a wait that asks after every event. A background job is visible only while it waits, so the
+ * result is true only after some time has passed: by then, such a job would have begun its next command.
  * @param hasJobs false if no such job can exist
  */
 export function watchIsAlone(session: Session, commands: number, hasJobs = false): () => boolean {

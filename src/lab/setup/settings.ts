@@ -19,7 +19,7 @@ export interface SizeSetting {
   readonly size: number;
 }
 
-/** What a setting has done in a run. A setting that has met no service has none. */
+/** What a setting has done in a run. A setting whose service was never defined has no such record. */
 export interface SettingEffect {
   readonly hasChanged: boolean;
   /** The full names of the services that it has met. */
@@ -42,7 +42,7 @@ export interface AddedMachine {
   readonly name: string;
   /** Such as `zone=b`. Empty in a swarm without zones. */
   readonly zone: string;
-  /** The machine whose settings it has, if that one differs from the default in more than its zone. */
+  /** The machine that it was copied from, if that machine differs from the default in more than its zone. */
   readonly like?: string;
 }
 

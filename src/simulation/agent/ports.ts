@@ -128,7 +128,7 @@ function daemonListensOn(
   return balancer !== undefined && socketless?.get(port) !== balancer.key;
 }
 
-/** Call it when a container has exited. The mesh has taken those of its ports while the container had their sockets. */
+/** Call it when a container has exited. Records the ports that the mesh took while the container had their sockets. */
 export function releasePorts(context: AgentContext, state: AgentState, { ports }: Container): void {
   for (const { publishedPort, protocol } of ports) {
     const balancer = meshBalancer(context, state, publishedPort, protocol);
@@ -155,8 +155,8 @@ function endpointError(container: Container, reason: string): string {
 }
 
 /**
- * The running container that gets the requests for a port of the machine. One on a loopback address serves only local
- * clients, and none gets those for a port of the routing mesh (R-N28).
+ * The running container that gets the requests for a port of the machine. A container on a loopback address serves
+ * only local clients. No container gets the requests for a port that the routing mesh holds (R-N28).
  */
 export function findByHostPort(
   context: MeshContext,

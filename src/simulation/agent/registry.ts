@@ -181,8 +181,8 @@ export function isInOwnRegistry(context: RegistryContext, state: RegistryState, 
 }
 
 /**
- * Whether an image is in the name of a registry on one of the machines, and was never pushed there. That registry may be a
- * mirror of Docker Hub, which has the official and the well-known images.
+ * Whether an image's name points to a registry on one of the machines, to which it was never pushed. Official and
+ * well-known images count as present, because that registry may be a mirror of Docker Hub.
  */
 export function lacksOwnImage(machines: Machines, state: RegistryState, image: string): boolean {
   if (ownPort(machines, image) === undefined) return false;

@@ -10,7 +10,7 @@ import type { Identity, Joining, NodeMemory, SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
 
-/** The port at which a node answers a request for all that it has heard. */
+/** The port at which a node answers a request for its whole gossip state. */
 export const gossipSyncPort = `${gossipPort}/tcp`;
 
 export const defaultOverlayPort = `${defaultDataPathPort}/udp`;

@@ -122,7 +122,7 @@ export interface TaskStatus {
 
 export interface NetworkAttachment {
   readonly networkId: string;
-  /** The network's name. Set only on tasks, and absent in records of swarmlab 0.1. */
+  /** The network's name. Set only on tasks, and a loaded session may lack it. */
   readonly name?: string;
   /** The MTU option of the network's driver, in bytes. Set only on tasks. */
   readonly mtu?: number;
@@ -211,7 +211,7 @@ export interface Cluster extends StoreObject {
   readonly rootCaDigest: string;
   /** Set during a root rotation. The nodes trust the old root until it ends (R-R247). */
   readonly rootRotation?: {
-    /** That of the new root CA. */
+    /** The digest of the new root CA. */
     readonly digest: string;
     /** The old root certificate, if a user has supplied it. The spec has the new one by now. */
     readonly oldCertificate?: string;

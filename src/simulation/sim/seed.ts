@@ -1,7 +1,7 @@
 // The two ways in which a seed decides a run. With the suffix `@1.1`, the streams of a seed are correlated, and the
 // timers of a new swarm run in step. One such run is a fair example, but a series of them is no fair sample.
-// Stored files without a `seedFormat` need that way to repeat their runs. Seed 1 takes it too, because the lessons and
-// the manual describe its runs.
+// Stored files without a `seedFormat` need the suffix to repeat their runs. Seed 1 always runs that way, because the
+// lessons and the manual describe its runs.
 
 export const defaultSeed = '1';
 

@@ -93,8 +93,8 @@ export async function counterexampleOf(
       const { broken } = checked;
       if (broken === undefined && until === 0) lengths.set(scheduleText(endless), lengthOf(checked.run));
       if (broken === undefined || !isSameFailure(broken, original.failure)) return false;
-      // Fewer faults may exceed the same limit with an outage that ends by itself. A shorter fault cannot hide
-      // that an outage lasts, because the report also follows it without the repair.
+      // Reject a schedule with fewer targets if it turns a lasting outage into one that ends by itself. Shorter
+      // faults are fine, because the report also follows the outage without the repair.
       const cause = checked.causes.of(broken);
       const lasts = cause !== undefined && isLasting(cause);
       if (hasLasted && !lasts && targetCount(schedule) < targetCount(failing[0] ?? schedule)) return false;

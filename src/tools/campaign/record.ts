@@ -15,12 +15,12 @@ import type { SeedOutcome } from './outcome.ts';
 export interface RunRecord extends ShardRecord {
   /** The workload's file or, for `--swarm FILE` alone, that file. Absent if whole swarms are generated. */
   readonly file?: string;
-  /** The properties, workload and fault options of the campaign. Absent in releases before 0.4.0. */
+  /** The properties, workload and fault options of the campaign. A stored shard may lack them. */
   readonly test?: TestRecord;
   /** Only for a project: the assumptions that were made where the project's files say nothing. */
   readonly guesses?: readonly Assumption[];
   readonly addresses?: readonly ProjectAddress[];
-  /** What the fault search of all shards covers. Absent without a search, and before release 0.8.0. */
+  /** What the fault search of all shards covers. Absent without a search. A stored shard may lack it. */
   readonly search?: Bound;
   /** Only with `hasBailed`. */
   readonly notTried?: NotTried;
@@ -48,7 +48,7 @@ export interface TestRecord {
   readonly inventory?: Inventory;
   /** The value of `--targets`. */
   readonly targets?: readonly string[];
-  /** The options of its faults. Absent if all have their defaults, and before 0.8.0. */
+  /** The options of its faults. Absent if all have their defaults. A stored shard may lack them. */
   readonly faults?: FaultOptions;
   /** The flags with which a stack file, or the file of `--swarm`, was read. Absent for other workloads. */
   readonly stack?: SourceOptions;

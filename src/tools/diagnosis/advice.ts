@@ -10,7 +10,7 @@ import type { Rejected } from './attempts.ts';
 
 const replicate = 'a program that replicates its data';
 
-/** Why a service has no fix, if it has lost its data, or if the judge has rejected the candidates because of its data. */
+/** Says why a service has no fix: it has lost its data, or the judge has rejected the candidates to protect that data. */
 export function dataObstacle(
   rejections: readonly Rejected[],
   cause: Cause | undefined,

@@ -13,11 +13,11 @@ export interface Candidate {
   readonly setting: string;
   /** The advice, such as `give web 2 replicas (--replicas 2)`. */
   readonly text: string;
-  /** The settings with which it is tested, if they can express it, and the advice with them as `--set` options. */
+  /** The candidate as settings, if they can express it. `text` is its advice, with those settings as `--set` options. */
   readonly settings?: { readonly set: readonly string[]; readonly text: string } | undefined;
   /** What its first run has shown, to follow `text`. */
   readonly observed?: () => string | undefined;
-  /** With `settings`, it is needed only where an update by the workload undoes them. */
+  /** If there are `settings`, this edit is needed only where an update by the workload undoes them. */
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly swarm?: (spec: ClusterSpec) => ClusterSpec;
   readonly balancer?: (config: LoadBalancerConfig) => LoadBalancerConfig;

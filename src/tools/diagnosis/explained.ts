@@ -12,8 +12,8 @@ import { replayUntil } from '../../lab/explain/replay.ts';
 import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
 
 /**
- * Undefined if the subject is well or an injected fault is to blame, because the repair of a fault is no fix, unless the
- * incident lasts until the operator acts.
+ * The advice of `lab explain`. Undefined if the subject is healthy. Also undefined if an injected fault is to blame,
+ * because repairing a fault is no fix, unless the incident lasts until the operator acts.
  * @param service absent to ask about the last failed request
  */
 export function explained(found: CheckedFailure, service?: string): Advice | undefined {
@@ -41,7 +41,7 @@ export function explained(found: CheckedFailure, service?: string): Advice | und
   return { explanation: line, [hasSteps(draft.youCan) ? 'advice' : 'noFix']: sentences };
 }
 
-/** The remedy of `lab explain` for an incident that a fix only prevents the next time. */
+/** The remedy of `lab explain` for an incident that needs the operator now. A fix only prevents the next incident. */
 export function remedyBesideFix(found: CheckedFailure): string | undefined {
   const cause = causeOfFailure(found);
   return cause && 'service' in cause && awaitsOperator(found)

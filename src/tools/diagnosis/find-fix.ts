@@ -101,7 +101,7 @@ export async function findFix(
   if (obstacle !== undefined) return { noFix: obstacle };
   const advice = firstCause && adviceFor(firstCause, first.run.session.swarm);
   const noFix = dataObstacle(rejections, firstCause, first.run.session.swarm);
-  // More managers are no advice if the judge has just rejected them.
+  // Do not advise more managers if the judge has just rejected that change.
   if (advice !== undefined) return noFix !== undefined && ownService === undefined ? { noFix } : { advice };
   const name = ownService?.spec.name ?? service;
   // The row of a race says how to avoid it.

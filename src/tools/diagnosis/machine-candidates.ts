@@ -123,7 +123,7 @@ export class MachineCandidates {
     return this.#resized('worker', countOf('worker', beginning.cluster) + 1, this.#zones('worker'), labels);
   }
 
-  /** Only as the first change of the machines: in a larger swarm, a search lets more of them fail together. */
+  /** Offered only if the machines are still unchanged, because a search fails more machines at once in a larger swarm. */
   workerWith(labels: Labels, session: Session): Candidate | false {
     return equalData(session.beginning.cluster, this.#cluster) && this.oneMoreWorker(session, labels);
   }

@@ -47,7 +47,7 @@ function wantedLabels({ task }: ServiceSpec): Labels {
 
 const hardware = /(?:^|[^a-z])(?:[cgt]pus?|cuda|nvidia|ssd|hdd|nvme|disk|arch|ram|mem(?:ory)?)(?:$|[^a-z])/i;
 
-/** The same if one of them names hardware, and otherwise none. On a machine that lacks it, that label would be untrue. */
+/** The labels that a spec requires, if one names hardware; otherwise none. Such a label cannot go on just any machine. */
 export function hardwareLabels(spec: ServiceSpec): Labels {
   return hardware.test(labelsText(wantedLabels(spec))) ? wantedLabels(spec) : [];
 }

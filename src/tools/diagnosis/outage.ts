@@ -124,7 +124,7 @@ export async function wholeOutage(
     (await follow(from, from)) ??
     // A repair can also prolong an outage, as when a manager returns during an election.
     (isRepairedBetween(from, failure.at) ? await follow(from, failure.at) : undefined);
-  // The last fault may have been repaired just before its consequence, which then looks short.
+  // If the last fault was repaired just before its effect, the outage looks shorter than it would have been.
   const lastStart = Math.max(...reached.map(({ start }) => beganAt + start));
   const isCutShort =
     found?.outage.length.isOver &&

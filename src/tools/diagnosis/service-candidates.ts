@@ -196,7 +196,7 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       typo?.meant !== undefined &&
       offer(`correct the constraint of ${name}`, edits.correctConstraint(typo.written, typo.meant)),
     pin: (machine: string) => pinTo(machine),
-    /** It goes with other changes, even with one of the constraints. */
+    /** A pin counts as a setting of its own, so that it can be combined with another change of the constraints. */
     pinToData: (machine: string) => {
       const change = pinTo(machine, 'the machine with its data');
       return change && { ...change, setting: 'pin' };

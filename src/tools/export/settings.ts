@@ -16,7 +16,7 @@ import type { ExportedWorkload } from './workloads.ts';
 function changesIn({ beginning: { set = [] }, settingEffects }: Session) {
   return [...new Set(set)].flatMap((text) => {
     const [setting, change] = [parseSetting(text), settingEffects.get(text)?.change];
-    // The user has not written this password into the file.
+    // Refuse a setting with a password, which would otherwise be written into the exported script.
     if (masked(text) !== text) throw refusal(text);
     return 'service' in setting && change !== undefined ? { text, ...setting, ...change } : [];
   });

@@ -14,7 +14,7 @@ export function painter(stream: NodeJS.WriteStream): Paint {
   const colours = stream.isTTY === true && (NO_COLOR === undefined || NO_COLOR === '');
   if (!colours) return noColour;
   const { styleText } = process.getBuiltinModule('node:util');
-  // Its own check would also colour a pipe, if FORCE_COLOR is set.
+  // Turn off the stream check of `styleText`, which would also colour a pipe if FORCE_COLOR is set.
   return (colour, text) => (colour === undefined ? text : styleText(colour, text, { validateStream: false }));
 }
 

@@ -65,7 +65,7 @@ export class TerminalProgress implements ProgressDisplay {
     if (this.#clock() >= this.#due + interval) this.#update(() => 'waiting for the next result');
   }
 
-  /** The bar gives way to the state of a run only if it stands still. */
+  /** Draws or erases the bar. The state of a run replaces the bar only if the bar has not been redrawn for a while. */
   drawBar(bar?: { readonly share: number; readonly text: string }): void {
     this.#task = bar === undefined ? '' : `${bar.text}: `;
     if (bar === undefined) {

@@ -5,7 +5,7 @@ import { printError } from './output.ts';
 
 /** Tells why a test file or program must fail at its end. */
 export interface EndCheck {
-  /** The check waits for these. A process does so anyway. */
+  /** Runs that the check waits for in a test runner. A plain process waits for them anyway before it exits. */
   readonly briefRuns: Iterable<Promise<unknown>>;
   readonly problem: () => string | undefined;
 }

@@ -11,10 +11,10 @@ import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
 import { factText } from './catalogue/zh/observed.ts';
 import type { Language } from './lesson.ts';
 
-/** A language is absent if the message of the command is in it. */
+/** What was observed, in each language. A language is absent if the command's own message is in that language. */
 export type Observation = Readonly<Partial<Record<Language, string>>>;
 
-/** About the latest `lab` command of a session. Undefined if it has held, or only its own message says what is wrong. */
+/** What the session's latest `lab` command has observed. Undefined if it passed, or if only its message says why not. */
 export function observationIn(session: Session): Observation | 'malformed' | undefined {
   if (session.unmetExpectation === undefined) return session.errorFact && { zh: factText(session.errorFact) };
   const { words, found, isNegated } = session.unmetExpectation;

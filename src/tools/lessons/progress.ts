@@ -178,7 +178,7 @@ export function withTest(progress: Progress, test: FinalTest): Progress {
   const stored = progress.tests.findLast((each) => idOf(each) === idOf(test));
   const items = test.items.map((item, i) => {
     const first = stored?.items[i] ?? item;
-    // The result of another prediction does not count.
+    // Keep the stored item if it has a result, or if the new attempt has another prediction.
     return first.result !== undefined || (first.answer ?? item.answer) !== item.answer ? first : item;
   });
   const others = withoutBlankTests(progress).tests.filter((each) => each !== stored);

@@ -49,7 +49,7 @@ interface Attendance {
   readonly findings: readonly Finding[];
 }
 
-/** Plays each step at most three times: with the slips so far, and after a refusal with only its own, or with none. */
+/** Plays each step with the slips so far. If the step is refused, retries it with only its own slip, and then with none. */
 export async function playClumsily(open: OpenDesk, seed: string): Promise<Attendance> {
   const random = new Streams(seed, () => {});
   const [slips, findings]: [StepSlip[], Finding[]] = [[], []];

@@ -38,7 +38,7 @@ export function undoOf(command: string): string | undefined {
   return found && line.replace(...found);
 }
 
-/** The commands without those that a later one has taken back, and without that later one. */
+/** Removes each pair of a command and a later command that takes it back. */
 export function uncorrected(commands: readonly string[]): readonly string[] {
   const open: string[] = [];
   for (const command of commands) {

@@ -7,7 +7,7 @@ import { type Project, stackFilesOf } from './project.ts';
 
 export function withShownValues(project: Project): Project {
   const shown = shownValuesOf(project);
-  // Shards are of one project even if their machines have different secret files.
+  // Leave out `absentFiles`, so that the shards of a project match although their machines have different secret files.
   const stacks = project.stacks.map(({ absentFiles, ...stack }) => {
     const given = new Map(stack.env);
     return { ...stack, env: [...shown.of(stack.stack)].filter(([name]) => given.has(name)) };

@@ -38,12 +38,12 @@ export class Deployments {
   readonly #bySeed = new Map<string, SettledSwarm>();
   /** The same for each fix that is being tried. */
   readonly #byFix = new WeakMap<ServiceAmendment, Map<string, SettledSwarm>>();
-  /** By the settings, as JSON. */
+  /** A cache, whose key is the list of settings as JSON. */
   readonly #described = new Map<string, readonly StackService[]>();
   readonly #set: readonly string[];
 
   /**
-   * @param set the user's settings, for what is asked outside a run. A run has those of its session
+   * @param set the user's settings, which apply outside a run. A run uses the settings of its session
    * @throws ScenarioFailure if a file has a mistake
    */
   constructor(project: Project, set: readonly string[] = []) {

@@ -5,7 +5,7 @@ import type { Verdict } from '../sweep/evidence.ts';
 import { type TextOptions, tableText } from './text.ts';
 
 export interface ComparisonRow {
-  /** What sets it apart, with the same names in each row. */
+  /** The values that distinguish this row, such as `workers` and `5`. All rows have the same names. */
   readonly values: readonly (readonly [name: string, value: string])[];
   readonly verdict: Verdict;
   /** Set if nothing was required, so that `held` only means that there is an answer. */
@@ -38,7 +38,7 @@ export function comparisonHeadings(rows: readonly ComparisonRow[]): readonly str
 export function comparisonText(rows: readonly ComparisonRow[], options: TextOptions): string {
   const headings = figureHeadings(rows);
   const cells = rows.map((row) => [
-    // The columns line up only if a password has its placeholder already.
+    // Mask passwords before the columns are measured, or they would not line up.
     ...row.values.map(([, value]) => masked(value)),
     verdictWord(row),
     ...headings.map((heading) => row.figures.find((each) => each.heading === heading)?.text ?? '-'),

@@ -272,7 +272,7 @@ class ScriptExecution implements Execution {
     const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');
     const { schedule, ownChanges } = this.#session.faults;
     if (isDeploy && schedule.faults.length === 0) {
-      // A test may be about a deploy during an outage, or about a bad release, for which only `--detach=false` waits.
+      // The failure may be intended: a deploy during an outage, or a bad release that `--detach=false` waits for.
       const isTested = ownChanges.hasFault || words.some((word) => /^(?:--detach|-d)=/.test(word));
       const deploy = { location, isTested: isTested || isLineByLine(this.#script.text) };
       this.#failedDeploys.push(deploy);

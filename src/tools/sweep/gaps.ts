@@ -23,7 +23,7 @@ export interface Gap {
 
 /**
  * The caveats of the properties that held and of the runs that passed, each once.
- * @param isPart other runs of the sweep may test what these have not
+ * @param isPart these runs are only a part of the sweep, so other runs may test what these have not
  */
 export function ownCaveats(
   properties: readonly PropertyEvidence[],

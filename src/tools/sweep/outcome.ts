@@ -45,7 +45,7 @@ export interface Observation {
   readonly wasTrue: boolean;
   /** Whether a fault came while the property applied. */
   readonly sawFault: boolean;
-  /** Whether a fault hit a machine that it depends on. Absent without faults, and in results of 0.4.0. */
+  /** Whether a fault hit a machine that it depends on. Absent without faults. A stored shard may lack it. */
   readonly exposure?: Exposure;
   /** What must be tried before it counts as held. Absent without faults. A stored shard may lack it. */
   readonly obligations?: readonly Obligation[];

@@ -15,7 +15,7 @@ export function hasChecks({ assertedAt, properties }: Session): boolean {
   return assertedAt !== undefined || properties.results.length > 0;
 }
 
-/** Those that assertions and faults have recorded, and those of unused settings. */
+/** The caveats that assertions and faults have recorded, and the caveats about unused settings. */
 export function sessionCaveats(session: Session): readonly PropertyCaveat[] {
   const { swarm, metRaces, lateImages, faults, properties } = session;
   const isTestWithoutFault = (): boolean => hasChecks(session) && !faults.ownChanges.hasFault;
@@ -29,7 +29,7 @@ export function sessionCaveats(session: Session): readonly PropertyCaveat[] {
     ...[...properties.assertions.state.caveats.values()].map((each) =>
       each.fails ? { ...each, fails: isTestWithoutFault() } : each,
     ),
-    // Another tag may be for another test, but a name without its tag or registry is a mistake.
+    // An unused description with another tag may serve another test. One that lacks its tag or registry is a mistake.
     ...(hasChecks(session) ? unusedImages(session, lacksPart) : []).map(({ subject, what, remedy }) => ({
       id: unusedImage,
       subject,

@@ -67,8 +67,8 @@ export function compareCommand(
 }
 
 /**
- * Each process takes one whole variant at a time, because much of a search cannot be split. The variants of a queue
- * follow each other in this process.
+ * Each process takes one whole variant at a time, because much of a search cannot be split. With `--queue`, this
+ * process runs the variants one after the other.
  * @returns undefined for a variant that an interruption has left out
  */
 async function runAll(
@@ -77,7 +77,7 @@ async function runAll(
 ): Promise<readonly (VariantResult | undefined)[]> {
   const cores = processes ?? availableParallelism();
   const lanes = queue === undefined ? Math.min(cores, variants.length) : 1;
-  // A variant that may have further cores takes them by itself, unless the user has given a number.
+  // With spare cores and no `--processes`, each variant chooses its own number of processes.
   const own = (processes !== undefined || cores < 2 * lanes) && { processes: Math.floor(cores / lanes) };
   const results = variants.map((): VariantResult | undefined => undefined);
   const shares = variants.map(() => 0);
@@ -108,7 +108,7 @@ async function runAll(
   const children = Array.from({ length: lanes }, () =>
     lanes > 1 ? new JobProcess<VariantResult>() : undefined,
   );
-  // A variant takes too long to wait for its end.
+  // Kill the children on an interruption, because a variant would take too long to finish.
   for (const child of children) stop.addEventListener('abort', () => child?.kill());
   draw(0, 0);
   try {

@@ -48,7 +48,7 @@ export interface VariantResult extends Omit<ComparisonRow, 'values'> {
   /** Set if it could not be run. `usage`: a flag is wrong, which ends the comparison. */
   readonly error?: 'usage' | 'test';
   readonly notes?: readonly string[];
-  /** Those of `varied` that the test has already. */
+  /** The settings in `varied` whose values the test has already. */
   readonly unchanged?: readonly string[];
 }
 

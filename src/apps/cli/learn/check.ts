@@ -74,7 +74,7 @@ async function checkFile(
   const played = (await playProblems(lesson, seedsToPlay)).filter(
     ({ isWarning }) => !(isTranslation && isWarning),
   );
-  // A translation has the commands of its original, and so its slips.
+  // The clumsy student skips a translation whose original is checked too, because their commands are the same.
   const hasStudent = played.every(({ isWarning }) => isWarning) && !(isTranslation && allFiles.has(original));
   return {
     problems: [...problems, ...played, ...(hasStudent ? await slipProblems(lesson, seeds) : [])],

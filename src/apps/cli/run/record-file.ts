@@ -92,7 +92,7 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   // A replay is no scenario, and may take its time.
   stopWatching();
   const replayed = await replay(shown, checked, settings);
-  // A story has the failure of the user's own checks and waits in its last chapter, so its commands need not fail.
+  // A story narrates failed checks and waits in its last chapter, so compare only the state of its replay.
   const difference =
     isStory && replayed.broken === undefined ? stateDifference(checked, replayed) : replayed.difference;
   if (difference !== undefined)

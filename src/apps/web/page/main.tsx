@@ -72,7 +72,7 @@ async function givenWorld(
 async function restore(stored: RestoredWorld | undefined): Promise<number> {
   if (isFreshStart()) return await startAgain();
   const { place, unsaved } = beforeReload;
-  // A new tab shows another tab's world, to which neither applies.
+  // A new tab shows another tab's world, so `place` and `unsaved` do not apply to it.
   const isReload = place !== undefined && (stored === undefined || stored.isOwn);
   if (stored === undefined && !isReload && !isLessonLink(location.hash))
     take({ kind: 'frame', frame: FIRST_FRAME });

@@ -15,7 +15,7 @@ export class ComparisonBranch {
   readonly run: Run;
   /** Set if this branch is ahead of the moment that is shown. */
   #past: PastView | undefined;
-  /** It is found again when either run has a new line or input. `timeline` identifies the shown run and its world. */
+  /** Cached until either run has a new line or input. `timeline` identifies the shown run and its world. */
   #divergence:
     | { readonly timeline: Run['timeline']; readonly sizes: string; readonly found: Divergence }
     | undefined;
@@ -29,7 +29,7 @@ export class ComparisonBranch {
     return this.run.now < now;
   }
 
-  /** Its part of a frame. @param view that of the shown run, at the moment that is shown */
+  /** This branch's part of a frame. @param view the view model of the shown run, at the moment that is shown */
   frameBeside(shown: Run, view: ViewModel): NonNullable<Frame['beside']> {
     const { branch, run } = this;
     this.#seek(view.now);

@@ -118,7 +118,7 @@ export class LessonRecorder {
   }
 }
 
-/** The branches without that of the lesson, and without those that have parted from it. */
+/** Removes the lesson's branch, and all branches that descend from it. */
 export function withoutLesson(branches: readonly PageBranch[]): PageBranch[] {
   const isOfLesson = (branch: PageBranch | undefined): boolean =>
     branch?.isLesson === true || (branch?.parted !== undefined && isOfLesson(branches[branch.parted.from]));

@@ -27,7 +27,7 @@ export function watchedOf(trial: TrialFocus | undefined, { lines }: Run): Watche
   return { service, route, about, sources: loss?.sources };
 }
 
-/** Validates that member of a link. The link still opens without it. */
+/** Validates the `Watched` of a link. Returns undefined if it is malformed, because the link opens without it. */
 export function readWatched(value: unknown): Watched | undefined {
   if (!isRecord(value)) return undefined;
   const { service, route, about, sources } = value;

@@ -1,4 +1,4 @@
-// Tells a user's work from what a link, a file or a replay has brought, and can bring again.
+// Distinguishes the user's own commands from those of a link, a file or a replay, which can be opened again.
 
 import { interruptLine } from '../../../lab/session/plan/command-history.ts';
 import type { Run } from './run.ts';
@@ -13,12 +13,12 @@ function versionOf({ base, lines }: Run): string {
   return JSON.stringify([base.kind === 'cluster' ? base.beginning : base.text.length, last, lines[last]?.at]);
 }
 
-/** Marks the commands that a branch has so far as none of the user's. */
+/** Marks the commands that a branch has so far as given, so that they do not count as the user's work. */
 export function asGiven(branch: PageBranch): PageBranch {
   return { ...branch, givenVersion: versionOf(branch.run) };
 }
 
-/** Marks them as the user's. No run has this version. */
+/** Marks all commands of a branch as the user's work, with a version that no run has. */
 export function asOwn(branch: PageBranch): PageBranch {
   return { ...branch, givenVersion: '' };
 }

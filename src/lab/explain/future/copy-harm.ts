@@ -25,7 +25,7 @@ export function harmInCopy(
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
-    // A machine has to return at some time, although its next task gets a new anonymous volume.
+    // A repair is not blamed for a new anonymous volume, because the machine has to return at some time.
     data: uses.filter(({ source }) => !copied.includes(source) && !(isRepair && source === '')),
     services: () =>
       (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),

@@ -44,9 +44,9 @@ export type Harm =
   | { readonly kind: 'failed command' | 'passing check' };
 
 /**
- * A change applies from the start of a test, so it can place a service on another machine by chance, where it meets
- * other faults. That counts only in the run of a report. There, the service that the report is about must even keep its
- * machine, because in a swarm that runs already, its task would leave the data.
+ * Compares the worlds with and without a change. A change applies from the start of a test, so by chance it can place a
+ * service on another machine, which has other faults. Such a move counts as harm only in the run of a report. The service
+ * of that report must also keep its machine, because in a running swarm a task that moves would leave its data.
  */
 export function harmOf(
   without: Aftermath,
@@ -73,8 +73,8 @@ export function harmOf(
 }
 
 /**
- * For a change of a swarm that runs already. If it replaces the only task of a service with data, and other machines may
- * take the new one, one copy shows only where the scheduler happens to put it.
+ * The harm that a change of a running swarm may do with other timing. If it replaces the only task of a service with
+ * data, the new task may go to any eligible machine, and one copy of the world shows only one of them.
  */
 export function harmByChance(before: Standing, after: Standing, uses: readonly DataUse[]): readonly Harm[] {
   const { state, service } = after;
@@ -98,7 +98,7 @@ export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, ser
   return services?.().some((each) => mayLackTasks(each) || databasesOf(each) > 1) === true;
 }
 
-/** By service, the machine to which a pin must hold it to avert all of the harm. Empty if pins cannot do that. */
+/** For each service, the machine to pin it to so that no harm remains. Empty if pins cannot avert all of the harm. */
 export function pinsAgainst(harms: readonly Harm[]): ReadonlyMap<string, string> {
   const pins = harms.flatMap((harm) =>
     'from' in harm && harm.use.replicas === 1 && harm.use.source !== ''
@@ -119,8 +119,8 @@ function databasesOf({ service: { spec }, wanted, lostHosts }: Standing): number
 }
 
 /**
- * The risk is not new if Swarm has moved the service without the change, or would place it elsewhere. That task need not
- * start: the repair of a broken release does not put the data at risk.
+ * Reports a change after which the loss of a machine would start a task without its data. The risk is not new if, without
+ * the change, Swarm has moved the service or would place it elsewhere, even if that task is too broken to start.
  */
 function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: DataUse): Harm | undefined {
   const staysPut = before.source === '' || use.replicas === Number.POSITIVE_INFINITY;
@@ -134,7 +134,7 @@ function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: D
   return undefined;
 }
 
-/** A machine that has the data without the change. A single replica has begun its data on its first machine. */
+/** The machine that has the data without the change: `preferred` if possible, but the first one for a single replica. */
 function homeOf({ machines, replicas }: DataUse, preferred: string): string {
   return replicas !== 1 && machines.has(preferred) ? preferred : ([...machines][0] ?? preferred);
 }

@@ -15,7 +15,7 @@ export type LossTrial = (
   lost: string,
 ) => { readonly to: string; readonly starts: boolean } | undefined;
 
-/** @param repaired a settled world without faults. Undefined is returned if it has no leader, and so shows nothing */
+/** Returns undefined without a leader, as nothing would be placed. @param repaired a settled world without faults */
 export function lossTrialIn(repaired: Swarm): LossTrial | undefined {
   if (repaired.leader() === undefined) return undefined;
   const copies = new Map<string, { readonly swarm: Swarm; readonly data: DataObserver }>();

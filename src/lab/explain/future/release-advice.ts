@@ -11,7 +11,7 @@ import type { RunRecord } from '../record.ts';
 import { changeService, stackFileOf } from './advice.ts';
 import type { Advice } from './trial.ts';
 
-/** Each earlier spec costs trials. */
+/** How many earlier specs are tried. Each costs several trials. */
 const maxEarlierSpecs = 2;
 
 /** Undefined if the previous spec has the same tasks. */
@@ -30,8 +30,8 @@ export function rollBack(record: RunRecord, service: Service): Advice | undefine
 }
 
 /**
- * The returns to earlier values, newest first, which a rollback does not restore after a further change: of the image
- * alone, and then of all settings that can keep a task from running. An image keeps its digest, because its tag may have moved.
+ * Advice to restore earlier values that a rollback no longer reaches, newest first: the image alone, and then all
+ * settings that can keep a task from running. An image keeps its digest, because its tag may have moved.
  */
 export function earlierSettings(
   record: RunRecord,

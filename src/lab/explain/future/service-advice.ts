@@ -51,7 +51,7 @@ function adviceFor(record: RunRecord, cause: ServiceCause): readonly Fix[] | und
 }
 
 function goalOf(record: RunRecord, service: Service): Goal {
-  // A migration must not run again in its old version. Unlike a server, that version would exit too.
+  // Rejects the old version of a one-off program, such as a migration: unlike a server, it would exit again.
   const keepsRunning = (world: SwarmWorld): boolean => {
     const standing = standingOf(record, world, service.id);
     return standing?.outlook === 'converged' && runningTasks(standing).length >= standing.wanted;
@@ -65,7 +65,7 @@ function goalOf(record: RunRecord, service: Service): Goal {
 
 /**
  * Repairs come before changes, and changes that keep what the user wanted come before those that undo it.
- * @param clients the IDs of the services that are being helped by helping this one
+ * @param clients the IDs of the services that depend on this one, and for which its remedies are sought
  */
 function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): Candidate[] {
   const { service, lost } = cause;
@@ -118,7 +118,7 @@ function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {
   );
 }
 
-/** Gives the program the time or the memory for lack of which it is killed. After a rollback, also its image. */
+/** Advice for a program that is killed for lack of time or memory: raise that limit, and redo a rolled-back update. */
 function allowances(record: RunRecord, cause: ServiceCause): readonly Advice[] {
   const { service } = cause;
   const failed = 'loss' in cause ? cause.loss?.task : undefined;

@@ -40,10 +40,10 @@ export function faultThatSilenced(record: RunRecord, host: string, expired: Even
   );
 }
 
-/** Many chains pass through one timeout. */
+/** Caches the results of `testedFault`, because many chains of causes contain the same timeout. */
 const tested = new WeakMap<Event, Map<string, Event | undefined>>();
 
-/** @param loss what the timeout has ended, which tells the questions about one event apart */
+/** @param loss names what the timeout has ended. It is the key of the cached result for this event */
 function testedFault(
   record: RunRecord,
   timeout: Event,

@@ -30,7 +30,7 @@ export function hostOf({ world }: SwarmState, node: Node | undefined): string {
 
 /**
  * Returns the nodes that cannot take a task, grouped by the reason.
- * @param isForNewTask a paused node keeps its tasks, so its machine matters only to those
+ * @param isForNewTask the task is not placed yet, so a paused node cannot take it, although it keeps its own tasks
  */
 export function outagesOf(
   swarm: SwarmState,

@@ -12,10 +12,10 @@ import {
   type Writers,
 } from './observer.ts';
 
-/** `access` is one of those that it concerns. `at` is when it began, or for `gone` when the data was first used. */
+/** `access` is one of the accesses involved. `at` is when it began, or for `gone` when the data was first used. */
 export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
   | { readonly kind: 'loss'; readonly loss: DataLoss; readonly fate: DataFate }
-  /** No task has missed it yet. */
+  /** The data is gone, and no task has started without it yet. */
   | { readonly kind: 'gone'; readonly fate: DataFate }
   | { readonly kind: 'writers'; readonly writers: Writers; readonly isOver: boolean }
   /** The replicas of a service have volumes of one name on several machines. */

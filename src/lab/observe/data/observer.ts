@@ -1,6 +1,6 @@
 // The one observer of the data of services. It notes where each container has its data when it starts, and so knows
 // which machine has the data, whether a task has started without it, whether it has two writers, and whether it is gone.
-// The first task of a slot brings the data of that slot. A service that is created again under its name needs it too.
+// A slot's data is where its first task had it. A service that is created again under the same name needs that data too.
 
 import { entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
@@ -44,7 +44,7 @@ export interface DataLoss {
   readonly at: number;
   /** The volume had been removed, or its disk erased. */
   readonly wasGone: boolean;
-  /** `nothing`: no task of the service has had its files. `newer data`: an earlier task began them without the data. */
+  /** What the task finds instead. `newer data`: the files of an earlier task that had also started without the data. */
   readonly finds: 'nothing' | 'newer data' | 'data of another replica';
 }
 
@@ -60,7 +60,7 @@ export function isGone(fate: DataFate): boolean {
 /** Plain data, so that an observer can continue in a copy of the world. */
 export interface DataHistory {
   readonly accesses: DataAccess[];
-  /** For each slot and path, the access that has brought the data. */
+  /** For each slot and path, the first access, which says where the data is. */
   readonly homes: DataAccess[];
   readonly losses: DataLoss[];
   readonly overlaps: Writers[];
@@ -114,7 +114,7 @@ export class DataObserver {
     return observer;
   }
 
-  /** Without `history` and `hasTaskHistory`, the containers that run now bring the data. */
+  /** Without `history` or `hasTaskHistory`, the data is taken to be where the running containers have it. */
   constructor(
     world: SwarmWorld,
     options: {
@@ -362,7 +362,7 @@ export class DataObserver {
 
   #index(access: DataAccess): void {
     this.#accesses.set(access.task.id, [...this.accessesOf(access.task), access]);
-    // The anonymous volume of a cache has one writer, and nobody counts its copies.
+    // Skip the anonymous volume of a cache: it has only one writer, and its copies do not matter.
     if (access.isEssential || access.source !== '')
       this.#open.set(access.copy, [...(this.#open.get(access.copy) ?? []), access]);
     this.#described.set(access.service, describedData(this.#world, access.service).join());
@@ -424,7 +424,7 @@ export class DataObserver {
   /** Those of the accesses whose containers run and may write. */
   #writing(accesses: readonly DataAccess[]): readonly DataAccess[] {
     const state = SwarmView.of(this.#world).state();
-    // A machine that returns starts the next task while it stops the old one. Any service that stays with its data has that.
+    // A returning machine briefly runs the old task beside the new one. No setting avoids that, so it is not counted.
     const isGivenUp = ({ id }: Task): boolean =>
       this.#history.stranded.has(id) &&
       (state?.get('task', id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;

@@ -10,10 +10,10 @@ interface Member {
   readonly advertised: string;
 }
 
-/** It is asked at every join, so it reads only the hosts that may have changed: a swarm may have thousands. */
+/** Checked at every join. A swarm may have thousands of hosts, so it reads only the hosts that may have changed. */
 export class ForeignAddresses {
   readonly #swarm: Swarm;
-  /** Those that were foreign at the last join, or have had a command or a fault since. */
+  /** The hosts whose address was foreign at the last join, or that have had a command or a fault since. */
   readonly #candidates: Set<string>;
 
   constructor(swarm: Swarm) {

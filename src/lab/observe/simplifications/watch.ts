@@ -14,7 +14,7 @@ import { networkChecks, type Site, startChecks } from './containers.ts';
 import { ForeignAddresses } from './foreign-addresses.ts';
 import { simplificationsOfChange } from './store.ts';
 
-/** Whether a real path tells senders to use smaller packets is not part of the setting (R-N18). */
+/** A link's MTU does not say whether ICMP tells senders to use smaller packets, so that is assumed (R-N18). */
 const sparedByMtu: Simplification = {
   id: 'mtu-spares-connections',
   isIncidental: true,

@@ -89,7 +89,7 @@ export function dataProbe(
     return slots - all.filter(({ home }) => home.path === path).length >= majority(slots);
   };
 
-  /** Such data does not wait for its machine. A frozen machine still has its containers. */
+  /** Data that was only in a container is lost when that container ends. A frozen machine still has its containers. */
   const endedWithContainers = (): readonly Lack[] =>
     homes()
       .filter(

@@ -9,7 +9,7 @@ const words = (table: Readonly<Record<string, string>>): NewWords => new Map(Obj
 
 export const oldWords = {
   labCommands: words({ promise: 'property', mend: 'repair', draw: 'random' }),
-  /** Each flag follows today's name of its `lab` command. */
+  /** Each key is today's name of a `lab` command, followed by the old flag. */
   labFlags: words({
     'expect --say': '--message',
     'load --most-failed': '--max-failed',
@@ -26,7 +26,7 @@ export const oldWords = {
     'all back': 'all converged',
     'all at rest': 'all settled',
   }),
-  /** Each follows a service or an address. */
+  /** The words that follow a service or an address in a condition. */
   predicates: words({ answers: 'responds' }),
   /** The keys of `swarmlab.yml`. */
   settings: words({ promises: 'properties' }),

@@ -1,6 +1,6 @@
 // The published ports that the routing mesh holds on a node (R-N28). A real node learns of them by gossip, from the
-// start of its engine. A simulated node joins the gossip only when it needs to, and a container that binds a port is
-// no such need. Until then it looks at the load balancers of its peers, which costs no event.
+// start of its engine. A simulated node joins the gossip only when it needs to, and not merely because a container binds
+// a port. Until then it reads the load balancers of its peers directly, which costs no event.
 
 import type { Protocol } from '../../model/networking/traffic.ts';
 import type { AgentContext } from '../context.ts';

@@ -7,7 +7,7 @@ import { portOfAddress } from '../../model/networking/manager-port.ts';
 import type { AddressBook } from '../../sim/addresses.ts';
 import type { NodeConfig, NodeMemory } from '../types.ts';
 
-/** Those of an identity, a join or a command. */
+/** The advertised and the listen address of an identity, a join or a command. */
 type Addresses =
   | { readonly advertised?: string | undefined; readonly listen?: string | undefined }
   | undefined;

@@ -32,7 +32,7 @@ export interface LoadBalancerConfig {
   readonly checkEvery: number;
   /** The response timeout after connecting, and the timeout of a whole health check, in microseconds. */
   readonly timeout: number;
-  /** The connect timeout in microseconds. Absent: `timeout`, as in worlds of swarmlab 0.1. */
+  /** The connect timeout in microseconds. A loaded session may lack it, and `timeout` then applies. */
   readonly connectTimeout?: number;
   /**
    * How many consecutive passed checks mark a backend up (`rise`), and how many failed ones mark it down
@@ -40,7 +40,7 @@ export interface LoadBalancerConfig {
    */
   readonly rise: number;
   readonly fall: number;
-  /** Absent: `none`, as in worlds of swarmlab 0.1. */
+  /** A loaded session may lack it, which means `none`. */
   readonly retries?: Retries;
 }
 

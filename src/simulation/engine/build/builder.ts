@@ -21,7 +21,7 @@ export interface BuildOptions {
   readonly contextHash: string;
   /** The platform of the machine that builds. */
   readonly machine: Platform;
-  /** Those of the image. */
+  /** The platforms of the image. */
   readonly platforms: readonly Platform[];
 }
 

@@ -201,7 +201,7 @@ interface Exit {
   readonly after: Span;
 }
 
-/** How a well-known server ends that does not accept its settings. */
+/** The exit of a well-known server that refuses its settings. */
 const refusalExit: Exit = { code: 1, after: [100 * millisecond, 100 * millisecond] };
 
 /** How a running program ends when its task stops it; undefined if it is unhealthy, and so may not react. */

@@ -44,7 +44,7 @@ export type Difference = { readonly text: string } & (
 
 /**
  * The differences of the swarm under test.
- * @param ofWorkload finds those of its services, tasks and containers
+ * @param ofWorkload finds the differences in the swarm's services, tasks and containers
  */
 export function* differencesOf(
   swarm: Swarm,

@@ -87,7 +87,7 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #settings: Fault[] = [];
   /** The manager that is handling a Raft message. Half of all events are Raft messages. */
   #receiving: WatchedManager | undefined;
-  /** Set while a machine handles a message from another swarm: what it has sent. */
+  /** While a machine handles a message from another swarm, this collects the messages that it sends. */
   #sentToStranger: SwarmTypes['body'][] | undefined;
   #unsampled = 0;
   /** The messages and replies sent while the current event was handled. */

@@ -41,7 +41,7 @@ export function isOrdinary(text: string): boolean {
   return /^(?:.{0,5}|\p{L}{0,12}|[\d.]{0,13}|[a-z]{1,9}[ _-][a-z]{1,7}|(?:worker|manager)\d+)$/su.test(text);
 }
 
-/** People choose these as passwords, and docker's commands and our reports need them. */
+/** Words that people use as passwords, but that docker's commands and our reports need to show. */
 const ownWord =
   /^(?:secrets?|passw(?:or)?d|docker|(?:manager|worker)\d*|service|server|cluster|config|network|volume|registry|database|default|system|example|testing|hidden|leader|running|update|always)$/;
 

@@ -30,7 +30,7 @@ function currentIfText(value: unknown): unknown {
   return typeof value === 'string' ? currentProperty(value) : value;
 }
 
-/** Lists under both names of a key are joined. Of two other values, the old key stays, and is then rejected. */
+/** Renames old keys. If both names are present, two lists are joined. Any other old key stays, and is rejected later. */
 function withCurrentKeys(value: unknown, table: NewWords): unknown {
   if (!isRecord(value)) return value;
   const fields = new Map(Object.entries(value));

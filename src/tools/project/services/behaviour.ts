@@ -16,7 +16,7 @@ export const jobTime = '5s';
 export function programOf(service: StackService, all: readonly StackService[]): ProgramScript {
   const { profile, storage, role } = service;
   const refusal = certainRefusal(service);
-  // The container of a well-known image finds the refusals of the table itself.
+  // The container of a well-known image checks its settings itself, so state only the other refusals.
   const isStated =
     refusal?.reason === 'settings file' || (refusal !== undefined && standIns(all).has(service.image));
   const { requires = [], refuses = [] } = (isStated && refusal) || {};

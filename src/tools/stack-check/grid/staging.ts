@@ -148,7 +148,7 @@ function proofOf(
         (seen?.downtime ?? 0) > replacementTime ? comesBack(service) : losesNoRequest(service, all),
       );
     case 'needs-manager': {
-      // Without a key of its own as the cause, it is the proxy of its Docker socket that runs on a worker.
+      // If no key of the service is the cause, it is the proxy of its Docker socket that runs on a worker.
       const runner =
         (cause.length === 0 && all.find((each) => each.name === routing?.socketProxy)) || service;
       const worker = session.swarm.machines.find(
@@ -194,7 +194,7 @@ function comesBack(service: StackService): string {
   return runningProperty(service.fullName, minRunning(service));
 }
 
-/** That no request fails, sent in the way in which the stack check has observed the service. */
+/** The property that no request to a service fails. The requests take the same path as those of the stack check. */
 function losesNoRequest(service: StackService, all: readonly StackService[]): string {
   const { fullName, probe, spec } = service;
   if (probe?.kind === 'published port') return `${fullName}.success = 100%`;

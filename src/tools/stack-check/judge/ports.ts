@@ -1,5 +1,5 @@
-// Finds a route to a port on which a program does not listen. A program that is not well known answers on any
-// port, so no trial shows it for a label that names a published port.
+// Finds a route to a port on which a program does not listen, as when a proxy's label names a published port. No trial
+// shows this mistake for a program that is not well known, because such a program answers on any port.
 
 import { tcpPortsOf } from '../../../lab/observe/addresses.ts';
 import type { ClosedPort } from '../../../simulation/model/images/refusals.ts';

@@ -226,7 +226,7 @@ class Search {
   }
 
   /**
-   * Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one.
+   * A candidate has helped, but causes a new finding. Replaces it with its combinations with the fixes for that finding.
    * @param name the finding to fix instead, which need not be new
    */
   #chain(

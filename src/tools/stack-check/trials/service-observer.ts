@@ -218,7 +218,7 @@ export class ServiceObserver {
   }
 }
 
-/** With fewer running replicas, a service is down. The majority of two members is both, so one is enough there. */
+/** How many replicas must run for a service to be up. A cluster needs its majority, but one of only two is enough. */
 export function minRunning({ role, replicas }: StackService): number {
   return role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
 }

@@ -33,7 +33,7 @@ export interface Trial {
   readonly isPreparation?: true;
   /** Only the services that answer addresses are updated, and only those addresses are judged. */
   readonly isRelease?: true;
-  /** It repeats a trial with the harmful side of a race. If the race prevents a verdict, that of the first one counts. */
+  /** Set if a trial is repeated with the harmful side of a race. If the repeat has no verdict, the first trial counts. */
   readonly isRepeat?: true;
   /** The names of the services that are judged. Default: all. */
   readonly judges?: readonly string[];

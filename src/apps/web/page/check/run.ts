@@ -30,7 +30,7 @@ interface AppliedFix {
   readonly fix: FileFix;
   /** The files before the fix. */
   readonly before: readonly UserFile[];
-  /** The answers and edits since the fix, which its undoing keeps. */
+  /** The user's answers and edits since the fix. They are kept if the fix is undone. */
   readonly answers: readonly Change[];
   readonly edited: readonly UserFile[];
 }
@@ -49,7 +49,7 @@ interface CheckInput {
 }
 
 export interface Check extends CheckInput {
-  /** That of its findings. Undefined after a reload, until it runs again. */
+  /** The language of the findings. Undefined after a reload, until the check runs again. */
   readonly language: Language | undefined;
   readonly phase: 'trials' | 'findings' | 'done' | 'failed' | 'cancelled';
   readonly lines?: readonly string[];

@@ -51,7 +51,7 @@ function addressOf(hash = ''): string {
 let wasOpen = false;
 effect(() => {
   const isOpen = fragment.value !== undefined;
-  // The address of a link that is being opened stays.
+  // Leave the address alone while no lesson is open, because it may be a link that is still being opened.
   if (!isOpen && !wasOpen) return;
   wasOpen = isOpen;
   if (isOpen !== isLessonLink(location.hash)) history.pushState(null, '', addressOf(fragment.value));

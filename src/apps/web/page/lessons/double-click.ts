@@ -2,7 +2,7 @@
 
 /** Use it in the capture phase. */
 export function dropSecondClick(event: MouseEvent): void {
-  // Two quick taps are meant as two.
+  // Let both taps through, because two quick taps on a touch screen are deliberate.
   const isTap = event instanceof PointerEvent && event.pointerType === 'touch';
   if (event.detail > 1 && !isTap) event.stopPropagation();
 }

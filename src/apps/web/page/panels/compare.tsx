@@ -86,7 +86,7 @@ export function ComparedBranches(): JSX.Element | null {
 
 interface FutureProps {
   readonly letter: Letter;
-  /** That of its branch. */
+  /** The ID of the branch. */
   readonly id: number;
   readonly picture: ViewModel;
   readonly other: ViewModel;
@@ -165,7 +165,7 @@ function Machines({ picture, other, moved }: MachinesProps): JSX.Element {
   );
 }
 
-/** The cards of a service with a `formerImage` show their versions. So must those whose image differs in the other branch. */
+/** Sets `formerImage` if the other branch has another image, so that the service's cards show their versions. */
 function withOtherImage(service: ServiceViewModel, other: ViewModel): ServiceViewModel {
   const { image = service.image } = servicesOf(other).find(({ name }) => name === service.name) ?? {};
   return image === service.image ? service : { ...service, formerImage: image };

@@ -29,7 +29,7 @@ function take(): BeforeReload & { readonly wasLeft: boolean } {
     const text = sessionStorage.getItem(key);
     sessionStorage.removeItem(key);
     const { hash, place, unsaved = [], ...ofLesson } = JSON.parse(text ?? '{}');
-    // Another link in the same tab is no reload of a lesson.
+    // Restore the lesson only if the address is unchanged. Otherwise the user has opened another link.
     return { place, unsaved, ...(hash === location.hash && ofLesson), wasLeft: text !== null };
   } catch {
     return { unsaved: [], wasLeft: false };

@@ -30,7 +30,7 @@ export function explain(subject: ExplainedItem, question = subject.task ?? subje
   if (phone.value && part.value !== 'picture') part.value = 'story';
 }
 
-/** An event belongs to one branch and one world, and a subject of the comparison branch to that comparison. */
+/** Forget a selected event when the run changes, and a subject of the comparison branch when that branch changes. */
 let before = { branch: 0, length: 0 };
 effect(() => {
   const [branch, length, compared] = [shown.value, end.value, other.value];

@@ -28,9 +28,9 @@ export async function begin(message: Extract<ToWorker, { readonly kind: 'begin' 
 }
 
 /**
- * Unless the world has work, the worker opens the new one as soon as it has read it. A line that is typed in the
- * meantime is then not lost.
- * @param speed that of the new world, unless it opens paused
+ * Opens a world, and asks first if the current one has work of the user's. Otherwise the worker opens it as soon as
+ * it has read it, so that a line which is typed in the meantime is not lost.
+ * @param speed the speed of the new world, unless it opens paused
  * @returns whether it was opened
  */
 export function openWorld(world: WorldSource, speed = pace.value): Promise<boolean> {

@@ -14,7 +14,7 @@ export interface DatedExplanation {
 
 /** While time runs, an answer stays for this many milliseconds, so that it can be read. */
 const minPause = 2_000;
-/** Each answer replays the whole run, so the pause is also this many times as long as that took. */
+/** Answers are costly, so the pause after one is at least this many times as long as the answer took. */
 const pauseFactor = 4;
 
 const isPaused = computed(() => speed.value === 0);
@@ -26,7 +26,7 @@ const isPaused = computed(() => speed.value === 0);
 export function useExplanation(subject: string, branch: number, at?: number): DatedExplanation | undefined {
   const latest = useSignal<(DatedExplanation & { readonly topic: string }) | undefined>(undefined);
   const topic = `${branch} ${subject}`;
-  // A new list of branches can have another run in the same place.
+  // Ask again when the list of branches changes, because the same index may now be another run.
   const list = branches.value;
   useEffect(
     () =>
