@@ -10,6 +10,7 @@
 // - `after`: the result, which appears when the goal is reached. Its commands run automatically.
 //
 // After commands of the learner's own, a step ends only if a copy of the world can also play the later steps.
+// `trials.ts` plays those copies.
 //
 // An exercise is a lesson whose hidden setup breaks the swarm. Its first step is the repair.
 
@@ -18,7 +19,7 @@ import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { BlockRun } from './block-run.ts';
 import { lessonTexts } from './catalogue/texts.ts';
-import { type FailedCondition, Goal, hopelessWait, lookAhead, pollInterval, stepTimeout } from './goal.ts';
+import { type FailedCondition, Goal, hopelessWait, pollInterval, stepTimeout } from './goal.ts';
 import { type Grade, gradeOf, withMoments } from './grade.ts';
 import { createHost, firstMachine, type LessonHost } from './host.ts';
 import {
@@ -30,20 +31,20 @@ import {
   linesOf,
   type Position,
   type Prose,
-  type Question,
   questionOf,
   type Section,
   type SourceLine,
   sectionAt,
   solutionOf,
 } from './lesson.ts';
-import { type Attempt, type Outcome, type Outlook, outlookOf, pause } from './outlook.ts';
+import type { Outlook } from './outlook.ts';
 import { type Reason, reasonFor } from './reason.ts';
 import { replayHost } from './replay-host.ts';
 import { Safeguard } from './safeguard.ts';
 import { Sandbox } from './sandbox.ts';
 import { isRepair } from './task.ts';
 import { type Survey, surveyOf, type TradeOff, tradeOffsOf } from './trade-offs.ts';
+import { Trials } from './trials.ts';
 import { isHarmless, squeezed, uncorrected } from './undo.ts';
 import { variantOf } from './variant.ts';
 
@@ -106,8 +107,6 @@ interface OwnCommand {
 
 /** How often conditions are evaluated in an unchanged swarm, where a container may still start to respond. */
 const idleInterval = 3 * second;
-/** How often the rest of a step or of the lesson is tried again in a swarm that keeps changing, such as in a crash loop. */
-const retryInterval = 20 * second;
 
 export class LessonPlayer {
   /** The lesson with the fault and the variable values that the host's seed selects. */
@@ -116,6 +115,7 @@ export class LessonPlayer {
   readonly #source: Lesson;
   readonly #host: LessonHost;
   readonly #seed: string;
+  readonly #trials: Trials;
   #loginShell: Shell | undefined;
   #sandbox: Sandbox;
   #section: Section;
@@ -124,11 +124,6 @@ export class LessonPlayer {
   #evaluated: { readonly changes: number; readonly at: number } | undefined;
   /** The last feedback, and a key for its state; undefined if a command ran since. */
   #feedback: { readonly key: string; readonly value: Feedback } | undefined;
-  /** The last outlook; undefined if a command ran since. */
-  #outlook: { readonly value: Outlook; readonly at: number } | undefined;
-  /** Why a goal that was reached has not ended the step; undefined if a command ran since. */
-  #refusal: { readonly unmet: Unmet; readonly at: number } | undefined;
-  #triesLaterSteps = true;
   /** The learner's own commands that may have changed something, since the last step that ended. */
   #ownCommands: OwnCommand[] = [];
   /** The one among them that was entered last, unless another command has followed it. */
@@ -154,6 +149,7 @@ export class LessonPlayer {
     this.#seed = seed;
     this.lesson = variantOf(lesson, this.#seed);
     this.#host = host;
+    this.#trials = new Trials(this, host.session);
     this.#sandbox = new Sandbox(host.session, undefined);
     [this.#section, this.#state] = this.#start({ step: 0 });
   }
@@ -179,7 +175,7 @@ export class LessonPlayer {
     position: Position = { step: 0 },
     { onCommand, endTimes, isLastStep }: OpenOptions = {},
   ): Promise<void> {
-    this.#triesLaterSteps = isLastStep !== true;
+    this.#trials.triesLaterSteps = isLastStep !== true;
     const { session, terminals, type } = this.#host;
     // One at a time, because `lab cluster` starts a new history of typed lines.
     for (const { commands, hidden } of commandBlocks(this.lesson.intro))
@@ -199,7 +195,8 @@ export class LessonPlayer {
     this.#sandbox = new Sandbox(session, this.#loginShell, isExercise(this.lesson));
     for (let step = 0; step < position.step; step++) {
       this.#enter({ step });
-      await this.#replay(endTimes?.[step]);
+      await this.#reachGoal(endTimes?.[step]);
+      await this.runResult();
     }
     this.#enter(position);
   }
@@ -247,7 +244,7 @@ export class LessonPlayer {
   /** Offers the hidden solution like suggested commands. */
   revealSolution(): void {
     if (solutionOf(this.#section).length > 0) this.#state = { ...this.#state, showsSolution: true };
-    this.#outlook = undefined;
+    this.#trials.forgetOutlook();
     this.#lockExplanations();
   }
 
@@ -325,8 +322,7 @@ export class LessonPlayer {
   #forgetFindings(): void {
     this.#evaluated = undefined;
     this.#feedback = undefined;
-    this.#outlook = undefined;
-    this.#refusal = undefined;
+    this.#trials.forget();
   }
 
   /** The host calls this with the output of commands. */
@@ -347,6 +343,11 @@ export class LessonPlayer {
   get isAtLoginShell(): boolean {
     const { terminals, session } = this.#host;
     return terminals.shellAt(firstMachine(session)) === this.#loginShell;
+  }
+
+  /** Whether a command runs in the background. */
+  get hasJobs(): boolean {
+    return this.#host.terminals.jobs.areRunning();
   }
 
   /** Whether no command is running or incomplete. */
@@ -383,7 +384,7 @@ export class LessonPlayer {
       this.#section.until.length > 0
         ? this.goal.describedFailure()
         : command && { expected: command, found: '', isInvalid: false };
-    if (unmet === undefined) return this.#refusal?.unmet;
+    if (unmet === undefined) return this.#trials.refusal;
     return { ...unmet, ...(commandError !== undefined && { commandError }) };
   }
 
@@ -411,64 +412,15 @@ export class LessonPlayer {
 
   /** Tries the rest of the step in copies of the world. Call it at a prompt. */
   async outlook(): Promise<Outlook> {
-    const { now } = this.#host.session.swarm.world;
     if (this.#state.phase !== 'working') return {};
-    if (this.#outlook === undefined || now - this.#outlook.at >= retryInterval)
-      this.#outlook = { value: await this.#tryRest(), at: now };
-    return this.#outlook.value;
-  }
-
-  async #tryRest(): Promise<Outlook> {
-    const { goal, isSolutionHidden, isRefused } = this;
-    const hasGoal = this.#section.until.length > 0;
-    if (goal.isLost) return { deadEnd: { kind: 'damage' } };
-    // An exercise has many repairs, so a solution that fails shows nothing. A sandbox has no background jobs.
-    if ((this.isRepair && isSolutionHidden) || this.#host.terminals.jobs.areRunning()) return {};
-    // A step without a goal fails only after commands of the learner.
-    const mayFail = isRefused || this.hasBlockFailed || (this.#hasStrayed && this.#remaining.length > 0);
-    if (!hasGoal && !mayFail) return {};
-    return await outlookOf({
-      blocks: commandBlocks(this.#section.before),
-      commandsRun: this.#state.commandsRun,
-      hasGoal,
-      isSolutionHidden,
-      changes: this.ownCommands,
-      isFinishedByWaiting: async () =>
-        isRefused
-          ? (await this.#attempt({ preparation: [pause], blocks: [] })) === 'finished'
-          : goal.isReachedByWaiting(stepTimeout),
-      attempt: (attempt) => this.#attempt(attempt),
-      assigned: (assignments) => this.#sandbox.declarations(assignments, this.#ownCommands.at(-1)?.at),
+    return await this.#trials.outlook({
+      hasStrayed: this.#hasStrayed,
+      changedAt: this.#ownCommands.at(-1)?.at,
     });
   }
 
-  /** Tries to end the step in a copy of the world. */
-  async #attempt({ preparation, blocks }: Attempt): Promise<Outcome> {
-    const copy = await this.#copy();
-    if (copy === undefined) return 'unknown';
-    const { goal, section } = copy;
-    const hasGoal = section.until.length > 0;
-    let hasCommandFailed = false;
-    await copy.#run(preparation.map((text) => ({ text })));
-    for (const block of blocks) {
-      copy.#running = new BlockRun(block);
-      await copy.#run(block.commands);
-      if (!copy.isAtPrompt) return 'unknown';
-      if (hasGoal && !this.isRefused && goal.failure() === undefined) return 'finished';
-      hasCommandFailed ||= copy.#running.error !== undefined;
-    }
-    if (copy.#host.terminals.jobs.areRunning()) return 'unknown';
-    if (hasGoal ? !goal.isReachedByWaiting(stepTimeout) : hasCommandFailed)
-      return { hasCommandFailed, failure: goal.failureInCopy() };
-    if (!this.isRefused) return 'finished';
-    copy.#running = undefined;
-    copy.#state = { ...copy.#state, commandsRun: linesOf(section).length };
-    const isAccepted = (await copy.wait()) && (await copy.#failureOfLaterSteps()) === undefined;
-    return isAccepted ? 'finished' : { hasCommandFailed, failure: undefined };
-  }
-
   /** A player at the same point of the section, in a replay of the world. It has no safeguard for this section. */
-  async #copy(): Promise<LessonPlayer | undefined> {
+  async copy(): Promise<LessonPlayer | undefined> {
     let copy: LessonPlayer | undefined;
     const host = await replayHost(this.#host, this.#loginShell, {
       print: (_machine, text, isTyped) => isTyped || copy?.onOutput(text),
@@ -479,27 +431,20 @@ export class LessonPlayer {
     copy.#sandbox = new Sandbox(host.session, host.terminals.shellAt(firstMachine(host.session)));
     copy.#sandbox.stepStart = this.#sandbox.stepStart;
     [copy.#section, copy.#state, copy.#asWritten] = [this.#section, this.#state, this.#asWritten];
-    [copy.#hasStrayed, copy.#triesLaterSteps] = [true, false];
+    copy.#hasStrayed = true;
+    copy.#trials.triesLaterSteps = false;
     return copy;
   }
 
-  /** Plays the steps after this one with their own commands. @returns what the first that fails has lacked */
-  async #failureOfLaterSteps(): Promise<Unmet | undefined> {
-    for (await this.#runResult(); this.next(); await this.#runResult()) {
-      this.answer('skipped');
-      this.revealSolution();
-      while (!(await this.poll()) && this.nextBlock !== undefined) {
-        this.runNext();
-        if (!(await this.finishCommands())) break;
-      }
-      if (this.isAtPrompt) await this.wait();
-      if (this.#state.phase === 'showing') continue;
-      // A step that never works is not the learner's fault.
-      if ((await this.#endAsWritten()).phase === 'working') return undefined;
-      const expected = this.unmet()?.expected ?? { line: this.#section.line, text: '' };
-      return { expected, found: '', isInvalid: false, laterStep: this.#state.position.step };
-    }
-    return undefined;
+  /** The state in which this section ends in a separate world, with only the suggested commands. */
+  async endAsWritten(): Promise<PlayerState> {
+    const known = this.#asWritten.get(this.#section.line);
+    if (known !== undefined) return known;
+    const player = new LessonPlayer(this.#source, createHost(this.lesson, this.#seed, { print: () => {} }));
+    await player.open(this.#state.position);
+    await player.#reachGoal(undefined);
+    this.#asWritten.set(this.#section.line, player.state);
+    return player.state;
   }
 
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
@@ -509,7 +454,7 @@ export class LessonPlayer {
 
   /** Whether the goal was reached, but in a state from which a later step does not work. */
   get isRefused(): boolean {
-    return this.#refusal !== undefined;
+    return this.#trials.refusal !== undefined;
   }
 
   /** Whether the suggested block that ran last has failed after commands of the learner. */
@@ -568,29 +513,39 @@ export class LessonPlayer {
     return true;
   }
 
-  /** Like `solve`, but leaves out the explanations in `after`, which are slow and change nothing. */
-  async #replay(endTime: number | undefined): Promise<void> {
-    await this.#reachGoal(endTime);
-    await this.#runResult();
+  /** Runs the commands of `after`, but leaves out the explanations, which are slow and change nothing. */
+  async runResult(): Promise<void> {
+    for (const { commands } of commandBlocks(this.#section.after))
+      await this.run(commands.filter(({ text }) => !/^lab (?:explain|why-not) [\w .-]+$/.test(text)));
   }
 
-  async #runResult(): Promise<void> {
-    for (const { commands } of commandBlocks(this.#section.after))
-      await this.#run(commands.filter(({ text }) => !/^lab (?:explain|why-not) [\w .-]+$/.test(text)));
+  /** Runs commands, which count neither as the learner's own nor as suggested ones that have run. */
+  async run(commands: readonly Pick<SourceLine, 'text'>[]): Promise<void> {
+    for (const { text } of commands) this.#host.type(text);
+    await this.finishCommands();
+  }
+
+  /** Like `run`. @returns the error of a command that should not have failed */
+  async runBlock(block: CommandBlock): Promise<string | undefined> {
+    const running = new BlockRun(block);
+    this.#running = running;
+    await this.run(block.commands);
+    return running.error;
+  }
+
+  /** Continues as if all suggested commands had run without an error. */
+  skipCommands(): void {
+    this.#running = undefined;
+    this.#state = { ...this.#state, commandsRun: linesOf(this.#section).length };
   }
 
   async #reachGoal(endTime: number | undefined): Promise<void> {
     this.answer('skipped');
     this.revealSolution();
     this.#state = { ...this.#state, commandsRun: this.#remaining.length };
-    for (const { commands } of commandBlocks(this.#section.before)) await this.#run(commands);
+    for (const { commands } of commandBlocks(this.#section.before)) await this.run(commands);
     if (endTime === undefined) await this.wait();
     else await this.#host.advance(endTime, () => true);
-  }
-
-  async #run(commands: readonly Pick<SourceLine, 'text'>[]): Promise<void> {
-    for (const { text } of commands) this.#host.type(text);
-    await this.finishCommands();
   }
 
   #start(position: Position): [Section, PlayerState] {
@@ -659,11 +614,16 @@ export class LessonPlayer {
     if (this.goal.failure() !== undefined) return;
     const question = questionOf(this.#section);
     const grade = question && gradeOf(question, this.#state.answer, this.#sandbox, world.now);
-    if (question !== undefined && grade !== undefined && (await this.#differs(grade))) {
-      if (await this.#settlesAsWritten(question)) return;
+    if (
+      question !== undefined &&
+      grade !== undefined &&
+      this.#hasStrayed &&
+      (await this.#trials.differs(grade))
+    ) {
+      if (this.#hasDiffered && (await this.#trials.settlesAsWritten(question))) return;
       this.#state = { ...this.#state, phase: 'differs', grade: { ...grade, isCorrect: undefined } };
       this.#hasDiffered = true;
-    } else if (await this.#spoilsLaterStep()) return;
+    } else if (this.#ownCommands.length > 0 && (await this.#trials.spoilsLaterStep())) return;
     else {
       this.#state = { ...this.#state, phase: 'showing', commandsRun: commandCount, ...(grade && { grade }) };
       this.#ownCommands = [];
@@ -675,50 +635,6 @@ export class LessonPlayer {
       };
     this.#running = undefined;
     this.#lockExplanations();
-  }
-
-  /** Whether the suggested commands, run in a separate world, make a different choice the right answer. */
-  async #differs({ right }: Grade): Promise<boolean> {
-    if (!this.#hasStrayed) return false;
-    return right.length !== 1 || (await this.#endAsWritten()).grade?.right.join() !== right.join();
-  }
-
-  /** Whether the outcome of the suggested commands is still to come, as it is right after a correction. */
-  async #settlesAsWritten({ choices }: Question): Promise<boolean> {
-    if (!this.#hasDiffered) return false;
-    const { grade } = await this.#endAsWritten();
-    const sandbox = this.#sandbox;
-    sandbox.refresh();
-    sandbox.pass(lookAhead);
-    if (this.goal.failureInCopy() !== undefined) return false;
-    return choices.every(
-      ({ condition }, i) => sandbox.condition(condition.text).succeeded === grade?.right.includes(i),
-    );
-  }
-
-  /** The state in which this section ends in a separate world, with only the suggested commands. */
-  async #endAsWritten(): Promise<PlayerState> {
-    const known = this.#asWritten.get(this.#section.line);
-    if (known !== undefined) return known;
-    const player = new LessonPlayer(this.#source, createHost(this.lesson, this.#seed, { print: () => {} }));
-    await player.open(this.#state.position);
-    await player.#reachGoal(undefined);
-    this.#asWritten.set(this.#section.line, player.state);
-    return player.state;
-  }
-
-  /** Whether the learner's own commands have left a state from which a later step does not work. */
-  async #spoilsLaterStep(): Promise<boolean> {
-    const { step, whatIf } = this.#state.position;
-    const isLast = !this.#triesLaterSteps || whatIf !== undefined || step + 1 >= this.lesson.steps.length;
-    if (isLast || this.#ownCommands.length === 0) return false;
-    const at = this.#host.session.swarm.world.now;
-    if (this.#refusal !== undefined && at - this.#refusal.at < retryInterval) return true;
-    const copy = await this.#copy();
-    const unmet = copy && (await copy.#failureOfLaterSteps());
-    this.#refusal = unmet && { unmet, at };
-    this.#outlook = undefined;
-    return this.isRefused;
   }
 
   /** Adds the timed lines (`moments`) that the last block printed, as evidence for the right answer. */
