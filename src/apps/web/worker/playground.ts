@@ -6,32 +6,25 @@
 
 import { interruptLine } from '../../../lab/session/plan/command-history.ts';
 import { violationsIn } from '../property-view.ts';
-import {
-  type BeginOutcome,
-  clickMark,
-  type LessonMessage,
-  type Playback,
-  type ToPage,
-  type ToWorker,
-} from '../protocol.ts';
+import { type BeginOutcome, clickMark, type Playback, type ToPage, type ToWorker } from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
 import { type ChapterRequest, playbackOf, slowPeriodsOf } from './chapters.ts';
-import { ComparisonBranch } from './comparison-branch.ts';
+import { Comparison } from './comparison.ts';
 import { Frames, objectCount } from './frames.ts';
 import type { FrameMasks } from './hidden-values.ts';
-import { LessonRecorder, withoutLesson } from './lesson-record.ts';
-import type { LessonControls, LessonRun } from './lesson-run.ts';
+import { Lessons } from './lessons.ts';
+import { type Line, machineFor } from './line.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
-import { printIn, Run, runsAnywhere } from './run.ts';
+import { printIn, Run } from './run.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { focusOf, startOf } from './trial.ts';
 import { type Why, whyHere } from './why.ts';
-import { asGiven, asOwn, hasWork, keptFromLesson, trialIndex } from './work.ts';
+import { hasWork, trialIndex } from './work.ts';
 import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
@@ -45,17 +38,7 @@ const querySpeed = 0.1;
 const defaultMaxObjects = 60_000;
 
 type Begin = Extract<ToWorker, { readonly kind: 'begin' }>;
-type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 type ShowTrial = Extract<ToWorker, { readonly kind: 'show-trial' }>;
-
-/**
- * The machine at which to type a line: the first idle one of those that it names, or else the requested one.
- * In the past, every prompt looks idle, so a line that runs anywhere also leaves a busy terminal alone.
- */
-function machineFor(run: Run, { machine, text, others = [] }: Line, isPresent: boolean): string {
-  const rest = !isPresent && runsAnywhere.test(text) ? run.swarm.machines.map(({ name }) => name) : [];
-  return [machine, ...others, ...rest].find((name) => run.isIdle(name)) ?? machine;
-}
 
 export class Playground {
   readonly #post: (message: ToPage) => void;
@@ -65,18 +48,8 @@ export class Playground {
   readonly #branches: Branches;
   readonly #pace: Pace;
   readonly #questions: Questions;
-  /** The branch that is drawn beside the shown one. */
-  #comparison: ComparisonBranch | undefined;
-  #lesson: LessonRun | undefined;
-  readonly #recorder = new LessonRecorder({
-    lesson: () => this.#lesson,
-    isRunning: () => this.#pace.speed > 0,
-    perform: (move) => {
-      this.#seek(this.#branches.run.now);
-      return this.take(move);
-    },
-    onView: (view) => this.#post({ kind: 'lesson', view }),
-  });
+  readonly #comparison: Comparison;
+  readonly #lessons: Lessons;
   /** The end of the chapter that is being played, at which time pauses. */
   #chapterEnd: number | undefined;
   /** The elections of that chapter. */
@@ -107,20 +80,29 @@ export class Playground {
     this.#branches = new Branches(post);
     this.#pace = new Pace(clock);
     this.#questions = new Questions(this.#branches, post, clock, why);
+    this.#comparison = new Comparison(this.#branches, this.#frames, clock);
+    this.#lessons = new Lessons(this.#branches, this.#pace, {
+      post,
+      clock,
+      take: (move) => this.take(move),
+      seek: (to) => this.#seek(to),
+      show: (branch) => this.#show(branch),
+      showAlone: (branch) => {
+        this.#questions.cancelWhatIf();
+        this.#comparison.close();
+        this.#show(branch);
+      },
+      replace: (branches) => this.#replace(branches, 0),
+    });
     this.#terminals = new TerminalFeed(post);
     this.#maxObjects = maxObjects;
     this.#lastTurnAt = clock();
   }
 
-  /** The open lesson, if its branch is shown. */
-  get #shownLesson(): LessonRun | undefined {
-    return this.#lesson?.run === this.#branches.run ? this.#lesson : undefined;
-  }
-
   /** Whether a lesson shows the past, to prove an answer or to follow an entry. The terminals stay in the present. */
   get #showsProof(): boolean {
     const { past, now } = this.#branches;
-    const lesson = this.#shownLesson;
+    const lesson = this.#lessons.shown;
     return (
       past !== undefined && lesson !== undefined && (now === lesson.provedAt || now <= (this.#stepAt ?? -1))
     );
@@ -160,16 +142,17 @@ export class Playground {
       this.#frames.startOver();
     }
     if (this.#branches.all.length === 0) return;
-    if (message.kind === 'speed' && this.#shownLesson !== undefined) this.#recorder.add(message);
-    if (message.kind === 'speed' || message.kind === 'step') await this.#lesson?.releaseClock();
+    if (message.kind === 'speed' && this.#lessons.shown !== undefined) this.#lessons.recorder.add(message);
+    if (message.kind === 'speed' || message.kind === 'step') await this.#lessons.open?.releaseClock();
     switch (message.kind) {
       case 'line':
         await (message.beside === undefined
           ? this.#type(message)
-          : this.#typeBeside(message, message.beside));
+          : this.#comparison.type(message, message.beside));
         break;
       case 'interrupt':
-        if (this.#shownLesson !== undefined && this.#branches.past === undefined) this.#recorder.add(message);
+        if (this.#lessons.shown !== undefined && this.#branches.past === undefined)
+          this.#lessons.recorder.add(message);
         if (this.#branches.past === undefined)
           this.#branches.run.type(message.machine, interruptLine, /* clicked */ false);
         break;
@@ -201,7 +184,7 @@ export class Playground {
         await this.#branches.step(message.by);
         break;
       case 'branch':
-        if (message.branch === this.#comparison?.branch) this.#swapCompared(message.branch);
+        if (message.branch === this.#comparison.beside?.branch) this.#swapCompared(message.branch);
         else this.#show(message.branch);
         break;
       case 'rename': {
@@ -211,7 +194,7 @@ export class Playground {
         break;
       }
       case 'beside':
-        this.#compareWith(message.branch);
+        this.#comparison.compareWith(message.branch);
         break;
       case 'show-trial':
         await this.#showTrial(message);
@@ -230,7 +213,7 @@ export class Playground {
         return;
       }
       default:
-        await this.#takeLesson(message);
+        await this.#lessons.take(message);
     }
     this.#sendFrame();
   }
@@ -242,9 +225,9 @@ export class Playground {
     this.#lastTurnAt = started;
     if (this.#branches.all.length === 0) return;
     const { served } = this.#branches.run;
-    const player = this.#shownLesson ?? this.#branches.run;
+    const player = this.#lessons.shown ?? this.#branches.run;
     // Compared branches advance together.
-    const waitsForComparison = this.#comparison?.isBehind(this.#branches.now) ?? false;
+    const waitsForComparison = this.#comparison.isBehind;
     if (served !== undefined) this.#branches.run.follow(served, () => this.#clock() - started < budget);
     if (served !== undefined && this.#branches.past === undefined) {
       // The server sets the speed.
@@ -254,7 +237,7 @@ export class Playground {
       const due = this.#pace.takeDue(elapsed, this.#actualSpeed);
       if (this.#branches.past !== undefined) this.#playPast(this.#branches.now + due);
       else {
-        const showsRaft = this.#shownLesson?.showsElections ?? true;
+        const showsRaft = this.#lessons.shown?.showsElections ?? true;
         const isDone = await player.advance(
           this.#branches.run.now + due,
           () =>
@@ -269,7 +252,7 @@ export class Playground {
     } else if (this.#branches.past === undefined)
       await player.advance(this.#branches.run.now, () => this.#clock() - started < budget);
     await this.#showReplay();
-    await this.#advanceComparison(budget);
+    await this.#comparison.advance(budget);
     await this.#questions.advanceWhatIf(budget);
     if (this.#clock() >= this.#nextFrameAt) this.#sendFrame();
   }
@@ -325,7 +308,7 @@ export class Playground {
     const { name, plan, watched } = replay;
     const replayed = await runOf(plan, run.files);
     this.#branches.all.push({ name, run: replayed, ...(watched && { trial: focusOf(watched, replayed) }) });
-    this.#comparison = undefined;
+    this.#comparison.close();
     this.#pace.speed = 0;
     this.#show(this.#branches.all.length - 1);
     this.#pauseAtFirstViolation();
@@ -367,80 +350,6 @@ export class Playground {
     return 'opened';
   }
 
-  async #takeLesson(message: LessonMessage): Promise<void> {
-    const lesson = this.#lesson;
-    switch (message.kind) {
-      case 'open-lesson': {
-        const [{ LessonRun }, { readLesson }] = await Promise.all([
-          import('./lesson-run.ts'),
-          import('./read-lesson.ts'),
-        ]);
-        const { file, position, seed = '1', skipsWaits } = message;
-        const read = readLesson(file);
-        if ('error' in read)
-          return this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });
-        const choice = { name: file.name, lesson: read, seed, isTest: position === 'test' };
-        const opened = await LessonRun.open(choice, position, { ...this.#lessonControls, skipsWaits });
-        // With `work`, the same lesson is played again.
-        if (lesson?.hasFreePlay && message.work === undefined) this.#releaseLessonBranch(lesson);
-        return await this.#recorder.open(message, () => this.#showLesson(opened));
-      }
-      case 'translate-lesson': {
-        const translated = this.#recorder.translation(message.file);
-        const { shown } = this.#branches;
-        if (translated !== undefined) await this.#takeLesson(translated);
-        if (shown !== this.#branches.shown) this.#show(shown);
-        return;
-      }
-      case 'go-to-step':
-        this.#recorder.restart(message.position);
-        if (lesson !== undefined) this.#showLesson(await lesson.goTo(message.position));
-        return;
-      case 'solve-step':
-        this.#recorder.solve();
-        if (lesson !== undefined) this.#showLesson(await lesson.solve());
-        return;
-      case 'lesson-action':
-        if (lesson === undefined) return;
-        if (this.#shownLesson === undefined) this.#showLesson(lesson);
-        if (this.#branches.past !== undefined) this.#seek(lesson.run.now);
-        this.#recorder.add(message);
-        await lesson.act(message.action);
-        return;
-      case 'close-lesson':
-        // The swarm of a test item would give its answer away.
-        if (this.#recorder.isTest) this.#replace(withoutLesson(this.#branches.all), 0);
-        else this.#closeLesson();
-    }
-  }
-
-  readonly #lessonControls: Omit<LessonControls, 'skipsWaits'> = {
-    clock: () => this.#clock(),
-    setSpeed: (speed) => {
-      this.#pace.speed = speed;
-    },
-    seek: (to) => this.#seek(to),
-    onView: (view) => this.#recorder.onView(view),
-  };
-
-  #showLesson(lesson: LessonRun): void {
-    this.#branches.all = this.#branches.all.map(keptFromLesson);
-    const found = this.#branches.all.findIndex(({ isLesson }) => isLesson);
-    const index = found < 0 ? this.#branches.all.length : found;
-    this.#questions.cancelWhatIf();
-    this.#branches.all[index] = {
-      name: 'lesson',
-      run: lesson.run,
-      isLesson: true,
-      isTest: this.#recorder.isTest,
-    };
-    this.#lesson = lesson;
-    this.#comparison = undefined;
-    this.#pace.speed = 0;
-    this.#show(index);
-    lesson.sendView();
-  }
-
   /** Replays a trial, one failure test of a stack check. Its branch replaces that of an earlier trial. */
   async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
     const { stagedPlan } = await import('../../../tools/stack-check/grid/staged-plan.ts');
@@ -452,7 +361,7 @@ export class Playground {
     this.#questions.cancelWhatIf();
     const { run } = opened;
     this.#branches.all[index] = { ...opened, name, trial: focusOf(watched, run) };
-    this.#comparison = undefined;
+    this.#comparison.close();
     this.#show(index);
     if (skipsWaits) {
       this.#pace.speed = 0;
@@ -460,21 +369,6 @@ export class Playground {
     } else this.#seek(startOf(replay));
     // Opening the plan has taken wall-clock time, which must not count as watched.
     this.#lastTurnAt = this.#clock();
-  }
-
-  /** The next lesson replaces this branch, unless the learner has work of their own in it, now or later. */
-  #releaseLessonBranch({ hasFreePlay, hasOpenAttempt }: LessonRun): void {
-    const release = hasFreePlay || hasOpenAttempt ? asOwn : asGiven;
-    this.#branches.all = this.#branches.all.map((branch) => (branch.isLesson ? release(branch) : branch));
-  }
-
-  #closeLesson(): void {
-    if (this.#lesson === undefined) return;
-    this.#lesson.close();
-    this.#releaseLessonBranch(this.#lesson);
-    this.#recorder.close();
-    this.#lesson = undefined;
-    this.#post({ kind: 'lesson', view: undefined });
   }
 
   /**
@@ -491,8 +385,8 @@ export class Playground {
     // In the present, answer at once only if time (nearly) stands still and the terminal is at a `$ ` prompt.
     const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && run.isIdle(machine));
     const output = mayQuery ? query(run, machine, text) : undefined;
-    const lesson = isPresent ? this.#shownLesson : undefined;
-    if (lesson !== undefined) this.#recorder.add({ kind: 'line', machine, text, clicked });
+    const lesson = isPresent ? this.#lessons.shown : undefined;
+    if (lesson !== undefined) this.#lessons.recorder.add({ kind: 'line', machine, text, clicked });
     lesson?.onLine(machine, text, output);
     if (output === undefined) {
       // The user takes over from a scenario, whose chapters have set the speed so far.
@@ -513,38 +407,12 @@ export class Playground {
     else this.#terminals.showQuery(machine, echo + formatOutput(output));
   }
 
-  /** Runs a line in the comparison branch, at the moment that is shown. In its past, a new branch takes its place. */
-  async #typeBeside(line: Line, branch: number): Promise<void> {
-    const compared = this.#branches.all[branch]?.run;
-    if (compared === undefined) return;
-    const { now } = this.#branches;
-    const isPresent = compared.now <= now && compared.served === undefined;
-    const run = isPresent ? compared : await this.#branches.replayToNow(compared);
-    await run.advance(now);
-    const machine = machineFor(run, line, isPresent);
-    if (!isPresent) {
-      const added = this.#branches.add(run, branch, line.text);
-      if (this.#comparison !== undefined) this.#compareWith(added);
-      this.#branches.send();
-      await run.freeTerminal(machine);
-    }
-    run.type(machine, line.text, line.clicked);
-    await run.advance(run.now);
-  }
-
-  #compareWith(branch: number | undefined): void {
-    const run = branch === this.#branches.shown ? undefined : this.#branches.all[branch ?? -1]?.run;
-    this.#comparison =
-      branch === undefined || run === undefined ? undefined : new ComparisonBranch(branch, run);
-    this.#frames.startOver();
-  }
-
   /** Shows the comparison branch, with the shown branch beside it. */
   #swapCompared(branch: number): void {
     const { shown, now } = this.#branches;
     this.#show(branch);
     this.#seek(now);
-    this.#compareWith(shown);
+    this.#comparison.compareWith(shown);
   }
 
   #show(branch: number): void {
@@ -562,9 +430,9 @@ export class Playground {
   /** Replaces all branches. */
   #replace(branches: readonly PageBranch[], shown: number): void {
     this.#questions.cancelWhatIf();
-    this.#closeLesson();
+    this.#lessons.close();
     this.#branches.all = [...branches];
-    this.#comparison = undefined;
+    this.#comparison.close();
     this.#show(shown);
   }
 
@@ -574,19 +442,12 @@ export class Playground {
     this.#branches.seek(to);
   }
 
-  /** Advances the comparison branch to the moment that is shown. */
-  async #advanceComparison(budget: number): Promise<void> {
-    const started = this.#clock();
-    if (this.#comparison?.isBehind(this.#branches.now))
-      await this.#comparison.run.advance(this.#branches.now, () => this.#clock() - started < budget);
-  }
-
   readonly #reportBug = (error: unknown): void => {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
   };
 
   #sendFrame(): void {
-    if (this.#recorder.isRepeating) return;
+    if (this.#lessons.recorder.isRepeating) return;
     const started = this.#clock();
     const run = this.#branches.run;
     this.#pace.detectViolation(run);
@@ -597,10 +458,11 @@ export class Playground {
       this.#pace.speed = 0;
       this.#post({ kind: 'notice', notice: { what: 'full' } });
     }
-    const frame = this.#frames.next(this.#branches, view, this.#shownLesson !== undefined, {
+    const { beside } = this.#comparison;
+    const frame = this.#frames.next(this.#branches, view, this.#lessons.shown !== undefined, {
       speed: this.#actualSpeed,
       behind: this.#isTooSlow,
-      ...(this.#comparison && { beside: this.#comparison.frameBeside(run, view) }),
+      ...(beside && { beside: beside.frameBeside(run, view) }),
     });
     if (frame !== undefined)
       this.#post({ kind: 'frame', frame: this.#masks?.apply(frame, this.#branches.branch) ?? frame });
