@@ -7,9 +7,12 @@
 // The requests of a scenario change nothing, so its plan lacks them. They are added too, because the page draws them.
 
 import { quoted } from '../../lab/base/shell-words.ts';
-import type { Chapter } from '../../lab/session/plan/narration.ts';
+import type { Chapter, ChapterSummary } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { formatDuration, parseDuration, second } from '../../simulation/model/duration.ts';
+import { chapterTexts } from './catalogue/en/chapters.ts';
+import { type Entry, isFaultEntry } from './entries.ts';
+import { linesOf } from './lines.ts';
 import type { Load, RecordedChapter } from './record.ts';
 
 export function narratedPlan(
@@ -32,7 +35,7 @@ export function narratedPlan(
       const saved = entries.flatMap((entry) =>
         entry.what === 'event' ? [] : { ...entry, at: Math.max(from, Math.min(entry.at + i + 1, to)) },
       );
-      return { ...chapter, from, to, entries: saved };
+      return { ...chapter, from, to, entries: saved, ...summaryOf(chapter, entries) };
     },
   );
   const lines = plan.lines.map((line, index) => {
@@ -47,6 +50,18 @@ export function narratedPlan(
     lines,
     until: formatDuration(end + chapters.length),
     narration: { title, ...(zh && { zh }), chapters },
+  };
+}
+
+function summaryOf(chapter: Pick<Chapter, 'text' | 'from'>, entries: readonly Entry[]): ChapterSummary {
+  const texts = (isWanted: (entry: Entry) => boolean): readonly string[] =>
+    linesOf(chapter, entries.filter(isWanted), chapterTexts).map(({ text }) => text);
+  return {
+    actions: texts((entry) => entry.what === 'command' || isFaultEntry(entry)),
+    changes: texts((entry) => entry.what === 'task' || (entry.what === 'event' && !isFaultEntry(entry))),
+    checks: entries.flatMap((entry) =>
+      entry.what === 'check' ? { text: entry.text, held: entry.held } : [],
+    ),
   };
 }
 

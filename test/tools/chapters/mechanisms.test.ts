@@ -183,6 +183,19 @@ test('an unknown subject is refused', () => {
   ).toThrow('unknown subject `votes`');
 });
 
+test('a chapter of a plan has a summary, also after the plan is read again', () => {
+  const { plan } = storyOf(`lab cluster --managers 1 --workers 1
+    lab say Start
+    docker service create -q --name web nginx
+    lab crash worker1
+    lab expect 'has quorum'`);
+  expect(readNarration(plan.narration).chapters.at(-1)).toMatchObject({
+    actions: ['$ docker service create -q --name web nginx', '$ lab crash worker1', 'worker1 loses power.'],
+    changes: expect.arrayContaining([expect.stringContaining('web.1')]),
+    checks: [{ text: expect.stringContaining('has quorum'), held: true }],
+  });
+});
+
 const stored = {
   text: '',
   from: 0,

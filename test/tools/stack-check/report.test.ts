@@ -53,6 +53,13 @@ test('JSON has the verdict, the roles and the documented keys', () => {
   );
 });
 
+test('JSON lists the measured cells, and why the others have no verdict', () => {
+  const { held, untried } = JSON.parse(reportJson(result));
+  expect(held).toContainEqual(expect.objectContaining({ service: 'web', downtime: expect.any(Number) }));
+  expect(held).not.toContainEqual(expect.objectContaining({ group: 'deploy' }));
+  expect(untried).toContainEqual({ what: 'migrate', why: expect.stringContaining('job') });
+});
+
 test('a finding has the documented keys in JSON, also if it is accepted', () => {
   const fix = { changes: [], commands: ['docker node promote worker1'] };
   const findings = result.findings.slice(0, 1).map((finding) => ({ ...finding, fix }));

@@ -10,7 +10,7 @@ export interface Caption {
   readonly subjects?: readonly DiagramSubject[];
 }
 
-export interface Chapter extends Caption {
+export interface Chapter extends Caption, ChapterSummary {
   /** The virtual times of its start and its end, in microseconds. */
   readonly from: number;
   readonly to: number;
@@ -18,6 +18,15 @@ export interface Chapter extends Caption {
   readonly entries: readonly SavedEntry[];
   /** The nodes of `lab.raft` at its end, which are drawn in place of the swarm. */
   readonly logs?: readonly RaftLog[];
+}
+
+/** What has happened in a chapter, in English, for a program that reads the plan without replaying it. */
+export interface ChapterSummary {
+  /** The commands and faults. */
+  readonly actions: readonly string[];
+  /** The main changes of tasks, nodes and leaders. */
+  readonly changes: readonly string[];
+  readonly checks: readonly ChapterCheck[];
 }
 
 export const taskChanges = [
@@ -71,7 +80,7 @@ export interface RaftLog {
   readonly commit: number;
 }
 
-export interface ChapterCheck {
+interface ChapterCheck {
   readonly text: string;
   readonly held: boolean;
 }

@@ -6,7 +6,7 @@ import { ScenarioFailure } from '../../base/failure.ts';
 import { parseSubject } from '../../observe/view-model/subject.ts';
 import {
   type Chapter,
-  type ChapterCheck,
+  type ChapterSummary,
   type Narration,
   raftRoles,
   type SavedEntry,
@@ -21,13 +21,8 @@ export function readNarration(value: unknown): Narration {
   );
 }
 
-/** Release 0.9.0 wrote a summary in place of `entries`, and releases up to 1.4 wrote both. */
-interface StoredChapter extends Omit<Chapter, 'entries'> {
-  readonly entries?: Chapter['entries'];
-  readonly actions?: readonly string[];
-  readonly changes?: readonly string[];
-  readonly checks?: readonly ChapterCheck[];
-}
+/** Release 0.9.0 wrote only the summary, and a chapter that is written by hand may have only `entries`. */
+type StoredChapter = Omit<Chapter, 'entries' | keyof ChapterSummary> & Partial<Chapter>;
 
 function currentChapter({ actions = [], changes = [], checks = [], ...chapter }: StoredChapter): Chapter {
   const { from, to } = chapter;
@@ -36,7 +31,7 @@ function currentChapter({ actions = [], changes = [], checks = [], ...chapter }:
     ...changes.map((text): SavedEntry => ({ what: 'note', at: to, text })),
     ...checks.map((check): SavedEntry => ({ ...check, what: 'check', at: to })),
   ];
-  return { ...chapter, entries };
+  return { ...chapter, entries, actions, changes, checks };
 }
 
 type Test = (value: unknown) => boolean;

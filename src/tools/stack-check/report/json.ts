@@ -6,6 +6,7 @@ import { ownServices } from '../../project/services/services.ts';
 import { servicesIn } from '../finding.ts';
 import type { FindingWithFix, ResultWithFixes } from '../remedies/fixed-result.ts';
 import { verdictOf } from '../result.ts';
+import { unjudged } from './content.ts';
 
 /** The fields that have another name in the JSON. */
 const keysOfResult = { findings: 'weaknesses', fixedText: 'mended' };
@@ -34,6 +35,8 @@ export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): str
       replicas,
       observedBy: probe?.kind ?? 'replicas',
     })),
+    held: cells.filter(({ group, downtime }) => group !== 'deploy' && downtime !== undefined),
+    untried: unjudged(cells),
   };
   return JSON.stringify(withKeysRenamed(report, keysOfResult));
 }

@@ -176,6 +176,9 @@ describe.each(['link', 'plan', 'session'] as const)('a %s', (as) => {
       from: from * second,
       to: (from + 10) * second,
       entries: [],
+      actions: [],
+      changes: [],
+      checks: [],
     }));
     const plan = { ...small, until: '30s', narration: { title: 'Waiting', chapters } };
     const visit = await Visit.of({ kind: 'plan', plan });
