@@ -2,7 +2,7 @@
 
 export const lastRelease = 'd07a6720';
 
-/** The removed names that its examples use, with their replacements from the table in docs/upgrading.md. */
+/** The removed names that its examples use, with their replacements from the list in docs/upgrading.md. */
 export const renames: Readonly<Record<string, string>> = { '.refusal(': '.rejection(' };
 
 export interface KnownDifference {

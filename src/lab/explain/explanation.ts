@@ -93,7 +93,7 @@ export interface Rule<Text = string> {
 export interface Suggestion<Text = string> {
   /** What the command does, or a full sentence if there is no command. */
   readonly text: Text;
-  /** A complete command line that applies the fix. */
+  /** A complete line for swarmlab's shell that applies the fix. It can be a `lab` command, or contain `$(…)`. */
   readonly command?: string;
   /** The machine on which the command must run; default: any manager. */
   readonly host?: string;
