@@ -23,7 +23,7 @@ export class LabErrors {
   /** Whether the caller has received the failures of the properties in the current world. */
   hasThrown = false;
 
-  /** @param original those of the lab of which this one is a clone */
+  /** @param original the errors of the lab from which this lab was cloned */
   constructor(session: Session, original?: LabErrors) {
     this.#session = session;
     this.#setupLength = original ? original.#setupLength : session.swarm.world.journal.length;

@@ -70,7 +70,7 @@ export interface CommandFailure {
   readonly message?: string;
   /** Absent for a line that was typed. */
   readonly place?: Place | undefined;
-  /** Those of its process. A cause that is added here learns whether the script reads the status later. */
+  /** The status causes of its process. A cause that is added here learns whether the script reads the status later. */
   readonly causes?: StatusCauses;
 }
 

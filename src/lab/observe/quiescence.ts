@@ -187,7 +187,7 @@ function longestPause({ spec, updateStatus }: Service): number {
   return delay + Math.max(monitor, delay);
 }
 
-/** Those that can vote, and reach a majority. */
+/** The managers that can vote, and reach a majority. */
 export function electableManagers(swarm: Swarm): ReturnType<Swarm['managers']> {
   return swarm
     .managers()

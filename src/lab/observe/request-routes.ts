@@ -167,7 +167,7 @@ export function balancedMachines(path: RequestPath, swarm: Swarm): readonly stri
   return [...new Set(balancers.flatMap(([, { backends }]) => backends.map(({ host }) => host)))];
 }
 
-/** Those that stand in front of a published port. */
+/** The load balancers in front of a published port. */
 function balancersOf({ world }: Swarm, port: number): readonly (readonly [string, LoadBalancerConfig])[] {
   return world.hostNames().flatMap((name) => {
     const config = world.configOf(name);

@@ -60,7 +60,7 @@ export function servicesBehind(condition: Condition, swarm: Swarm): readonly str
   return service === undefined ? undefined : [service];
 }
 
-/** Those that run, and the members of their Raft groups that do not. */
+/** The managers that run, and the members of their Raft groups that do not. */
 export function managersOf(swarm: Swarm): ReadonlySet<string> {
   return new Set(
     swarm.managers().flatMap(([, { members }]) => Array.from(members.values(), ({ host }) => host)),

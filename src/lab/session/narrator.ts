@@ -25,7 +25,7 @@ export interface Narrator {
   onChapter(caption: Caption): void;
   /** Called when a command starts. */
   onCommand(machine: string, words: readonly string[]): OnResult;
-  /** @param words those of the command that has written the text, if there is one */
+  /** @param words the arguments of the command that has written the text, if there is one */
   onStderr(text: string, words: readonly string[] | undefined): void;
   /** Called when a scenario starts to send requests. It calls the result when it stops. */
   onRequests(options: TrafficOptions): () => void;

@@ -91,7 +91,7 @@ export class RunningCommands {
     return [...this.#waiters].filter(({ stoppedAt = now }) => stoppedAt === now);
   }
 
-  /** Those that wait for a service. */
+  /** The commands that wait for a service. */
   get waiting(): readonly WaitingCommand[] {
     return this.waiters.flatMap(({ sender, awaited }) => (awaited ? { sender, ...awaited } : []));
   }

@@ -121,7 +121,7 @@ export class Session implements PropertyHost {
   readonly notSimulated = new NotSimulatedList();
   /** The images that `lab image` has described since this world was created or loaded. */
   readonly describedImages = new Set<string>();
-  /** Those that no container has used since, although older ones exist, each with the time of its description. */
+  /** The images that were described after their containers had started, and not used since, each with that time. */
   readonly lateImages = new Map<string, number>();
 
   constructor(

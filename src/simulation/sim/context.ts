@@ -126,7 +126,7 @@ export interface Program<T extends WorldTypes> {
   /**
    * The port at which a message arrives, such as `2377/tcp`; empty for a message that no closed port can
    * stop. Without this function no message has a port.
-   * @param state that of the receiver
+   * @param state the state of the receiver
    */
   portOf?(body: T['body'], state: T['state']): string;
   /** The port of a tunnel around the message, which a firewall must admit too. @param now by the receiver's clock */

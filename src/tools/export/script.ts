@@ -34,7 +34,7 @@ export interface ExportedTest {
   readonly notes: readonly string[];
   /** Why a real swarm may not confirm the predictions, one sentence each. */
   readonly doubts: readonly string[];
-  /** Those that `allowsUnsafe` has let through, each with its place. */
+  /** The lines that `allowsUnsafe` has let through, each with its place. */
   readonly unsafeLines: readonly string[];
   /** Each property with its verdict and the range of its outages. */
   readonly predictions: readonly string[];

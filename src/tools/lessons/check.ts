@@ -65,7 +65,7 @@ export async function slipProblems(lesson: Lesson, seeds: readonly string[]): Pr
   return [...problems.values()];
 }
 
-/** @param line that of the step */
+/** @param line the step's line in the lesson file */
 function problemOf(finding: Finding, line: number): Problem | undefined {
   if (finding.kind === 'explained') return undefined;
   const step = `step ${finding.step + 1}`;

@@ -41,7 +41,7 @@ export class Safeguard {
   readonly #images: ReadonlyMap<string, ImageBehaviours | undefined>;
   /** Undefined until a manager has run. */
   #services: readonly { readonly service: Service; readonly wasRunning: boolean }[] | undefined;
-  /** Those that took tasks at the start. Undefined until a manager has run. */
+  /** The workers that took tasks at the start. Undefined until a manager has run. */
   #workers: readonly string[] | undefined;
   /** The files of each volume, by machine. A machine that is off at the start is read once it is on. */
   readonly #files = new Map<string, ReadonlyMap<string, readonly string[]>>();

@@ -13,7 +13,7 @@ import { caveatOfGuess, caveatsOf } from '../sweep/caveats.ts';
 import { msg as checkMessage, inEnglish } from './catalogue/message.ts';
 import type { StackCaveat } from './result.ts';
 
-/** @param guesses those of the project, as every command has them */
+/** @param guesses the assumptions about the project, which all commands share */
 export function stackCaveats(
   assumptions: readonly Assumption<Message>[],
   services: readonly StackService[],

@@ -56,7 +56,7 @@ export interface Evidence {
   readonly notes: readonly Gap[];
 }
 
-/** @param guesses those about the project, if the runs have one */
+/** @param guesses the assumptions about the project, if the runs have one */
 export function caveatsOf(
   { outcomes, properties, notes }: Evidence,
   guesses: readonly Assumption[] = [],

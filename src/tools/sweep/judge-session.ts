@@ -28,7 +28,7 @@ export interface SessionVerdict extends Review {
 
 /**
  * Ends the run, which lets virtual time pass and may repair faults.
- * @param guesses those about the project that the session began with
+ * @param guesses the assumptions about the project that the session began with
  */
 export function judgeSession(
   session: Session,

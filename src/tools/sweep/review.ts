@@ -17,7 +17,7 @@ export interface CaveatOptions {
 }
 
 export interface Review<C extends Caveat = Caveat> {
-  /** Those that are accepted have their reason. */
+  /** Each accepted caveat has the reason for which it is accepted. */
   readonly caveats: readonly C[];
   /** Why a result that would pass does not. */
   readonly problems: readonly Gap[];

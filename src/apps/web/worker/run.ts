@@ -56,7 +56,7 @@ const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
 /** Captures the rest of the line. */
 const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 
-/** That of the page, which all runs of a worker share. Undefined for English. */
+/** The translation of the page, which all runs of a worker share. Undefined for English. */
 let translation: Translation | undefined;
 
 /** Sets the language of what commands print from now on. If its texts cannot be downloaded, that is English. */

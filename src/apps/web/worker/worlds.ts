@@ -178,7 +178,7 @@ async function openScenarios(plans: readonly Plan[]): Promise<OpenedWorld> {
   return { branches };
 }
 
-/** @param files those of the branch from which the user comes */
+/** @param files the files of the branch from which the user comes */
 export async function runOf(plan: Plan, files: readonly UserFile[] = []): Promise<Run> {
   const { until } = plan;
   const run = new Run({ kind: 'cluster', beginning: setupOfPlan(plan) });

@@ -421,7 +421,7 @@ export class DataObserver {
     });
   }
 
-  /** Those of the accesses whose containers run and may write. */
+  /** Keeps only the accesses whose containers run and may write. */
   #writing(accesses: readonly DataAccess[]): readonly DataAccess[] {
     const state = SwarmView.of(this.#world).state();
     // A returning machine briefly runs the old task beside the new one. No setting avoids that, so it is not counted.

@@ -22,7 +22,7 @@ export function marksOf(swarm: Swarm): ManagerMarks | undefined {
   return new Map(managers.map(([host, manager]) => [host, markOf(manager)]));
 }
 
-/** @param marks those before the step @param host the machine that has handled it */
+/** @param marks the marks before the step @param host the machine that has handled it */
 export function isQuietStep(marks: ManagerMarks, swarm: Swarm, host: string): boolean {
   const [before, manager] = [marks.get(host), swarm.testedManagerOf(host)];
   if (before === undefined || manager === undefined) return before === manager;

@@ -45,7 +45,7 @@ export interface ProgramInput {
   readonly hasKnownPort: boolean;
 }
 
-/** @param script that of the container's image, which takes precedence */
+/** @param script the script of the container's image, which takes precedence */
 export function programBehaviour(
   program: ServiceProgram,
   invocation: ProgramInput,

@@ -33,7 +33,7 @@ export function sentenceOf({ merged }: Step, t: Texts): string {
 
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort(compareNatural);
 
-/** @param events those of one topic */
+/** @param events the events of one topic */
 function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[] {
   const event = lastOf(events);
   const machines = sorted(events.flatMap((each) => ('machine' in each ? (each.machine ?? []) : [])));
@@ -127,7 +127,7 @@ function requestSentence(all: readonly RequestTrace[], last: RequestTrace, t: Te
   return t.requestsAnswered(last, all.length, tasks);
 }
 
-/** @param machines those to which the same has happened, including that of `event` */
+/** @param machines all machines to which the same has happened, including the machine of `event` */
 function timelineSentences(event: SwarmEvent, machines: readonly string[], t: Texts): readonly string[] {
   if (event.what === 'asks' && !event.isPreVote) return [t.asks(event.machine, event.term)];
   // A voter may have lost power before its candidate starts to lead.

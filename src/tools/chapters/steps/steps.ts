@@ -17,8 +17,8 @@ const actions: readonly StepEvent['what'][] = ['line', 'timed-out', 'initialized
 const quietEnd = 2 * second;
 
 /**
- * @param unordered those after `from`
- * @param chapters those of the narration, if there is one. The run may go on after the last
+ * @param unordered the events after `from`
+ * @param chapters the chapters of the narration, if there is one. The run may go on after the last
  */
 export function stepsOf(
   unordered: readonly StepEvent[],

@@ -36,7 +36,7 @@ function servicesOf(event: StepEvent): readonly string[] {
   return 'service' in event ? [event.service] : [];
 }
 
-/** @param named those that the chapter names @returns the subjects of each group */
+/** @param named the subjects that the chapter names @returns the subjects of each group */
 export function subjectsOf(groups: readonly Group<StepEvent>[], named: Subjects = []): readonly Subjects[] {
   const own = groups.map((group, i) => ownSubjects(group, groups.slice(0, i).flat()));
   const services = asSubjects(namesOf(own.flat()));

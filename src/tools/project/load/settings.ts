@@ -231,7 +231,7 @@ export const noSettings: Settings = {
 };
 
 /**
- * @param path that of the file, for error messages
+ * @param path the path of the file, for error messages
  * @throws StackRejection with the line of the first invalid setting
  */
 export function readSettings(content: string, path: string): Settings {

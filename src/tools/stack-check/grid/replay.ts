@@ -5,7 +5,7 @@ import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { Finding } from '../finding.ts';
 
 export interface Replay extends Omit<Watched, 'sources'> {
-  /** That of the trial, which all of its cells share. */
+  /** The plan of the trial, which all of its cells share. */
   readonly plan: Plan;
   /** When the trial starts, in microseconds. */
   readonly from: number;

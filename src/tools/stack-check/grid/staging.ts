@@ -22,7 +22,7 @@ import { noStaging, type Staging } from './replay.ts';
 /** Longer than any outage from which a service recovers by itself. */
 const recoveryLimit = '2m';
 
-/** @param name that of the finding's service. Empty for the swarm itself */
+/** @param name the name of the finding's service. Empty for the swarm itself */
 export function findingStaging(
   violation: Violation,
   name: string,

@@ -28,7 +28,7 @@ import { hasMountSource } from './paths.ts';
 import { closedPort, closedTarget } from './ports.ts';
 import type { Surroundings, Violation } from './violation.ts';
 
-/** @param criticalManagers those whose loss costs the quorum, if chance decides which tasks run on them */
+/** @param criticalManagers the managers whose loss costs the quorum, if chance decides which tasks run on them */
 export function addressAnswers(
   services: readonly StackService[],
   results: readonly TrialResult[],

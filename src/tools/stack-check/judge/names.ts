@@ -99,7 +99,7 @@ export function containerNameAdvice(
 
 type AmbiguousName = UsedName & Ambiguity;
 
-/** Those of databases first. */
+/** Lists the names of databases first. */
 function ambiguousNames(
   { dependencies }: StackService,
   all: readonly StackService[],

@@ -47,7 +47,7 @@ export function edited({ name, spec }: StackService, edit: SpecEdit, ...tradeOff
   return { changes: fileChanges(spec, edit, name), commands: [], ...withTradeOff(...tradeOff) };
 }
 
-/** Those of the parts whose preconditions are met. */
+/** Combines the parts whose preconditions are met into one fix. */
 function together(...parts: readonly Option[]): Fix {
   return combined(...parts.filter((part) => part !== false));
 }

@@ -179,7 +179,7 @@ export function undoFix({ request, applied }: Check): void {
   void replace(() => ({ loss: names.length === 0 ? undefined : { what: 'edits', names }, apply }));
 }
 
-/** @param name that of the branch on which it is played */
+/** @param name the name of the branch on which it is played */
 export function play(replay: Replay, name: string): void {
   checkDialog.value = 'closed';
   forget();
