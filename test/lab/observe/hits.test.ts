@@ -23,7 +23,7 @@ test('a drain that the next leader commits is one hit', async () => {
 test('a service that the next leader commits is known to properties', async () => {
   const swarm = await swarmBeforeCommit('docker service create -d --no-resolve-image --name web app');
   const { state } = new Subjects(swarm);
-  expect([...state.services]).toEqual([]);
+  expect([...state.specs.keys()]).toEqual([]);
   swarm.world.runUntil(120e6);
-  expect([...state.services]).toEqual(['web']);
+  expect([...state.specs.keys()]).toEqual(['web']);
 });

@@ -67,6 +67,12 @@ describe('a pass', () => {
     expect(await run(`${create(volume)}; ${crashOfDb}`)).toContain('db has lost its data in this test');
   });
 
+  test('says so although no manager runs at the end', async () => {
+    expect(await run(`${create(volume)}; ${crashOfDb}; lab crash manager1`)).toContain(
+      'db has lost its data in this test',
+    );
+  });
+
   test('says so in a run without any check', async () => {
     expect(await report(`${create(volume)}; ${crashOfDb}`, 'run')).toContain(
       'db has lost its data in this test',

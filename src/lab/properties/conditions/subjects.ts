@@ -15,11 +15,11 @@ import { addressIn, type Condition, nodeOf, serviceOf } from './condition.ts';
 const maxListed = 10;
 
 export interface SubjectsState {
-  readonly services: Set<string>;
   /** The services that a client has tried to create, even if the managers never stored them. */
   readonly attempted: Set<string>;
-  /** With the last spec of each. */
-  readonly removed: Map<string, ServiceSpec>;
+  readonly removed: Set<string>;
+  /** The last spec of each service, which is still known when it is removed or no manager runs. */
+  readonly specs: Map<string, ServiceSpec>;
   /** The services of a project, which has inferred their needs and data. */
   readonly described: Set<string>;
   /** The services to which an assertion or a wait has sent requests. */
@@ -32,9 +32,9 @@ export interface SubjectsState {
 export class Subjects {
   readonly #swarm: Swarm;
   state: SubjectsState = {
-    services: new Set(),
     attempted: new Set(),
-    removed: new Map(),
+    removed: new Set(),
+    specs: new Map(),
     described: new Set(),
     requested: new Set(),
     dependsOn: new Map(),
@@ -42,26 +42,29 @@ export class Subjects {
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
-    for (const { spec } of swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
+    this.#noteStored();
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
+  }
+
+  /** A world that was loaded has services that no commit has shown. If its managers were off, it reveals them later. */
+  #noteStored(): void {
+    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.specs.set(spec.name, spec);
   }
 
   #onCommit({ host, events }: Commit): void {
     for (const event of events) {
       if (event.kind !== 'service') continue;
-      if (event.action === 'create') {
-        this.state.services.add(event.after.spec.name);
-        followRedeploy(this.#swarm, host, event.after.spec.name);
-      }
-      if (event.action === 'remove') this.state.removed.set(event.before.spec.name, event.before.spec);
+      const { spec } = event.action === 'remove' ? event.before : event.after;
+      this.state.specs.set(spec.name, spec);
+      if (event.action === 'create') followRedeploy(this.#swarm, host, spec.name);
+      if (event.action === 'remove') this.state.removed.add(spec.name);
     }
   }
 
   /** Those of the current services, and of the removed ones. */
   get specs(): readonly ServiceSpec[] {
-    const specs = new Map(this.state.removed);
-    for (const { spec } of this.#swarm.state()?.list('service') ?? []) specs.set(spec.name, spec);
-    return [...specs.values()];
+    this.#noteStored();
+    return [...this.state.specs.values()];
   }
 
   /** Whether a service was removed, and no other has taken its name. */
@@ -73,7 +76,7 @@ export class Subjects {
 
   /** Whether a service was removed without the rest of its stack, as by `docker stack deploy --prune`. */
   hasLeftItsStack(service: string): boolean {
-    const spec = this.state.removed.get(service);
+    const spec = this.state.removed.has(service) ? this.state.specs.get(service) : undefined;
     const stack = spec && stackOf(spec);
     const remaining = this.#swarm.state()?.list('service') ?? [];
     return stack !== undefined && remaining.some((each) => stackOf(each.spec) === stack);
@@ -81,9 +84,9 @@ export class Subjects {
 
   /** Whether a condition has a name that has never existed, and that no client has tried to create. */
   isMisspelt(condition: Condition): boolean {
-    const { attempted, services } = this.state;
+    const { attempted, specs } = this.state;
     const service = serviceOf(condition) ?? '';
-    return this.unknownIn(condition) !== undefined && (services.has(service) || !attempted.has(service));
+    return this.unknownIn(condition) !== undefined && (specs.has(service) || !attempted.has(service));
   }
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */
@@ -94,11 +97,10 @@ export class Subjects {
     if (address !== undefined && isCertain && entranceOf({ service: address }, this.#swarm) === undefined)
       return unknownAddressText(this.#swarm, address);
     const service = serviceOf(condition);
-    // A world that was loaded while its managers were off reveals its services later.
-    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
+    this.#noteStored();
     const names = [service, 'from' in condition ? condition.from : undefined];
-    const unknown = names.find((name) => name !== undefined && !this.state.services.has(name));
-    if (unknown !== undefined) return unknownText('service', unknown, [...this.state.services]);
+    const unknown = names.find((name) => name !== undefined && !this.state.specs.has(name));
+    if (unknown !== undefined) return unknownText('service', unknown, [...this.state.specs.keys()]);
     const { world } = this.#swarm;
     const balancers = world.hostNames().filter((name) => world.configOf(name).role === 'load-balancer');
     if ('via' in condition && condition.via !== undefined && !balancers.includes(condition.via))
