@@ -76,8 +76,12 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
   return {
     // A run can end just before a new task starts beside another one.
     data: dataOf(checked).data.map((use) => {
-      const { writers = 0 } = later().data.find((each) => keyOf(each) === keyOf(use)) ?? {};
-      return { ...use, writers: Math.max(use.writers, writers) };
+      const { writers, ownWriters } = later().data.find((each) => keyOf(each) === keyOf(use)) ?? use;
+      return {
+        ...use,
+        writers: Math.max(use.writers, writers),
+        ownWriters: Math.max(use.ownWriters, ownWriters),
+      };
     }),
     services: () => later().services,
     lossTrial: () => later().lossTrial,

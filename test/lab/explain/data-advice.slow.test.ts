@@ -76,3 +76,22 @@ test('a database is not sent to another machine for a label', async () => {
   );
   expect(why('db')).toContain('on another machine, db would lack its data');
 });
+
+test('two replicas are not brought onto one volume, although another service has shared it', async () => {
+  const why =
+    await explainerAfter(`${create} web --replicas 2 --update-order start-first ${files} app:1; sleep 9
+    ${create} db ${files} app:1; sleep 9
+    docker service update -d --constraint-add node.labels.disk==ssd web; sleep 30
+    docker node update --availability drain $(docker service ps db --format '{{.Node}}'); sleep 30
+    docker service update -d --env-add DEBUG=1 web; sleep 30`);
+  expect(why('web')).toContain('Each remedy found does harm: a further task of web also writes to files');
+});
+
+test('a global service that has moved to another group is not advised to return', async () => {
+  const why = await explainerAfter(`docker node update --label-add group=apps worker1
+    docker node update --label-add group=front worker2
+    docker service create -d --name web --mode global --constraint node.labels.group==apps app:1; sleep 9
+    docker service update -d --constraint-rm node.labels.group==apps --constraint-add node.labels.group==front web; sleep 30`);
+  expect(why('web')).toContain('skips worker1');
+  expect(why('web')).not.toContain('You can');
+});

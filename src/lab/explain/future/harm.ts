@@ -140,7 +140,9 @@ function homeOf({ machines, replicas }: DataUse, preferred: string): string {
 }
 
 function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmOf>[2]): Harm | undefined {
-  if (use.writers > Math.max(1, before.writers)) return { kind: 'second writer', use };
+  // A volume that the service has shared with another service may still gain a second writer of its own.
+  if (use.writers > Math.max(1, before.writers) || use.ownWriters > Math.max(1, before.ownWriters))
+    return { kind: 'second writer', use };
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
   // Data that gets a volume ended with each container before.
   if (before.source === '' && use.source !== '') return undefined;

@@ -26,6 +26,7 @@ import { remedyText, rowsOf } from './node-rows.ts';
 import {
   activate,
   dropConstraints,
+  labelKind,
   labelNode,
   labelsFor,
   nodeRepairs,
@@ -301,7 +302,9 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
   const candidates = [
     ...withNodeRepairs(record, service, [missedConstraint(record, service)?.correction]),
     ...nodeRepairs(record, service, nodes),
+    // The labels show that the user has meant to keep the service off such a node.
     ...lost
+      .filter(({ node }) => labelKind(record, service, node) !== 'untrue')
       .slice(0, 1)
       .flatMap(({ node, nodeStatus }) => remediesOf(record, service, node, nodeStatus.fixable)),
   ];

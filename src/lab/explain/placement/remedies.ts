@@ -188,7 +188,7 @@ function keepsLabels(service: Service, node: Node): boolean {
 type LabelKind = 'former' | 'forgotten' | 'untrue';
 
 /** Undefined if labels cannot help, or would only hide a typo. */
-function labelKind(record: RunRecord, service: Service, node: Node): LabelKind | undefined {
+export function labelKind(record: RunRecord, service: Service, node: Node): LabelKind | undefined {
   if (labelsFor(service, node) === undefined) return undefined;
   const past = record
     .changesOf('node')

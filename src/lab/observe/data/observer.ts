@@ -81,7 +81,13 @@ export interface DataUse
   readonly copies: number;
   /** The most containers that have used one copy at one time. */
   readonly writers: number;
+  /** The same, counting only the containers of this service. */
+  readonly ownWriters: number;
 }
+
+type Peaks = Pick<DataUse, 'copies' | 'writers' | 'ownWriters'>;
+
+const noPeaks: Peaks = { copies: 0, writers: 0, ownWriters: 0 };
 
 export function keyOf({ service, path }: Pick<DataUse, 'service' | 'path'>): string {
   return `${service} ${path}`;
@@ -101,7 +107,7 @@ export class DataObserver {
   #overlapping = new Set<DataAccess | undefined>();
   /** By service, the paths that its program named when its first task started. */
   readonly #described = new Map<string, string>();
-  readonly #peaks = new Map<string, Pick<DataUse, 'copies' | 'writers'>>();
+  readonly #peaks = new Map<string, Peaks>();
   /** By copy, the accesses whose containers may still run, in the order of their starts. */
   readonly #open = new Map<string, DataAccess[]>();
   /** How many accesses are older than the observer. */
@@ -156,11 +162,8 @@ export class DataObserver {
     for (const access of accesses) this.#index(access);
     // Slots that have shared a volume gain no writer when one of them returns to it.
     for (const all of overlaps) {
-      const { size } = new Set(all.map(({ slot }) => slot));
-      for (const key of all.map(keyOf)) {
-        const { copies = 0, writers = 0 } = this.#peaks.get(key) ?? {};
-        this.#peaks.set(key, { copies, writers: Math.max(writers, size) });
-      }
+      const slots = distinctBy(all, ({ slot }) => slot);
+      for (const access of distinctBy(all, keyOf)) this.#raisePeaks(access, 0, slots);
     }
     this.#noteRunning();
     this.#inherited = this.#history.accesses.length;
@@ -242,7 +245,7 @@ export class DataObserver {
           all.flatMap((each) => (each.isShared || isGone(this.fateOf(each)) ? [] : each.machine)),
         ),
         replicas: all.reduce((most, { replicas }) => Math.max(most, replicas), 0),
-        ...(this.#peaks.get(keyOf(all[0])) ?? { copies: 0, writers: 0 }),
+        ...(this.#peaks.get(keyOf(all[0])) ?? noPeaks),
       };
     });
   }
@@ -439,7 +442,6 @@ export class DataObserver {
     const { overlaps } = this.#history;
     for (const access of distinctBy(changed, (each) => [keyOf(each), each.copy])) {
       const { service, path, copy } = access;
-      const peak = this.#peaks.get(keyOf(access)) ?? { copies: 0, writers: 0 };
       const onCopy = this.#writing(this.#open.get(copy) ?? []);
       const writers = asWriters(onCopy);
       if (writers !== undefined && !this.#overlapping.has(writers.at(-1))) {
@@ -450,11 +452,19 @@ export class DataObserver {
       const own = isNewCopy
         ? this.#stillOpen().filter((each) => each.service === service && each.path === path)
         : [];
-      this.#peaks.set(keyOf(access), {
-        copies: Math.max(peak.copies, new Set(this.#writing(own).map((each) => each.copy)).size),
-        writers: Math.max(peak.writers, writers?.length ?? Math.min(onCopy.length, 1)),
-      });
+      const copies = new Set(this.#writing(own).map((each) => each.copy)).size;
+      this.#raisePeaks(access, copies, writers ?? onCopy.slice(0, 1));
     }
+  }
+
+  #raisePeaks(access: DataAccess, copies: number, writers: readonly DataAccess[]): void {
+    const peaks = this.#peaks.get(keyOf(access)) ?? noPeaks;
+    const own = writers.filter(({ service }) => service === access.service);
+    this.#peaks.set(keyOf(access), {
+      copies: Math.max(peaks.copies, copies),
+      writers: Math.max(peaks.writers, writers.length),
+      ownWriters: Math.max(peaks.ownWriters, own.length),
+    });
   }
 
   /** Forgets the containers that have ended. Those of a machine whose engine is down or frozen may run again. */
