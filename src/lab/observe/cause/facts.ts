@@ -11,6 +11,7 @@ import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
+import { isTerminal } from '../../../simulation/model/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { shouldRun } from '../converged.ts';
 import { rolloutOf } from '../quiescence.ts';
@@ -253,14 +254,19 @@ export function eligibilityFacts(
   nodes = state.list('node'),
   { constraints } = service.spec.task.placement,
 ): readonly Fact[] {
+  // A paused or drained node takes no new task, whatever has happened to its machine. But a node that was drained
+  // after its machine had failed still has the task that the service has lost.
+  const dependsOnMachine = ({ id, spec }: Node): boolean =>
+    spec.availability === 'active' ||
+    (spec.availability === 'drain' &&
+      state
+        .tasksOfNode(id)
+        .some(({ serviceId, status }) => serviceId === service.id && !isTerminal(status.state)));
   return [
-    // A paused node takes no new task, whatever has happened to its machine.
     ...nodes
       .filter((node) => meetsConstraints(constraints, node))
       .flatMap((node) =>
-        nodeFacts(swarm, node).filter(
-          ({ kind }) => kind !== 'unavailable' || node.spec.availability !== 'pause',
-        ),
+        nodeFacts(swarm, node).filter(({ kind }) => kind !== 'unavailable' || dependsOnMachine(node)),
       ),
     { kind: 'nodes excluded', constraints, among: nodes.map(({ id }) => id) },
     ...constraints
