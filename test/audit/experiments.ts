@@ -7,7 +7,7 @@ import { type CheckOptions, checkDefinition } from '../../src/tools/run/check-te
 import { scenarioWorkload } from '../../src/tools/run/scenario-workload.ts';
 import { withSteps } from '../support/report-steps.ts';
 import { type Incident, lastSecond, loopingImages, machinesOf, replicasOf, stepsBegin } from './incident.ts';
-import { outagesIn, type Period, poll, type Snapshot } from './polling.ts';
+import { outagesIn, type Period, poll, type Snapshot, withPollsUntilNow } from './polling.ts';
 import { type Ending, scenarioOf, scheduleOf } from './script.ts';
 
 export function definitionOf(incident: Incident, ending: Ending) {
@@ -32,7 +32,7 @@ export async function runIncident(incident: Incident, ending: Ending, options: C
       },
     },
   );
-  return { checked, snapshots };
+  return { checked, snapshots: withPollsUntilNow(snapshots, checked.run.session.swarm) };
 }
 
 export async function hostOfWeb(incident: Incident): Promise<string> {
@@ -94,6 +94,9 @@ export function holds(incident: Incident, { condition }: Symptom, snapshot: Snap
   }
 }
 
+/** The exit codes of a container that a signal has stopped. */
+const stopCodes = [0, 137, 143];
+
 export function outagesOf(
   incident: Incident,
   symptom: Symptom,
@@ -107,7 +110,9 @@ export function outagesOf(
     condition !== 'quorum' &&
     before.containers.some(({ taskId, image, isHealthy, isStopping }) => {
       const next = after.containers.find((each) => each.taskId === taskId);
-      const hasFailed = next?.health === 'unhealthy' || (next?.phase === 'exited' && !isStopping);
+      // A container can also crash during its stop grace period.
+      const hasCrashed = next?.phase === 'exited' && !(isStopping && stopCodes.includes(next.exitCode));
+      const hasFailed = next?.health === 'unhealthy' || hasCrashed;
       const hasEnded =
         condition !== 'serves' ? hasFailed : isLoop ? !next?.serves : hasFailed || next?.hangs === true;
       // A container that has run through the outage is no attempt to end it.

@@ -5,6 +5,7 @@ import type { SwarmState } from '../../src/simulation/cluster/swarm-view.ts';
 import { millisecond, second } from '../../src/simulation/model/duration.ts';
 import { TaskState, taskStateName } from '../../src/simulation/model/state.ts';
 import { readClock } from '../../src/simulation/sim/clock.ts';
+import { reader } from '../../src/simulation/store/store.ts';
 
 export const pollSeconds = 0.25;
 
@@ -31,6 +32,7 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
   const reachesMajority = (host: string) =>
     voters.includes(host) && 2 * voters.filter((other) => isLinked(host, other)).length > members;
   const leader = swarm.leader();
+  const leaderState = managers.flatMap(([host, { store }]) => (host === leader ? reader(store) : [])).at(0);
   const hosts = world.hostNames();
   const machines = hosts.map((name) => {
     const memory = swarm.memoryOf(name);
@@ -48,6 +50,8 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
       hasClosedPort: world.isClosed(name, '4789/udp'),
       isConnected: hasEngine && hasSession && !isFrozen && isLinked(name, leader ?? name),
       status: node?.status.state,
+      /** After two forced new clusters, `status` is that of whichever has written last. */
+      statusAtLeader: (leaderState ?? state)?.get('node', node?.id ?? '')?.status.state,
       availability: node?.spec.availability,
       labels: node?.spec.labels,
       role: node?.spec.role,
@@ -155,6 +159,14 @@ export function poll(swarm: SwarmState, from: number, service = 'web', interval 
     },
   });
   return snapshots;
+}
+
+/** Polls are taken before each event, so they end early once all machines are off. */
+export function withPollsUntilNow(snapshots: readonly Snapshot[], swarm: SwarmState): readonly Snapshot[] {
+  const now = snapshotOf(swarm);
+  const last = snapshots.at(-1)?.at ?? now.at;
+  const length = Math.floor((now.at - last) / pollSeconds);
+  return [...snapshots, ...Array.from({ length }, (_, i) => ({ ...now, at: last + (i + 1) * pollSeconds }))];
 }
 
 export function between(snapshots: readonly Snapshot[], from: number, to: number): readonly Snapshot[] {

@@ -33,7 +33,7 @@ export function containersOf({ containers }: Snapshot, subject: unknown) {
 export function viewOf(subject: string): View {
   return (state) => {
     if (subject === 'leader') return state.leader;
-    const status = state.machines.find(({ name }) => name === subject)?.status;
+    const status = state.machines.find(({ name }) => name === subject)?.statusAtLeader;
     const containers = containersOf(state, subject).map(({ taskId, serves }) => [taskId, serves]);
     return [status === 'down', subject === 'web' && state.update, containers];
   };

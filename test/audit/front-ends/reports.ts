@@ -129,7 +129,8 @@ export async function checkLength(audit: Audit, length: OutageLength, start: num
   ) => {
     const symptom: Symptom = { condition: incident.condition, rules: 'verdict' };
     const end = isOver ? 'over' : isEndless || repair ? 'never' : 'so far';
-    const until = Math.max(lastSecond, Math.ceil(from - stepsBegin + (isOver ? seconds + 40 : 200)));
+    const polled = isOver ? seconds + 40 : Math.min(Math.max(200, seconds + 5), horizon);
+    const until = Math.max(lastSecond, Math.ceil(from - stepsBegin + polled));
     const snapshots = await audit.experiments.snapshotsOf(incident, until);
     await checkOutage({ ...audit, incident }, { symptom, from, seconds, end, phases }, snapshots);
   };
