@@ -1,4 +1,5 @@
 // `tsx record.ts nginx|caddy [SEED] [--save]`: gives 300 generated files to the real proxy on the path, and compares.
+// A file agrees unless a request is said to reach a backend that did not get it, or a valid file is reported as a finding.
 // The proxy, its backends and its name server listen on 127.0.0.1 only, and the files are rewritten to name those ports.
 
 import { spawn, spawnSync } from 'node:child_process';

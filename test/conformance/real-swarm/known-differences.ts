@@ -1,4 +1,4 @@
-// The observations in which the simulator is known to differ. docs/fidelity.md lists their causes.
+// The observations in which the simulator is known to differ, with their causes.
 
 import type { Comparison } from './compare.ts';
 

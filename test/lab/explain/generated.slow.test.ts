@@ -1,6 +1,5 @@
 // Over generated runs: what an explanation predicts comes true, and it names the fault that was injected.
-// CASES sets their number, and prints the totals.
-// The figure in docs/fidelity.md is from `FULL_RUN=1 CASES=40 FIRST_SEED=9156001`.
+// CASES sets their number, and prints the totals that docs/fidelity.md quotes.
 
 import process from 'node:process';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-// The simplifications that let a running container do better than a real one would (docs/fidelity.md).
+// The simplifications that let a running container do better than a real one would (docs/reference/caveats.md).
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';

@@ -1,4 +1,4 @@
-// Finds the nodes that advertise an address that no machine has ever had (docs/fidelity.md).
+// Finds the nodes that advertise an address that no machine has ever had (docs/reference/caveats.md).
 
 import { advertisedIp } from '../../../simulation/cluster/membership/address.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';

@@ -1,4 +1,4 @@
-// The simplifications that show in a change of the swarm's state (docs/fidelity.md).
+// The simplifications that show in a change of the swarm's state (docs/reference/caveats.md).
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { hasChange } from '../../../simulation/model/engine-versions.ts';

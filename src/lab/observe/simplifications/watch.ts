@@ -1,5 +1,5 @@
-// Notices when a run reaches a simplification that can turn a violation into a pass (docs/fidelity.md). What only a
-// program of the world can see, it reports itself, with a note.
+// Notices when a run reaches a simplification that can turn a violation into a pass (docs/reference/caveats.md).
+// If only a simulated program can detect the simplification, that program reports it with a note.
 
 import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
