@@ -117,7 +117,7 @@ export type LessonMessage =
   /** Restarts the step and plays it with the suggested commands. */
   | { readonly kind: 'solve-step' }
   | { readonly kind: 'lesson-action'; readonly action: LessonAction }
-  /** Its branch stays, as an ordinary one, except for an item of the final test. */
+  /** The lesson's branch stays as an ordinary branch, unless the lesson is an item of the final test. */
   | { readonly kind: 'close-lesson' };
 
 export type LessonAction =
@@ -173,10 +173,10 @@ export interface LessonView {
   readonly hasDetour: boolean;
   /** The goal of a task, line by line. Absent in other steps. */
   readonly checklist?: readonly { readonly text: readonly Inline[]; readonly isMet: boolean }[];
-  /** What the repair of an exercise has given up. */
+  /** The trade-offs of the learner's repair of an exercise. */
   readonly tradeOffs: readonly (readonly Inline[])[];
   readonly unmet?: FeedbackText;
-  /** In the phase `differs`, sentences that say how. */
+  /** In the phase `differs`, the sentences that say how the outcome differs from the usual one. */
   readonly differences?: readonly (readonly Inline[])[];
   readonly record?: LessonRecord;
 }
@@ -322,7 +322,7 @@ export interface LinkViewModel {
 
 /** The timeline of a branch. */
 export interface Marks extends SwarmMarks<PropertyEvent> {
-  /** In the order of their statement. Default: none. */
+  /** In the order in which they were stated. Default: none. */
   readonly properties?: readonly PropertyView[];
 }
 

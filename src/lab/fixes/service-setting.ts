@@ -1,4 +1,4 @@
-// Makes a setting such as `web.replicas=3` in the spec of a service. The code of `docker service update` reads the value
+// Applies a setting such as `web.replicas=3` to the spec of a service. The code of `docker service update` reads the value
 // and changes the spec, so a setting takes what that flag takes.
 
 import { answerLookUp, isDeclared } from '../../simulation/agent/registry.ts';
@@ -37,7 +37,7 @@ export interface ServiceSetting {
   readonly value: string;
 }
 
-/** These say what one command does, and are no part of a service. */
+/** Flags that control the update command itself, and are not stored in the service. */
 const commandFlags = ['detach', 'quiet', 'force', 'rollback', 'no-resolve-image', 'with-registry-auth'];
 const flags = (serviceUpdate.flags ?? []).filter(({ name }) => !commandFlags.includes(name));
 
@@ -67,7 +67,7 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     if (withChanges(plain, plain, full, isAdded) === plain) return spec;
     const merged = withChanges(spec, read(before), read(after), isAdded);
     const changed = flag === 'image' ? withResolvedImage(merged, spec, swarm) : merged;
-    // A service that is rejected anyway is no fault of the setting.
+    // Do not blame the setting if Docker also rejects the service without it.
     if (isValid(spec)) validateServiceSpec(changed);
     return equalData(changed, spec) ? spec : changed;
   } catch (error) {
@@ -117,9 +117,9 @@ function updated(spec: ServiceSpec, words: readonly string[], swarm: Swarm): api
 }
 
 /**
- * Gives `original` the values in which `after` differs from `before`.
+ * Applies the differences between `before` and `after` to `original`.
  * @param isAdded whether a list that only repeats an item counts as unchanged
- * @returns `original` itself if there are none
+ * @returns `original` itself if there are no differences
  */
 function withChanges<T>(original: T, before: T, after: T, isAdded: boolean): T {
   if (equalData(before, after)) return original;

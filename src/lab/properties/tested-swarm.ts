@@ -16,7 +16,7 @@ import type { PropertyHost } from './host.ts';
 
 /** The swarm whose managers have one of the services; the one under test if several have. */
 function swarmWith({ swarm, subjects }: PropertyHost, services: readonly string[]): string | undefined {
-  // A service that was removed is missing, and not elsewhere.
+  // A removed service counts as missing, even if another swarm has a service of that name.
   const wasRemoved = services.some((name) => subjects.state.removed.has(name));
   if (wasRemoved && committedState(swarm) !== undefined) return swarm.world.focus;
   return findSwarm(swarm.world, () =>

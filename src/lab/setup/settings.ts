@@ -1,5 +1,5 @@
 // Settings: changes to a test that its author could have made, written as `workers=5` or `web.replicas=3`. Users give
-// them with `--set`, and the search for a fix tries them. This file reads them, and makes those that change the cluster.
+// them with `--set`, and the search for a fix tries them. This file parses them, and applies them to the cluster.
 
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -22,19 +22,19 @@ export interface SizeSetting {
 /** What a setting has done in a run. A setting whose service was never defined has no such record. */
 export interface SettingEffect {
   readonly hasChanged: boolean;
-  /** The full names of the services that it has met. */
+  /** The full names of the services that the setting has matched. */
   readonly services?: readonly string[];
-  /** The last definition that it has changed, with the command that made it. */
+  /** The last service definition that the setting has changed, and the command that made that definition. */
   readonly change?: {
     readonly before: ServiceSpec;
     readonly after: ServiceSpec;
     readonly words: readonly string[];
   };
-  /** The machines that it has added. */
+  /** The machines that the setting has added. */
   readonly added?: readonly AddedMachine[];
-  /** Why Docker rejects it. */
+  /** Why Docker rejects the setting. */
   readonly problem?: string | undefined;
-  /** The first later command of the workload that has undone it. */
+  /** The first later command of the workload that has undone the setting. */
   readonly overriddenBy?: string;
 }
 
@@ -74,7 +74,7 @@ export function parseSetting(text: string): SizeSetting | ServiceSetting {
   );
 }
 
-/** The member with which a plan keeps the settings of a world. Its cluster has those of the machines. */
+/** The `set` member of a plan. It has only settings of services, because the plan's cluster includes the others. */
 export function setMember({ set: all = [] }: Pick<WorldSetup, 'set'>): Pick<WorldSetup, 'set'> {
   const set = all.filter((text) => 'service' in parseSetting(text));
   return set.length === 0 ? {} : { set };

@@ -84,7 +84,7 @@ function dataMounts(
   return lasting.flatMap((mount) => (mount.type === 'volume' ? { mount, prefix: '' } : []));
 }
 
-/** Any file stands for the server's data. */
+/** Any file in the data directory counts as data of the server. */
 function mayHaveData(context: AgentContext, { mount, prefix }: DataMount): boolean {
   const keys = hasKnownFiles(context, mount) ? mountFiles(context, mount)?.list() : undefined;
   return keys?.some((key) => key.startsWith(prefix) && !key.endsWith(folderMark)) ?? true;
@@ -117,7 +117,7 @@ export function refusalLines(container: Container, refusal: StartRefusal): Lines
   return explanation(image, refusalTexts.whyImageExits(image, refusal), refusalTexts.howImageStarts(refusal));
 }
 
-/** Empty if the log has them already. */
+/** The log lines that explain a closed port. Empty if the container's log has them already. */
 export function closedPortLines(container: Container, closed: ClosedPort): Lines {
   const image = imageName(container.config.image);
   const why = refusalTexts.whyPortIsClosed(image, closed);

@@ -31,7 +31,7 @@ export interface RegistryMemory {
   lastRequest?: number;
 }
 
-/** Above the IDs of a machine's own requests. */
+/** The first ID for the registry's requests. It is higher than any ID that a machine uses for its own. */
 const firstRequest = 2 ** 40;
 
 export function handleRegistry(

@@ -15,7 +15,7 @@ type DeadEnd =
   /** Waiting has not reached the goal, and neither have the commands. */
   | {
       readonly kind: 'commands' | 'solution';
-      /** What the goal lacked after them. Absent if one of them has failed, which would explain it better. */
+      /** The condition that failed after the commands. Absent if a command has failed, whose error says more. */
       readonly failure: FailedCondition | undefined;
     };
 

@@ -101,7 +101,7 @@ interface OwnCommand {
   readonly text: string;
   /** Virtual time. */
   readonly at: number;
-  /** It is a single command, and was rejected. */
+  /** Whether the line is a single command that was rejected. */
   isFutile: boolean;
 }
 
@@ -126,11 +126,11 @@ export class LessonPlayer {
   #feedback: { readonly key: string; readonly value: Feedback } | undefined;
   /** The learner's own commands that may have changed something, since the last step that ended. */
   #ownCommands: OwnCommand[] = [];
-  /** The one among them that was entered last, unless another command has followed it. */
+  /** The learner's last such command. Undefined once any other command has followed it. */
   #lastOwnCommand: OwnCommand | undefined;
   /** Whether the learner has entered any command of their own in this section. */
   #hasOwnCommands = false;
-  /** Whether they have done so in this or an earlier section. */
+  /** Whether the learner has entered any command of their own in this or an earlier section. */
   #hasStrayed = false;
   /** Whether the learner has seen an outcome of this section's question. */
   #hasDiffered = false;

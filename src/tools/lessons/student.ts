@@ -32,7 +32,7 @@ interface StepSlip extends Slip {
 
 export type Finding = {
   readonly step: number;
-  /** The slips that have led to it; none if the step fails without any. */
+  /** The slips that have led to the failure. Empty if the step also fails without slips. */
   readonly slips: readonly StepSlip[];
 } & Failure;
 

@@ -14,9 +14,9 @@ const retryInterval = 20 * second;
 
 /** What the learner has done besides running the suggested commands. */
 interface Detour {
-  /** Whether they have entered a command of their own, in this or an earlier section. */
+  /** Whether the learner has entered a command of their own, in this or an earlier section. */
   readonly hasStrayed: boolean;
-  /** The virtual time of the last one that may have changed something. */
+  /** The virtual time of the learner's last command that may have changed the swarm. */
   readonly changedAt: number | undefined;
 }
 
@@ -93,7 +93,7 @@ export class Trials {
     if (goal.isLost) return { deadEnd: { kind: 'damage' } };
     // An exercise has many repairs, so a solution that fails shows nothing. A sandbox has no background jobs.
     if ((player.isRepair && isSolutionHidden) || player.hasJobs) return {};
-    // A step without a goal fails only after commands of the learner.
+    // A step without a goal can fail only if the learner has entered other commands.
     const mayFail = isRefused || player.hasBlockFailed || (hasStrayed && player.nextBlock !== undefined);
     if (!hasGoal && !mayFail) return {};
     return await outlookOf({
@@ -135,7 +135,7 @@ export class Trials {
   }
 }
 
-/** Plays the steps after the current one with their own commands. @returns what the first that fails has lacked */
+/** Plays the steps after the current one with their suggested commands. @returns the first unmet goal */
 async function failureOfLaterSteps(copy: LessonPlayer): Promise<Unmet | undefined> {
   for (await copy.runResult(); copy.next(); await copy.runResult()) {
     copy.answer('skipped');

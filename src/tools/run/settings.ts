@@ -68,7 +68,7 @@ export function withSet(workload: Workload, set: readonly string[] = []): Worklo
 export interface SettingsCheck {
   /** Where machines were added, and which settings the workload overrides. */
   readonly notes: readonly string[];
-  /** The settings of `mayBeOwn` that the workload has already. */
+  /** The settings in `mayBeOwn` whose values the workload has already. */
   readonly unchanged: readonly string[];
 }
 
@@ -84,7 +84,7 @@ export const settingsRun: TestOptions = {
 };
 
 /**
- * @param runs one with `settingsRun` for each workload of a file. It is enough that a setting changes one of them
+ * @param runs one run with `settingsRun` for each workload of a file. A setting must change at least one workload
  * @param mayBeOwn the settings that need not change anything, such as the values of a comparison
  * @throws UsageError if a setting names no service, has a wrong value, or changes nothing
  */

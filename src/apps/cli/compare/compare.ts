@@ -27,7 +27,7 @@ import { combinationsOf, settingsIn, type Values } from './variants.ts';
 
 interface Row extends VariantResult {
   readonly values: Values;
-  /** The command that gives its full report. */
+  /** The command that prints the full report of this variant. */
   readonly command: string;
 }
 

@@ -43,9 +43,9 @@ export interface VariantResult extends Omit<ComparisonRow, 'values'> {
   /** The figures as members of JSON. */
   readonly data?: object;
   readonly caveats?: readonly Caveat[];
-  /** Why it does not pass, besides a violation. */
+  /** The reasons why the variant fails, other than a violated property. */
   readonly problems: readonly string[];
-  /** Set if it could not be run. `usage`: a flag is wrong, which ends the comparison. */
+  /** Set if the variant could not be run. `usage`: a flag is wrong, which ends the comparison. */
   readonly error?: 'usage' | 'test';
   readonly notes?: readonly string[];
   /** The settings in `varied` whose values the test has already. */
@@ -116,7 +116,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
     ...new Set(runs.map(({ result }) => result.seed)),
   ];
   const [seeds, failedSeeds] = [seedsOf(outcomes).length, seedsOf(judged.failed)];
-  // A variant can break the workload itself, as when that names a machine which the variant lacks.
+  // A variant can break the workload itself, for example by removing a machine that the workload names.
   const errors = new Set(
     judged.failed
       .filter(({ properties }) => !properties.some(({ verdict }) => verdict === 'violated'))

@@ -15,7 +15,7 @@ export interface Aftermath {
   readonly services?: () => readonly Standing[];
   /** What the loss of a machine would do next. Each machine costs a copy of the world. */
   readonly lossTrial?: () => LossTrial | undefined;
-  /** The places of the commands that have failed and of the waits that have timed out, and the updates without room. */
+  /** The locations of failed commands and timed-out waits, and the updates whose new task fits on no node. */
   readonly failures?: readonly string[];
   /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
   readonly hasPassingCheck?: boolean;
@@ -92,7 +92,7 @@ export function harmByChance(before: Standing, after: Standing, uses: readonly D
   });
 }
 
-/** False if a change does no harm, whatever the run without it has left behind. That run can then be saved. */
+/** False if a change is harmless in any case. The caller can then skip the comparison run without the change. */
 export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, services }: Aftermath): boolean {
   if (data.length + failures.length > 0 || hasPassingCheck) return true;
   return services?.().some((each) => mayLackTasks(each) || databasesOf(each) > 1) === true;
@@ -144,7 +144,7 @@ function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmO
   if (use.writers > Math.max(1, before.writers) || use.ownWriters > Math.max(1, before.ownWriters))
     return { kind: 'second writer', use };
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
-  // Data that gets a volume ended with each container before.
+  // Moving data into a volume does no harm, because without the volume each new container lost that data.
   if (before.source === '' && use.source !== '') return undefined;
   // An anonymous volume that a restart has left behind is at least on the machine of the new task.
   const away = ({ moves }: DataUse): number => [...moves].filter(([from, to]) => from !== to).length;

@@ -28,8 +28,8 @@ import { missedConstraint } from './near-misses.ts';
 import { type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /**
- * The remedies for a task that fits on no node, or for a global service that no node qualifies for. The `others` are for
- * when not even an earlier spec helps. A lower reservation is the last resort, because it only
+ * The remedies for a task that fits on no node, or for a global service that no node qualifies for. The `others` are tried
+ * only if a return to an earlier spec does not help either. A lower reservation is the last resort, because it only
  * hides from the scheduler what the task needs.
  */
 export function placementRemedies(
@@ -216,7 +216,7 @@ export function labelNode(record: RunRecord, service: Service, node: Node): Advi
   return step && kind !== 'former' ? { ...step, note } : step;
 }
 
-/** Each node to label costs a trial. */
+/** The number of nodes is limited, because each candidate has to be tried in a copy of the world. */
 const maxNodesToLabel = 3;
 
 /** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
@@ -241,7 +241,7 @@ function labelCandidates(
     .map((node) => bringBack(record, [node], service));
 }
 
-/** For a larger shortage, the reservation is the likelier mistake. */
+/** If more machines than this are needed, the reservation is probably too high. */
 const maxNewMachines = 3;
 
 /** Adds the workers that a number of tasks need, with the labels that their constraints require. */

@@ -29,7 +29,7 @@ export function withData(record: RunRecord, asked: string, draft: Draft): Draft 
     return asked === '' || names.some((name) => name !== '' && own.includes(name));
   };
   const past = incidentsOf(record.data).filter(isAbout);
-  // Only a subject with a forecast has a copy of the world already.
+  // Look ahead only if the subject has a forecast, because the copy of the world then exists already.
   const coming = (
     draft.next === undefined || record.data.history.homes.length === 0
       ? []

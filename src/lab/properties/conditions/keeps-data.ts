@@ -23,7 +23,7 @@ export interface DataState {
   readonly kind: 'data';
   readonly history: DataHistory;
   readonly markers: Markers;
-  /** The tasks of its cluster that have a copy of the data that is in no mount. */
+  /** For a clustered program, the tasks that hold a copy of the data that is kept outside mounts. */
   readonly holders: Set<string>;
   readonly mode: ServiceMode | undefined;
 }
@@ -68,11 +68,11 @@ export function dataProbe(
   const isDescribed = (): boolean => describedData(world, service).length > 0;
   const homes = (): readonly DataAccess[] => observer.homesOf(service);
 
-  /** A service with data can do without files that end with each container anyway, such as those of a cache. */
+  /** If a service has essential data, ignore its other files that are in no volume, such as a cache. */
   const matters = ({ home }: Lack): boolean =>
     home.isEssential || home.source !== '' || !homes().some(({ isEssential }) => isEssential);
 
-  /** A member gets a copy if it runs beside one that has a copy, and is not being stopped. */
+  /** A cluster member gets a copy of the data if it runs beside a member that has one, and is not being stopped. */
   const copyAmong = (peers: readonly string[]): void => {
     const members = peers.flatMap((peer) => tracker.list(peer));
     if (
@@ -82,7 +82,7 @@ export function dataProbe(
       for (const { task } of members) holders.add(task.id);
   };
 
-  /** With volumes, a minority gets its data back from the others. */
+  /** If the members have volumes, a minority that has lost its data gets it back from the majority. */
   const isRestored = ({ home: { path, source }, task }: Lack, all: readonly Lack[]): boolean => {
     if (source === '') return holders.has(task.id);
     const slots = new Set(homes().map(({ slot }) => slot)).size;

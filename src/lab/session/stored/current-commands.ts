@@ -1,4 +1,4 @@
-// Gives the commands in stored plans, scripts, sessions and lessons today's words. Only the words that swarmlab's own
+// Replaces old words in the commands of stored plans, scripts, sessions and lessons. Only the words that swarmlab's own
 // commands interpret are replaced: `echo lab mend`, a message, a config and a service named promise stay as they are.
 
 import { groupsOf } from '../../base/groups.ts';

@@ -1,5 +1,5 @@
 // The words that releases before 2.0 accepted, with today's words for them. Stored files can still contain them, so the
-// reader of each format converts them. Nothing else knows them.
+// reader of each format converts them. No other code accepts them.
 
 import { isRecord } from '../../../simulation/model/is-record.ts';
 

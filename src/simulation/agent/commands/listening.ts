@@ -19,7 +19,7 @@ export function runsSimulatedCommand({ commands }: Container): boolean {
   return commands?.table.sessions.has(mainSession) === true;
 }
 
-/** What a service is called on if no port is named, as in `--needs db`. */
+/** The port on which a service is called if the caller names none, as in `--needs db`. */
 const unnamedPort = 80;
 
 /**
@@ -96,7 +96,7 @@ export function mayConfigurePorts(paths: readonly string[], env: readonly string
   );
 }
 
-/** The IDs of commands' requests lie between those of clients, which are positive, and those of dependency calls. */
+/** The request IDs of commands lie between the positive IDs of clients and the IDs of dependency calls. */
 export const maxCommandRequests = 2 ** 31;
 
 export function isCommandRequest(id: number): boolean {

@@ -31,7 +31,7 @@ const sampleEvery = 61;
 const suspendedChecks =
   'the invariants of sessions, replication, names, load balancers and delays while a clock, link, port or disk fault was in effect';
 
-/** Adds a sentence of `onUnchecked` to those that a run already has, unless it is among them. */
+/** Adds a sentence from `onUnchecked` to the list of a run, unless the list already has it. */
 export function withUnchecked(known: string | undefined, text: string): string {
   if (known === undefined) return text;
   return known.includes(text) ? known : `${known}; ${text}`;
@@ -129,7 +129,7 @@ class Watch implements Watcher<SwarmTypes> {
   #recordSetting(fault: Intervention<SwarmTypes>): void {
     if (!isFault(fault) || recordOf(fault).setting === undefined) return;
     this.#settings.push(fault);
-    // A jump is over at once, but no duration across it can be checked.
+    // A clock jump takes no time, but a duration that spans it cannot be checked.
     const isJump = fault.kind === 'clock' && fault.offset !== 0;
     if (isJump || recordOf(fault).setting?.disturbs(fault, this.#swarm.world))
       this.#onUnchecked(suspendedChecks);

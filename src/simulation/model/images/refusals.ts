@@ -71,7 +71,7 @@ export function startsServer({ cmd }: Build, args: readonly string[]): boolean {
   return isServer && !args.some((word) => helpFlag.test(word));
 }
 
-/** The image's tag. With a digest, a tag without a number gives '', as `latest` may have been any version. */
+/** The image's tag. Empty for a digest with a tag such as `latest`, which may have named any version. */
 function versionOf(image: string): string {
   const tag = tagOf(image);
   if (parseImage(image).digest !== undefined) return /\d/.test(tag) ? tag : '';

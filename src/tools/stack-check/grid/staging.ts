@@ -60,7 +60,7 @@ export function cellStaging({ harm, data }: Cell, service: StackService, trial: 
   };
 }
 
-/** @param property one of the user's. Default: that the managers have a quorum */
+/** @param property a property that the user has stated. Default: the managers have a quorum */
 export function swarmStaging(
   property: string | undefined,
   trial: Trial,
@@ -95,7 +95,7 @@ function reactivation({ group, steps }: Trial): readonly string[] {
 interface Proof {
   /** Empty if the trial does not show the failure. */
   readonly properties: readonly string[];
-  /** The services to show beside that of the finding. */
+  /** Further services to show beside the finding's own service. */
   readonly involved?: readonly Pick<StackService, 'fullName'>[];
 }
 
@@ -148,7 +148,7 @@ function proofOf(
         (seen?.downtime ?? 0) > replacementTime ? comesBack(service) : losesNoRequest(service, all),
       );
     case 'needs-manager': {
-      // If no key of the service is the cause, it is the proxy of its Docker socket that runs on a worker.
+      // If the finding blames no key of the service, the task on a worker belongs to its Docker socket proxy.
       const runner =
         (cause.length === 0 && all.find((each) => each.name === routing?.socketProxy)) || service;
       const worker = session.swarm.machines.find(
@@ -174,7 +174,7 @@ function proofOf(
     case 'proxy-wrong-network':
     case 'stale-addresses':
       return addressesRespond;
-    // No property expresses the first four, and the others are not about a service that runs.
+    // No property can express the first four findings, and the other findings are not about a running service.
     case 'container-name':
     case 'ambiguous-name':
     case 'volume-split':
@@ -206,7 +206,7 @@ function losesNoRequest(service: StackService, all: readonly StackService[]): st
   return `${fullName}${port}.success = 100% from ${client.fullName}`;
 }
 
-/** @param mustNeverFail for a short outage that is a finding. Otherwise only one that lasts violates the property */
+/** @param mustNeverFail true if even a short outage is a finding. Otherwise only a lasting outage is a violation */
 export function addressProperty(address: ProjectAddress, mustNeverFail: boolean): string {
   const { port, route } = address;
   const isPort = !isWebAddress(address.address);

@@ -1,4 +1,4 @@
-// The stack check of the page: its files, its worker, and what that has found so far.
+// The stack check of the page: its files, its worker, and the findings so far.
 
 import { signal } from '@preact/signals';
 import type { Language } from '../../../../lab/base/language.ts';
@@ -42,7 +42,7 @@ interface CheckInput {
   readonly applied: readonly AppliedFix[];
   /** The answers that are not in the settings among its files yet. */
   readonly answers: readonly Change[];
-  /** The files that the user has changed since it has started. */
+  /** The files that the user has changed since the check started. */
   readonly edited: readonly UserFile[];
   /** Whether the user has ever applied a fix, answered or edited. */
   readonly hasWork: boolean;
@@ -57,7 +57,7 @@ export interface Check extends CheckInput {
   readonly grid?: Grid;
   readonly report?: CheckReport;
   readonly reason?: string;
-  /** The variables whose stand-ins may have made it fail. */
+  /** The variables whose placeholder values may have made the check fail. */
   readonly unset?: readonly UnsetVariable[];
 }
 

@@ -118,7 +118,7 @@ export function inPlaceOfLesson(apply: () => void): Replacement {
 
 /** The teacher's lessons that the worker has been given, by name. Each is listed once it has opened. */
 const unlisted = new Map<string, UserFile & { readonly source: LessonSource }>();
-/** The name of the last of them, until the worker has answered. */
+/** The name of the teacher's lesson that was last sent to the worker, until the worker has answered. */
 let awaited: string | undefined;
 
 /** A link without a step opens the lesson where the learner left it. */
@@ -219,7 +219,7 @@ effect(() => {
   if (isSolved.value) showLessons();
 });
 
-// When a lesson is over, its swarm is the learner's to share.
+// Once a lesson is over, the learner may share its swarm.
 effect(() => {
   const view = lessonView.value;
   const isOver = view?.state.phase === 'done' && isLastStep(view);

@@ -20,7 +20,7 @@ const lineDelay = 200;
 
 interface StoredWorld {
   readonly tab: string;
-  /** It includes the changes up to this serial. */
+  /** The serial number of the last change that the stored world includes. */
   readonly at: number;
   readonly text: string;
   /** When the user last changed it, in milliseconds; 0 if never. A world also changes while it only runs. */
