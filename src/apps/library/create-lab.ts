@@ -228,7 +228,7 @@ function assembleLab(
   const discard = (): void => {
     ending ??= 'was discarded';
   };
-  // The verdict on what a clone has inherited is left to the original.
+  // The original lab gives the verdicts of the properties that a clone has inherited.
   const inherited = original === undefined ? 0 : session.properties.results.length;
   const owesVerdict = (): boolean => {
     const { results, cannotPass } = session.properties;

@@ -77,7 +77,7 @@ function updateSuffix({ adds, removes }: Change): string {
 }
 
 /**
- * An edit as settings, such as `web.replicas=2`, with the edit that those make.
+ * Expresses an edit as settings, such as `web.replicas=2`. The result includes the edit that these settings make.
  * @returns undefined if no settings give the same spec
  */
 export function settingsFor(

@@ -437,7 +437,7 @@ export class Properties {
           ? probe.unconfirmed?.()
           : undefined;
       if (whyUnconfirmed !== undefined) each.monitor.fail('violated', whyUnconfirmed);
-      // Without a manager a condition may be unreadable. It then counts as false, but `never` is not tested.
+      // Without a manager, a condition may be unreadable. It then counts as false, and a `never` property as not tested.
       const isUnreadable = each.property.operator === 'never' && this.host.swarm.state() === undefined;
       const reason = isUnreadable ? probe.unavailable?.() : undefined;
       if (reason !== undefined) each.monitor.fail('not tested', reason);

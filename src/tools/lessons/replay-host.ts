@@ -7,7 +7,7 @@ import { parseDuration, second } from '../../simulation/model/duration.ts';
 import { firstMachine, hostOf, type LessonHost } from './host.ts';
 
 /**
- * The copy is at the prompt of its login shell, also if the learner is in one that `ssh` has opened.
+ * The copy is at the prompt of its login shell, even if the learner is in a shell that `ssh` has opened.
  * @returns undefined if the replay does not equal the original. An exercise has no recording of its hidden setup
  */
 export async function replayHost(

@@ -155,7 +155,7 @@ export class Deployments {
 
   guesses(seed = '1'): readonly Assumption[] {
     const project = this.#projectWith(this.#set);
-    // A size that the user has set is no guess.
+    // If the user has set the size of the swarm, do not list it as an assumption.
     const sizes = this.#set
       .map(parseSetting)
       .flatMap((each) => ('role' in each ? [[`${each.role}s`, each.size]] : []));
@@ -200,7 +200,7 @@ export class Deployments {
   }
 }
 
-/** A scenario had to have a cluster even beside a project, so another one than the project's is no error. */
+/** The project's swarm replaces a scenario's own cluster. If they differ, that is a caveat and not an error. */
 function noteIfReplaced(stated: ClusterRequest, { beginning, notSimulated }: Session): void {
   const actual = new Map<string, unknown>(Object.entries({ workers: 0, ...beginning.cluster }));
   if (Object.entries(stated).every(([key, value]) => equalData(value, actual.get(key)))) return;

@@ -24,7 +24,7 @@ export function dataAdvice(record: RunRecord, service: Service): readonly Fix[] 
   const { home, machine } = loss;
   const node = record.state()?.get('node', record.nodeId(home.machine) ?? '');
   if (node === undefined) return undefined;
-  // The node gets back a label that it has lost, but a constraint that has sent the service away must go.
+  // Restore a label that the node has lost, and remove a constraint that has moved the service off the node.
   const added = unmetConstraints(service, node).filter(
     (each) => !home.task.spec.placement.constraints.includes(each),
   );

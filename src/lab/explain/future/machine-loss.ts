@@ -1,4 +1,4 @@
-// Takes a machine with data away in a copy of the world, for the judge of a change (harm.ts).
+// Simulates the loss of a machine with data in a copy of the world, for the judge of a change (harm.ts).
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { DataObserver, type DataUse, keyOf } from '../../observe/data/observer.ts';

@@ -1,4 +1,4 @@
-// The ways back from a change of a service.
+// Advice that undoes a change of a service: a rollback, or an update to earlier settings.
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';

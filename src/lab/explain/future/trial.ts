@@ -65,7 +65,7 @@ interface Result {
   readonly cutShortAt: number | undefined;
 }
 
-/** A user does not take the next step at once, and a task can leave its data in between. */
+/** The pause between steps. A user does not take the next step at once, and a task can move away meanwhile. */
 const timeToType = 20 * second;
 
 /** From the best kind of fix to the worst. */
@@ -209,7 +209,7 @@ function tryFix(
     fibers,
   );
   if (length === horizon) settle(record, world, goal, fibers);
-  // The last command may still wait for its service to converge. An earlier one has kept the user from going on.
+  // Only the last command may still be waiting. An earlier command that waits would block the user's next step.
   const hasRun = !hasFailed() && remaining.length === 0;
 
   const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];

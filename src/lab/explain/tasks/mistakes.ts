@@ -28,7 +28,7 @@ export function withMistake(
   gap: Gap,
 ): Draft {
   const found = namedMistake(record, withDependency(record, draft, gap), service, who, gap);
-  // Giving a machine what it lacks keeps the user's change, even if that leaves an update to resume.
+  // Prefer giving a machine what it lacks, which keeps the user's change, even if an update must then be resumed.
   const isEnough = gap.loss?.kind === 'lack' ? hasSteps : isFullRepair;
   if (found.isWell || isEnough(found.youCan)) return found;
   const general = serviceAdvice(record, service.id);

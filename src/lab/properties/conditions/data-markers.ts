@@ -11,7 +11,7 @@ import type { RunningContainer } from '../../observe/running.ts';
 /** Longer than a healthy disk takes to sync. */
 const syncTime = 100 * millisecond;
 
-/** By their keys in the volumes: when each was written, and by which task. */
+/** The markers, by their keys in the volumes. Each records when it was written, and by which task. */
 export type Markers = Map<string, { readonly at: number; readonly taskId: string }>;
 
 /** Writes the markers that are due. @returns the containers that have their volume, but not its marker */

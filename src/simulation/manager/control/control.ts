@@ -85,7 +85,7 @@ export const controlReactor: Reactor<ControlState, RotationStep, ControlJob> = {
 
   refused(context: ControlContext, _state: ControlState, job: ControlJob, failure: CallFailure): void {
     if (failure.simplification !== undefined) context.simplified(failure.simplification);
-    // A demoted leader may hand over before its first transaction. Its successor has one of its own.
+    // A demoted leader may hand over before its first transaction. The next leader then runs its own.
     if (job.kind !== 'change') return;
     const { code, message } = failure;
     context.reply(job.route, { method: 'control.failed', id: job.call.id, error: { code, message } });

@@ -1,4 +1,4 @@
-// Tells credentials from settings. `docs/reference/files.md` states these rules for users.
+// Distinguishes credentials from ordinary settings. `docs/reference/files.md` states these rules for users.
 
 /** Stands for a value that is not known, or must not be shown. */
 export const placeholder = 'redacted';
@@ -28,7 +28,7 @@ export const commonWord = new RegExp(
 /** A port, a count, a size, a duration, a version or an IP address. */
 const quantity = /^\d{1,5}(?:\.\d{1,3}){0,3}(?:[kmgt]i?b?|ms|[sh%])?$/i;
 const flagName = /^(?:--[a-z][\w.-]*|-[a-z]|-Xm[sx]\d+[kmg]?|-XX)$/i;
-/** A folder, a file or an option as people name them, and not as a generator does. */
+/** Matches an ordinary name of a folder, a file or an option, but not a generated key. */
 const plainName = /^\.?(?:[a-z]{1,16}\d{0,2}(?:[._-]|$)){1,3}$/;
 
 export const urlPassword = /(?<=\/\/[^\s:/@]*:)[^\s,]+(?=@)/g;

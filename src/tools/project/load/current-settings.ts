@@ -1,4 +1,4 @@
-// Gives the keys and the properties of a stored `swarmlab.yml` today's words.
+// Replaces old words in the keys and the properties of a stored `swarmlab.yml`.
 
 import { currentProperty, type NewWords, oldWords } from '../../../lab/session/stored/old-words.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';

@@ -32,7 +32,7 @@ export const severalSwarms: Pick<Workload, 'setup' | 'actions' | 'maxGap' | 'tab
     split: [
       [2, `ssh {machine} '${startAnew}'`],
       'name={machine}; lab crash $name; lab wipe $name; lab restart $name; ssh $name docker swarm init',
-      // The old swarm gets no farewell from a machine that is cut off, so it still sends commands and requests there.
+      // A machine that is cut off cannot report that it leaves, so its old swarm still sends it commands and requests.
       `${unnoticed('manager1')}; ssh {manager} docker node ls`,
       `docker service create -d --name mesh --mode global --publish 8082:80 nginx; sleep 6; ${unnoticed('{machine}')}; lab load {machine}:8082 --rate 5 --for 1s`,
       // The promoted machine is still trying to join the Raft group.

@@ -22,7 +22,7 @@ export interface JudgedTrial {
   readonly trial: Trial;
   /** By name, which is empty for the swarm itself. */
   readonly services: ReadonlyMap<string, GridCell>;
-  /** Only those that the trial says something about. In the deployment, those that fail without a fault. */
+  /** Only the addresses that the trial has tested. For the deployment, the addresses that fail without a fault. */
   readonly addresses: ReadonlyMap<string, GridCell>;
 }
 

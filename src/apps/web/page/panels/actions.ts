@@ -110,7 +110,7 @@ function raftActions({ managers, log }: SwarmView, name: string): readonly Actio
   ];
 }
 
-/** What ends the fault of a machine; empty if it has none. */
+/** The actions that repair the fault of a machine. Empty if the machine has no fault. */
 export function recoveryAction(machine: MachineViewModel | undefined): readonly Action[] {
   const { actions } = texts.value;
   switch (machine?.truth) {
@@ -127,7 +127,7 @@ export function recoveryAction(machine: MachineViewModel | undefined): readonly 
   }
 }
 
-/** Joining the largest swarm in either role, first in the one that the machine's name suggests. */
+/** The actions that join the largest swarm, one for each role. The role in the machine's name comes first. */
 export function joinActions({ name }: MachineViewModel, all = swarms.value): readonly Action[] {
   const join = all[0]?.join;
   if (join === undefined) return [];
