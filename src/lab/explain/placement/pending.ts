@@ -116,7 +116,6 @@ function smallestChange(record: RunRecord, task: Task, rows: readonly NodeFindin
 }
 
 interface Blocker {
-  readonly filter: FilterName;
   readonly sentence: Message;
   readonly facts: ChainLink['facts'];
   /** A sentence that names the tasks holding the missing resource. */
@@ -168,12 +167,7 @@ function findBlockers(
   }
   return [...byFilter]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(
-      ([filter, rejecting]): Blocker => ({
-        filter,
-        ...describeBlocker(record, view, task, filter, rejecting),
-      }),
-    );
+    .map(([filter, rejecting]) => describeBlocker(record, view, task, filter, rejecting));
 }
 
 /** Nodes by the reason why they take no tasks, like `worker1 (down); worker2 and worker3 (paused)`. */
@@ -200,7 +194,7 @@ function describeBlocker(
   task: Task,
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
-): Omit<Blocker, 'filter'> {
+): Blocker {
   const names = list(rejecting.map(({ nodeId }) => record.nodeName(nodeId)).sort(compareStrings));
   const facts = { nodes: rejecting.length };
   switch (filter) {

@@ -15,7 +15,7 @@ export const whyTexts = {
   refusal: (reason: Refusal['refused']) => (typeof reason === 'string' ? reason : refusals[reason.id]),
   cannotExplain: 'There is no explanation for this at this time.',
   thinking: 'Looking for the causes …',
-  roots: { command: 'you', fault: 'a fault', image: 'the image', timer: 'a timer', draw: 'chance' },
+  roots: { command: 'you', fault: 'a fault', image: 'the image', draw: 'chance' },
   rule: 'Rule',
   ruleUnavailable: 'The rule could not be loaded.',
   faultsInForce: 'Also in force',

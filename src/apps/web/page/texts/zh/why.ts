@@ -17,7 +17,7 @@ export const whyTexts: typeof english = {
   refusal: (reason) => (typeof reason === 'string' ? reason : refusals[reason.id]),
   cannotExplain: '此刻无法解释它。',
   thinking: '正在寻找原因……',
-  roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '随机' },
+  roots: { command: '你', fault: '故障', image: '镜像', draw: '随机' },
   rule: '规则',
   ruleUnavailable: '无法加载这条规则。',
   faultsInForce: '仍在生效的故障',
