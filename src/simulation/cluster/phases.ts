@@ -16,7 +16,7 @@ import type { ManagerState } from '../manager/state.ts';
 import { NONE } from '../raft/index.ts';
 import { readClock } from '../sim/clock.ts';
 import type { PhaseContext, TimerMove } from '../sim/context.ts';
-import { managerPortOf } from './ports.ts';
+import { canCall } from './ports.ts';
 import type { NodeMemory, SwarmTypes } from './types.ts';
 
 type Context = PhaseContext<SwarmTypes>;
@@ -58,16 +58,6 @@ function draw(context: Context, host: string, bound: number): number {
   return context.random(`phase/${host}`, bound);
 }
 
-/** Whether the calls of the first host reach the second, and its replies return. */
-function reaches({ world }: Context, from: string, to: string): boolean {
-  if (from === to) return true;
-  return (
-    !world.isCut(from, to) &&
-    !world.isCut(to, from) &&
-    !world.isClosed(to, managerPortOf(world.stateOf(to)), from)
-  );
-}
-
 /** Draws the ticks since the leader's last heartbeat and quorum check, and counts its followers' ticks since then. */
 function drawRaftCounters(
   context: Context,
@@ -80,8 +70,8 @@ function drawRaftCounters(
     manager?.raft.role === 'follower' &&
     manager.raft.leader === raft.id &&
     manager.raft.electionElapsed <= heartbeatInterval &&
-    reaches(context, host, manager.self.host) &&
-    reaches(context, manager.self.host, host)
+    canCall(context.world, host, manager.self.host) &&
+    canCall(context.world, manager.self.host, host)
       ? manager
       : [],
   );
@@ -119,8 +109,8 @@ function drawHeartbeats(
     const isWorking =
       known.session?.id === agent.sessionId &&
       nodes.has(manager) &&
-      reaches(context, host, manager) &&
-      reaches(context, manager, leader);
+      canCall(context.world, host, manager) &&
+      canCall(context.world, manager, leader);
     if (!isWorking || 'call' in heartbeat) continue;
     // A random moment is more likely to fall into a long period, so an age beyond the period draws both again.
     let [period, age] = [0, 0];

@@ -4,6 +4,7 @@ import { isEncrypted, isUntrackedEsp } from '../agent/network/encryption.ts';
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
 import { portOfAddress } from '../model/networking/manager-port.ts';
 import { vxlanOverhead } from '../model/networking/traffic.ts';
+import type { WorldView } from '../sim/world-view.ts';
 import type { NodeContext } from './membership/identity.ts';
 import { listenPort, listensAt } from './membership/listen.ts';
 import type { Identity, Joining, NodeMemory, SwarmTypes } from './types.ts';
@@ -120,4 +121,17 @@ export function bypassesFirewall({ kind }: SwarmTypes['body']): boolean {
 export function packetOf(body: SwarmTypes['body']): number {
   if (body.kind !== 'overlay.answered' || body.answer.kind !== 'response') return 0;
   return body.answer.packet + vxlanOverhead;
+}
+
+/**
+ * Whether the calls of `host` reach `manager` on the management port, and its replies return. A machine can always
+ * reach itself.
+ */
+export function canCall(world: WorldView<SwarmTypes>, host: string, manager: string): boolean {
+  if (host === manager) return true;
+  return (
+    !world.isCut(host, manager) &&
+    !world.isCut(manager, host) &&
+    !world.isClosed(manager, managerPortOf(world.stateOf(manager)), host)
+  );
 }

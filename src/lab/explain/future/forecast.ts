@@ -4,6 +4,7 @@ import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { desiredTaskCount } from '../../observe/converged.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import type { Focus } from '../focus.ts';
@@ -11,7 +12,6 @@ import { runningContainers } from '../origins/availability.ts';
 import { duration } from '../phrases.ts';
 import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import { type RunRecord, stateOf } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts';
 import { standingOf } from './standing.ts';
 

@@ -10,6 +10,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import type { Fault, LinkSettings } from '../../../simulation/sim/fault.ts';
 import { localNetwork } from '../../../simulation/sim/network.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
 import type { Facts, Root } from '../explanation.ts';
@@ -17,7 +18,6 @@ import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
 import { finishedJobRemark } from '../tasks/finished-jobs.ts';
 import { meshPortRemark } from '../tasks/mesh-port.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 import { describeCommand, injectedClause, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
 

@@ -1,11 +1,11 @@
 // Which managers can reach each other at the end of a run, and what has silenced the others.
 
+import { canCall } from '../../../simulation/cluster/ports.ts';
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import { isConnected } from '../../../simulation/manager/peers.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import { areLinked } from '../../observe/cause/outages.ts';
 import { knownMembers, type Votes, votesOf } from '../../observe/cause/votes.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { type Disruption, lastDisruption } from '../origins/disruptions.ts';
@@ -80,7 +80,7 @@ export function followersOf(record: RunRecord, leader: string, { members, raft }
       host === leader ||
       (managerOn(record.world, host)?.raft.leader === raft.id &&
         !record.world.isPaused(host) &&
-        areLinked(record.world, host, leader) &&
-        areLinked(record.world, leader, host)),
+        canCall(record.world, host, leader) &&
+        canCall(record.world, leader, host)),
   ).length;
 }

@@ -7,6 +7,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { causeOf } from '../../observe/cause/cause-of.ts';
 import { isYetToComplete, jobProgress } from '../../observe/converged.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
@@ -15,7 +16,6 @@ import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 
 /** Explains a job. The swarm must have a leader. */
 export function explainJob(record: RunRecord, service: Service): Draft {

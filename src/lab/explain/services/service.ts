@@ -13,6 +13,7 @@ import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../obse
 import { releaseFailure } from '../../observe/cause/no-rollback.ts';
 import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
 import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
@@ -36,7 +37,6 @@ import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { withMistake, withRefusal } from '../tasks/mistakes.ts';
 import { explainRevived } from '../tasks/revived.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
 import { explainTask, findTask } from '../tasks/task.ts';
 import { circumstancesOf } from './circumstances.ts';

@@ -3,6 +3,7 @@
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -15,7 +16,6 @@ import { fitLine, list } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
 import type { RecordedUpdate, RunRecord } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 
 /**
  * Explains why a running updater makes no progress; undefined if it is not stuck.

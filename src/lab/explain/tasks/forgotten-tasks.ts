@@ -2,6 +2,7 @@
 // the swarm's state was replaced.
 
 import type { Task } from '../../../simulation/model/objects.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -10,7 +11,6 @@ import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { quantity } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
-import { isSameSlot } from './slot.ts';
 
 /** How many tasks of a slot such as `web.1` are listed. Undefined if the slot never had one. */
 export function explainHistory(record: RunRecord, slot: string): Draft | undefined {

@@ -4,6 +4,7 @@
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
+import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -14,7 +15,6 @@ import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { duration, fitLine, quantity, quote, repeats } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
-import { isSameSlot } from './slot.ts';
 
 /**
  * The changes in which earlier tasks with the same slot and spec ended without being asked to, oldest first.

@@ -16,6 +16,7 @@ import { diskContent } from '../../../simulation/sim/disk.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
+import { isSameSlot } from '../same-slot.ts';
 import { findUnpushed, isNeverPushed, type UnpushedImage } from '../unpushed.ts';
 import { containerOf, machineOf, type ServiceScope } from './slots.ts';
 
@@ -140,12 +141,4 @@ function memoryUser(scope: ServiceScope, task: Task, container: Container): Memo
     bytes: statedBytes(container),
     ...(from && { earlier: { task: earlier, machine: from } }),
   };
-}
-
-function isSameSlot(one: Task, other: Task): boolean {
-  return (
-    one.serviceId === other.serviceId &&
-    one.slot === other.slot &&
-    (one.slot > 0 || one.nodeId === other.nodeId)
-  );
 }

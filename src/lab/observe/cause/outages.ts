@@ -2,9 +2,8 @@
 // It reads the state of the simulated machines and links, because the managers notice an outage only later.
 
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
-import { managerPortOf } from '../../../simulation/cluster/ports.ts';
+import { canCall } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
@@ -59,16 +58,6 @@ function recordedOutage({ status, spec }: Node): Outage['state'] | undefined {
   return spec.availability === 'drain' ? 'drained' : 'paused';
 }
 
-/** Whether `host` can connect to `manager` on the management port. A machine can always reach itself. */
-export function areLinked(world: SwarmWorld, host: string, manager: string): boolean {
-  if (host === manager) return true;
-  return (
-    !world.isCut(host, manager) &&
-    !world.isCut(manager, host) &&
-    !world.isClosed(manager, managerPortOf(world.stateOf(manager)), host)
-  );
-}
-
 /** Whether a machine can reach the leader, directly or through another manager. True if there is no leader. */
 function reachesLeader(swarm: SwarmState, host: string): boolean {
   const { world } = swarm;
@@ -76,12 +65,12 @@ function reachesLeader(swarm: SwarmState, host: string): boolean {
   if (leader === undefined || host === leader) return true;
   // The agent on a manager uses the local manager, which needs a link to the leader in both directions.
   if (swarm.managerOf(host) !== undefined)
-    return areLinked(world, host, leader) && areLinked(world, leader, host);
+    return canCall(world, host, leader) && canCall(world, leader, host);
   return swarm
     .managers()
     .some(
       ([manager]) =>
-        !world.isPaused(manager) && areLinked(world, host, manager) && areLinked(world, manager, leader),
+        !world.isPaused(manager) && canCall(world, host, manager) && canCall(world, manager, leader),
     );
 }
 
