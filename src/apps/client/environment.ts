@@ -1,20 +1,12 @@
 // The variables and the temporary folder of one start of a program. They lead its Docker clients to the simulator.
 
 import { createHash } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import which from 'which';
+import { mayAccess } from '../../tools/io/access.ts';
 import { guardScript } from './docker-guard.ts';
 import type { Surroundings } from './host-process.ts';
 import { UntestableClient } from './untestable.ts';
@@ -46,7 +38,7 @@ export class ProgramEnvironment implements Surroundings {
     const guard = join(this.folder, 'bin', 'docker');
     write(guard, guardScript({ docker, hosts: all, refusal: this.#refusal }), 0o700);
     this.env.PATH = dirname(guard) + delimiter + process.env.PATH;
-    if (isExecutable(guard)) return;
+    if (mayAccess(guard, 'execute')) return;
     this.remove();
     throw new UntestableClient(
       `the program's docker calls cannot be checked, because ${tmpdir()} allows no programs: set TMPDIR to a folder that does`,
@@ -71,16 +63,6 @@ export function pathFolders(): readonly string[] {
 export function findProgram(name: string): string | undefined {
   const path = which.sync(name, { nothrow: true });
   return path === null ? undefined : resolve(path);
-}
-
-/** Unlike the mode of the file, this also shows a file system that is mounted with `noexec`. */
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /**

@@ -3,11 +3,10 @@
 
 import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { FileError } from '../../simulation/docker/process.ts';
-import { concat } from '../../simulation/engine/encoding/frames.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { ConnectionLost } from '../../simulation/engine/http.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
+import { concat, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { bodyOf } from '../../simulation/model/networking/traffic.ts';
 import { isWebAddress, usualPort } from '../../simulation/model/networking/web-address.ts';

@@ -1,10 +1,9 @@
 // Engine API client: negotiates the API version, sends requests and turns error responses into DaemonErrors.
 
-import { concat } from '../engine/encoding/frames.ts';
 import { encodeJson, readJson } from '../engine/encoding/json.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
-import { textOfBytes } from '../model/encoding/bytes.ts';
+import { concat, textOfBytes } from '../model/encoding/bytes.ts';
 import { escapeQuery } from '../model/encoding/quote.ts';
 import { defaultRelease, isOlder, type Release } from '../model/engine-versions.ts';
 import type { Address } from './address.ts';

@@ -3,7 +3,6 @@
 
 import {
   accessSync,
-  constants,
   lstatSync,
   readdirSync,
   readFileSync,
@@ -26,6 +25,7 @@ import {
   maxFileLength,
   type Node,
 } from '../../lab/bash/files.ts';
+import { mayAccess } from './access.ts';
 import { warnOfEncoding } from './output.ts';
 
 /**
@@ -96,7 +96,7 @@ class Mirror {
     const { time } = this.folder;
     this.#children.delete(name);
     if (stats?.isSymbolicLink()) return linkOf(this.#root, path, time);
-    if (stats === undefined || !isReadable(path)) return new Inaccessible('Permission denied', time);
+    if (stats === undefined || !mayAccess(path, 'read')) return new Inaccessible('Permission denied', time);
     if (stats.isFile()) return fileOf(path, stats);
     if (!stats.isDirectory()) return new Inaccessible('Not a regular file or directory', time);
     // A folder of that name may have been created in memory first: it keeps its files.
@@ -160,15 +160,6 @@ function isLoop(path: string): boolean {
     return false;
   } catch (error) {
     return error instanceof Error && 'code' in error && error.code === 'ELOOP';
-  }
-}
-
-function isReadable(path: string): boolean {
-  try {
-    accessSync(path, constants.R_OK);
-    return true;
-  } catch {
-    return false;
   }
 }
 

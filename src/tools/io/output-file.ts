@@ -1,9 +1,7 @@
 // The one writer for the files that a user names. It checks its target when it is created, before the work starts.
 
 import {
-  accessSync,
   closeSync,
-  constants,
   existsSync,
   fstatSync,
   openSync,
@@ -17,6 +15,7 @@ import process from 'node:process';
 import { gunzipSync, constants as zlibConstants } from 'node:zlib';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
+import { mayAccess } from './access.ts';
 import { withFileLock } from './file-lock.ts';
 import { masked, maskedPage, mayHaveSecret } from './hiding/masks.ts';
 import { mayReplace, type OutputKind, outputKinds } from './output-kinds.ts';
@@ -122,13 +121,15 @@ export class OutputFile {
     if (existing?.isDirectory() || path.endsWith('/')) throw this.refusal('that is a folder; name a file');
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
       throw this.refusal(`there is no folder ${folder} to write to`);
-    if (!isWritable(folder)) throw this.refusal(`the folder ${folder} is read-only; name a file in another`);
+    if (!mayAccess(folder, 'write'))
+      throw this.refusal(`the folder ${folder} is read-only; name a file in another`);
     if (existing === undefined) return;
     const start = startOf(path, startLength);
     const isOfKind = (text: string): boolean => mayReplace(this.#kind, path, text);
     if (!isOfKind(start) && !(/^\s*\{/.test(start) && isOfKind(startOf(path, objectLength))))
       throw this.refusal(`that file is not ${name}; name the file to write, such as ${example}`);
-    if (!isWritable(path)) throw this.refusal('that file is read-only; make it writable, or name another');
+    if (!mayAccess(path, 'write'))
+      throw this.refusal('that file is read-only; make it writable, or name another');
   }
 
   /** Turns a system error into one sentence. */
@@ -159,15 +160,6 @@ function standardStreamAt(path: string): NodeJS.WriteStream | undefined {
 function identityOf(path: string): string {
   const { dev, ino } = statSync(path, { bigint: true });
   return `${dev}:${ino}`;
-}
-
-function isWritable(path: string): boolean {
-  try {
-    accessSync(path, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Also reads a file that was gzipped, or saved in another encoding. */

@@ -1,6 +1,7 @@
 // Encodes a plan as a URL fragment, which browsers never send to a server. The functions are asynchronous
 // because browsers and Node.js both compress through streams.
 
+import { concat, textOfCodes } from '../../../simulation/model/encoding/bytes.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import type { Plan } from './plan.ts';
 
@@ -76,9 +77,7 @@ async function contentOf(data: string): Promise<Omit<PlanLink, 'release'>> {
 /** Compresses text into characters that a URL can hold. */
 export async function packText(text: string): Promise<string> {
   const bytes = await pipeThrough(new TextEncoder().encode(text), new CompressionStream('deflate'));
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return btoa(textOfCodes(bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** Rejects if the data is damaged or too large. */
@@ -121,11 +120,5 @@ async function pipeThrough(
   }
   await written;
   // In WebKit, the worker of a page that was opened from the disk cannot read a Blob.
-  const output = new Uint8Array(length);
-  let offset = 0;
-  for (const chunk of chunks) {
-    output.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return output;
+  return concat(chunks);
 }

@@ -1,9 +1,8 @@
 // Demultiplexes a log stream into frames: one line each, tagged stdout or stderr (R-D7).
 
-import { concat } from '../../engine/encoding/frames.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Response } from '../../engine/http.ts';
-import { textOfBytes } from '../../model/encoding/bytes.ts';
+import { concat, textOfBytes } from '../../model/encoding/bytes.ts';
 import { readChunk } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
 import type { DockerHost } from '../process.ts';

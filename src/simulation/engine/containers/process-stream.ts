@@ -4,9 +4,10 @@
 import type { Container } from '../../agent/container.ts';
 import { awaitsInput, type Input } from '../../container/sessions.ts';
 import { mainSession } from '../../container/system.ts';
+import { concat } from '../../model/encoding/bytes.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import type { LogStream } from '../../model/messages.ts';
-import { concat, frame, terminalText, writtenText } from '../encoding/frames.ts';
+import { frame, terminalText, writtenText } from '../encoding/frames.ts';
 import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stdin, type Stream } from '../http.ts';
 import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';

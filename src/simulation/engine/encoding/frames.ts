@@ -16,16 +16,6 @@ export function frame(stream: keyof typeof streamNumbers, text: string): Uint8Ar
   return bytes;
 }
 
-export function concat(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
-}
-
 /** What a program wrote for a line of its log. */
 export function writtenText({ text, isUnfinished }: LogLine): string {
   return isUnfinished ? text : `${text}\n`;

@@ -2,13 +2,14 @@
 
 import { type Container, isUp } from '../../agent/container.ts';
 import { detailsOf, hasUnsimulatedLog, keepsLogs } from '../../agent/logs.ts';
+import { concat } from '../../model/encoding/bytes.ts';
 import { escapeQuery } from '../../model/encoding/quote.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { imageName } from '../../model/images/image-behaviour.ts';
 import type { LogLine, LogRequest, LogStream, TaskLog } from '../../model/messages.ts';
 import type { Labels } from '../../model/spec.ts';
 import type { LocalContainer } from '../containers/local-containers.ts';
-import { concat, frame, terminalText, writtenText } from '../encoding/frames.ts';
+import { frame, terminalText, writtenText } from '../encoding/frames.ts';
 import { boolParameter, type Query } from '../encoding/query.ts';
 import { formatInstantPadded, parseUnixTime } from '../encoding/time.ts';
 import { managerFailure, RequestFailure } from '../failure.ts';

@@ -49,6 +49,16 @@ export function arrayOfBytes(bytes: string): Uint8Array {
   return array;
 }
 
+export function concat(parts: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return bytes;
+}
+
 /** Decodes the valid UTF-8 sequences and escapes the bytes between them. */
 function decodeWithEscapes(bytes: Uint8Array): string {
   const codes = new Uint16Array(bytes.length);
