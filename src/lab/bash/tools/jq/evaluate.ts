@@ -3,6 +3,8 @@
 import { ToolFailure } from '../../../../simulation/text/failure.ts';
 import {
   describe,
+  isArray,
+  isObject,
   isTruthy,
   JqError,
   type Json,
@@ -10,8 +12,24 @@ import {
   type JsonObject,
   stringify,
 } from './json.ts';
-import { applyOperator, deletePaths, entriesOf, getPath, index, setPath } from './operators.ts';
-import type { Definition, Filter, Pattern } from './syntax.ts';
+import {
+  addAtPath,
+  applyOperator,
+  type Copies,
+  deletePaths,
+  entriesOf,
+  getPath,
+  index,
+  setPath,
+} from './operators.ts';
+import {
+  asAssignment,
+  type Definition,
+  type Filter,
+  ignoresInput,
+  isAssignment,
+  type Pattern,
+} from './syntax.ts';
 
 /** A value, with its path while a path expression is evaluated. */
 export interface Item {
@@ -226,10 +244,15 @@ export class Evaluator {
     input: Item,
     scope: Scope | undefined,
   ): Generator<Item> {
+    // Only the last state of `reduce` is a result, so an assignment can change the earlier ones in place.
+    const assignment = extract === undefined ? asAssignment(update) : undefined;
     for (let state of this.#run(start, input, scope)) {
+      const copies: Copies = [];
       for (const value of this.#values(source, input, scope)) {
         const inner = this.#bind(pattern, value, scope);
-        const updates = this.#run(update, state, inner);
+        const updates = assignment
+          ? this.#assign(assignment, state, inner, copies)
+          : this.#run(update, state, inner);
         state = { value: null };
         for (state of updates) if (extract !== undefined) yield* this.#run(extract, state, inner);
       }
@@ -269,7 +292,7 @@ export class Evaluator {
         if (isTruthy(a) === (operator === 'or')) yield { value: isTruthy(a) };
         else for (const b of this.#values(right, input, scope)) yield { value: isTruthy(b) };
       }
-    } else if (/^(?:[-+*/%|]|\/\/)?=$/.test(operator)) yield* this.#assign(node, input, scope);
+    } else if (isAssignment(operator)) yield* this.#assign(node, input, scope);
     else {
       for (const b of this.#values(right, input, scope)) {
         for (const a of this.#values(left, input, scope)) yield { value: this.#apply(operator, a, b) };
@@ -282,35 +305,48 @@ export class Evaluator {
     return isMissing ? null : applyOperator(operator, a, b);
   }
 
+  /** @param copies those of the input, if nothing else refers to the input */
   *#assign(
     { operator, left, right }: FilterOf<'binary'>,
     input: Item,
     scope: Scope | undefined,
+    copies?: Copies,
   ): Generator<Item> {
+    const paths = (): JsonArray[] => [...pathsOf((item) => this.#run(left, item, scope), input.value)];
     /** @param change returns undefined to delete a value */
-    const update = (change: (old: Json) => Json | undefined): Item => {
+    const update = (own: Copies, change: (old: Json) => Json | undefined): Item => {
       const deleted: JsonArray[] = [];
       let { value } = input;
-      for (const path of pathsOf((item) => this.#run(left, item, scope), input.value)) {
+      for (const path of paths()) {
         const old = getPath(value, path);
         const changed = change(old);
         const staysMissing =
           this.#dialect === 'yq' && old === null && /^[-*/%]/.test(operator) && operator !== '//=';
         if (changed === undefined) deleted.push(path);
-        else if (!staysMissing) value = setPath(value, path, changed);
+        else if (!staysMissing) value = setPath(value, path, changed, own);
       }
       return { value: deletePaths(value, deleted) };
     };
     if (operator === '|=') {
-      return yield update((value) => {
+      return yield update(copies ?? [], (value) => {
         const [first] = this.#values(right, { value }, scope);
         return first;
       });
     }
-    for (const given of this.#values(right, input, scope)) {
-      if (operator === '=') yield update(() => given);
-      else if (operator === '//=') yield update((old) => (isTruthy(old) ? old : given));
-      else yield update((old) => this.#apply(operator.slice(0, -1), old, given));
+    const results = this.#values(right, input, scope);
+    const all = copies && [...results];
+    for (const given of all ?? results) {
+      // The input must stay as it is if a further result starts from it, or if the result may contain it.
+      const isApart = !(isArray(given) || isObject(given)) || ignoresInput(right);
+      if (all?.length !== 1 || !isApart) copies?.splice(0);
+      const own = (all?.length === 1 && copies) || [];
+      if (operator === '=') yield update(own, () => given);
+      else if (operator === '//=') yield update(own, (old) => (isTruthy(old) ? old : given));
+      else if (operator !== '+=') yield update(own, (old) => this.#apply(operator.slice(0, -1), old, given));
+      else
+        yield {
+          value: paths().reduce<Json>((value, path) => addAtPath(value, path, given, own), input.value),
+        };
     }
   }
 }

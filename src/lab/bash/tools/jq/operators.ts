@@ -104,23 +104,59 @@ export function getPath(value: Json, path: JsonArray): Json {
 
 const maxIndex = 10_000_000;
 
-export function setPath(value: Json, [key, ...rest]: JsonArray, replacement: Json): Json {
+/**
+ * The objects and arrays that the last `setPath` has copied, outermost first. The next one changes them in place, so
+ * that many changes do not copy the whole value each. Nothing but the changed value may refer to them.
+ */
+export type Copies = (Map<string, Json> | Json[])[];
+
+export function setPath(
+  value: Json,
+  path: JsonArray,
+  replacement: Json,
+  copies: Copies = [],
+  depth = 0,
+): Json {
+  const key = path[depth];
+  if (key === undefined || isObject(key) || copies[depth] !== value) copies.splice(depth);
   if (key === undefined) return replacement;
-  const inner = setPath(index(value, key), rest, replacement);
-  if (typeof key === 'string') return new Map(isObject(value) ? value : []).set(key, inner);
-  const items = isArray(value) ? value : [];
+  const old = index(value, key);
+  if (typeof key === 'string') {
+    const own = copies[depth];
+    const object = own instanceof Map ? own : new Map(isObject(value) ? value : []);
+    copies[depth] = object;
+    return object.set(key, setPath(old, path, replacement, copies, depth + 1));
+  }
+  const own = copies[depth];
+  const items = Array.isArray(own) ? own : isArray(value) ? [...value] : [];
   if (typeof key === 'number') {
+    copies[depth] = items;
+    const inner = setPath(old, path, replacement, copies, depth + 1);
     const at = Math.floor(key < 0 ? items.length + key : key);
     if (at < 0) throw new JqError('Out of bounds negative array index');
     if (at > maxIndex) throw new JqError('Array index too large');
-    return Array.from({ length: Math.max(items.length, at + 1) }, (_, i) =>
-      i === at ? inner : (items[i] ?? null),
-    );
+    while (items.length < at) items.push(null);
+    if (!Number.isNaN(at)) items[at] = inner;
+    return items;
   }
+  const inner = setPath(old, path.slice(depth + 1), replacement);
   if (!isObject(key) || !isArray(inner))
     throw new JqError('A slice of an array can only be assigned another array');
   const [start, end] = sliceBounds(key, items.length);
   return [...items.slice(0, start), ...inner, ...items.slice(end)];
+}
+
+/** `PATH += added`. It sets each added member by itself, so that the target stays among the `copies`. */
+export function addAtPath(value: Json, path: JsonArray, added: Json, copies: Copies): Json {
+  const old = getPath(value, path);
+  let members: readonly (readonly [Json, Json])[] = [];
+  if (isObject(old) && isObject(added)) members = [...added];
+  else if (isArray(old) && isArray(added) && !path.some(isObject)) {
+    checkItems(old.length + added.length, 'elements');
+    members = added.map((item, i) => [old.length + i, item]);
+  }
+  if (members.length === 0) return setPath(value, path, applyOperator('+', old, added), copies);
+  return members.reduce<Json>((whole, [key, item]) => setPath(whole, [...path, key], item, copies), value);
 }
 
 export function deletePaths(value: Json, paths: readonly JsonArray[]): Json {

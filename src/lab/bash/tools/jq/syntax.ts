@@ -49,3 +49,33 @@ export type Filter =
   | { readonly kind: 'define'; readonly definition: Definition; readonly rest: Filter }
   | { readonly kind: 'label'; readonly name: string; readonly body: Filter }
   | { readonly kind: 'break'; readonly name: string };
+
+export function isAssignment(operator: string): boolean {
+  return /^(?:[-+*/%|]|\/\/)?=$/.test(operator);
+}
+
+/** The filter as an assignment, if it is one. `. + f` is the same as `. += f`. */
+export function asAssignment(node: Filter): Extract<Filter, { readonly kind: 'binary' }> | undefined {
+  if (node.kind !== 'binary') return undefined;
+  if (node.operator === '+' && node.left.kind === 'identity') return { ...node, operator: '+=' };
+  return isAssignment(node.operator) ? node : undefined;
+}
+
+/** True only if no result of the filter can contain a part of its input. */
+export function ignoresInput(node: Filter): boolean {
+  switch (node.kind) {
+    case 'call':
+      return node.name.startsWith('$');
+    case 'index':
+      return ignoresInput(node.target);
+    case 'array':
+      return ignoresInput(node.items);
+    case 'object':
+      return node.members.every(([, value]) => ignoresInput(value));
+    case 'binary':
+      if (isAssignment(node.operator)) return false;
+      return ignoresInput(node.left) && (node.operator === '|' || ignoresInput(node.right));
+    default:
+      return node.kind === 'literal';
+  }
+}
