@@ -164,6 +164,7 @@ function* runStages(shell: Shell, { commands }: PipelineNode): Fiber<number> {
   let before: Pipe | undefined;
   // With `lastpipe` the last command runs in this shell, so the variables that it sets stay.
   const own = shell.options.has('lastpipe') && !shell.isInteractive ? commands.at(-1) : undefined;
+  const variables = own === undefined ? 'borrow' : 'copy';
   const statuses: number[] = [];
   for (const [i, command] of commands.entries()) {
     if (command === own) break;
@@ -173,7 +174,7 @@ function* runStages(shell: Shell, { commands }: PipelineNode): Fiber<number> {
     if (before !== undefined) descriptors.set(1, before.output);
     moveTo(shell, command);
     if (command.type === 'SimpleCommand' && !shell.isInTrap) shell.command = command;
-    stages.push(startShell(shell, (inner) => runCommand(inner, command), descriptors));
+    stages.push(startShell(shell, (inner) => runCommand(inner, command), { descriptors, variables }));
   }
   try {
     if (own !== undefined && before !== undefined) statuses.push(yield* runReading(shell, own, before));
@@ -280,7 +281,7 @@ function* runCompound(
     case 'Group':
       return yield* runStatements(shell, command.body);
     case 'Subshell': {
-      const inner = shell.copy(shell.proc);
+      const inner = shell.copy(shell.proc, { variables: 'borrow' });
       return yield* runShellToExit(inner, () => runStatements(inner, command.body));
     }
     case 'If':

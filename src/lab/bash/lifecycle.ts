@@ -3,7 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { CalculationError, Exit, LimitExceeded, LoopControl, Return, ShellError } from './errors.ts';
 import { Killed, onNewStack, type Process, type Signal } from './processes.ts';
-import type { Shell } from './shell.ts';
+import type { Shell, SubshellOptions } from './shell.ts';
 import { parseScript, ShellSyntaxError } from './syntax.ts';
 
 /** Runs a shell's body and its EXIT trap, closes its descriptors, and returns its status. */
@@ -82,11 +82,10 @@ export function* runUntilReturn(shell: Shell, run: () => Fiber<number>): Fiber<n
 export function startShell(
   shell: Shell,
   run: (inner: Shell) => Fiber<number>,
-  descriptors = shell.descriptors.copy(),
-  system = shell.system,
+  options?: SubshellOptions,
 ): Process {
   return shell.system.processes.start((proc) => {
-    const inner = shell.copy(proc, descriptors, system);
+    const inner = shell.copy(proc, options);
     proc.isInBackground = shell.proc.isInBackground;
     proc.onEnd = () => inner.descriptors.closeAll();
     return runShellToExit(inner, () => run(inner));

@@ -129,7 +129,14 @@ function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
   const value = lookUp(shell, name);
   if (subscript === '@' || subscript === '*') {
     const array = itemsOf(value);
-    return { values: array.values, list: subscript, array };
+    return {
+      // Listed on demand, because a loop may ask for the length of a long array in each round.
+      get values() {
+        return array.values;
+      },
+      list: subscript,
+      array,
+    };
   }
   if (subscript === undefined) return one(value instanceof ShellArray ? value.get('0') : value);
   const key = yield* keyOf(shell, value, subscript);
@@ -198,6 +205,8 @@ type StringOperation = OperationOf<
 function* applyOperation(shell: Shell, parameter: string, operation: StringOperation): Fiber<Value> {
   const found = yield* readParameter(shell, parameter);
   if (operation.type !== 'Length' || !parameter.endsWith(']')) checkSet(shell, parameter, found);
+  if (operation.type === 'Length' && found.array !== undefined)
+    return { values: [String(found.array.length)] };
   const { values = [], list } = found;
   const each = (change: (value: string) => string): Value => ({
     ...found,

@@ -8,7 +8,7 @@ import type { Process, Processes, Signal } from './processes.ts';
 import type { Place, StatusCause, StatusCauses } from './status-causes.ts';
 import { Descriptors, type Input, Output } from './streams.ts';
 import type { Command, ScriptNode } from './syntax.ts';
-import { Variables } from './variables.ts';
+import { type Inheritance, Variables } from './variables.ts';
 
 /** What shells need from their host. */
 export interface System {
@@ -104,6 +104,13 @@ export interface Frame {
 
 type ShellOptions = Pick<Shell, 'host' | 'name' | 'cwd' | 'isInteractive' | 'id' | 'mainId'>;
 
+export interface SubshellOptions {
+  readonly descriptors?: Descriptors;
+  readonly system?: System;
+  /** Default: `copy`. */
+  readonly variables?: Inheritance;
+}
+
 export class Shell {
   readonly system: System;
   readonly #host: string;
@@ -184,11 +191,12 @@ export class Shell {
   }
 
   /** Creates a subshell. The caller must close its descriptors. */
-  copy(proc: Process, descriptors = this.descriptors.copy(), system = this.system): Shell {
+  copy(proc: Process, options: SubshellOptions = {}): Shell {
+    const { descriptors = this.descriptors.copy(), system = this.system, variables = 'copy' } = options;
     const id = proc === this.proc ? this.system.processes.newId() : proc.pid;
     const { host, name, cwd, isInteractive, mainId } = this;
     const copy = new Shell(system, proc, { host, name, cwd, isInteractive, mainId, id });
-    copy.variables = this.variables.copy();
+    copy.variables = this.variables[variables]();
     for (const [name, body] of this.functions) copy.functions.set(name, body);
     for (const name of this.exportedFunctions) copy.exportedFunctions.add(name);
     copy.descriptors = descriptors;

@@ -16,7 +16,7 @@ import type { PartOf, ScriptNode } from './syntax.ts';
  */
 export function* substituteCommand(shell: Shell, body: ScriptNode): Fiber<string> {
   const capture = new Capture();
-  const inner = shell.copy(shell.proc);
+  const inner = shell.copy(shell.proc, { variables: 'borrow' });
   inner.descriptors.set(1, capture);
   inner.substitutionDepth += 1;
   if (!shell.options.has('inherit_errexit')) inner.options.delete('errexit');
@@ -61,7 +61,7 @@ export function* substituteProcess(
   const isRead = direction === 'input';
   const descriptors = shell.descriptors.copy();
   descriptors.set(isRead ? 1 : 0, isRead ? pipe.output : pipe.input);
-  shell.lastJob = startShell(shell, (inner) => runBody(inner, body), descriptors);
+  shell.lastJob = startShell(shell, (inner) => runBody(inner, body), { descriptors });
   let descriptor = firstDescriptor;
   while (shell.files.find(pathOf(descriptor)) !== undefined) descriptor += 1;
   // Reserve the descriptor number.

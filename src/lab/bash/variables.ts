@@ -12,7 +12,9 @@ export function sizeOfText(text: string): number {
 /** An indexed array, or an associative one if `isTable` is true. */
 export class ShellArray {
   readonly isAssociative: boolean;
-  readonly #items = new Map<string, string>();
+  #items = new Map<string, string>();
+  /** Whether `#items` belongs to another array, and must be copied before a change. */
+  #isBorrowed = false;
   /** For an indexed array: the highest index plus one, and whether the items were inserted in order. */
   #end = 0;
   #isSorted = true;
@@ -41,7 +43,18 @@ export class ShellArray {
       else if (!this.#items.has(key)) this.#isSorted = false;
     }
     this.#size += sizeOfText(value) + key.length - this.#sizeOf(key);
-    this.#items.set(key, value);
+    this.#ownItems().set(key, value);
+  }
+
+  #ownItems(): Map<string, string> {
+    if (this.#isBorrowed) this.#items = new Map(this.#items);
+    this.#isBorrowed = false;
+    return this.#items;
+  }
+
+  /** The number of items. */
+  get length(): number {
+    return this.#items.size;
   }
 
   /** As `sizeOfText`. */
@@ -56,7 +69,7 @@ export class ShellArray {
 
   delete(key: string): void {
     this.#size -= this.#sizeOf(key);
-    this.#items.delete(key);
+    this.#ownItems().delete(key);
     if (Number(key) === this.#end - 1) {
       this.#end = 0;
       for (const each of this.#items.keys()) this.#end = Math.max(this.#end, Number(each) + 1);
@@ -81,6 +94,17 @@ export class ShellArray {
 
   copy(): ShellArray {
     return new ShellArray(this.isAssociative, this.#items);
+  }
+
+  /** Like `copy`, but in constant time. This array must not change while the copy is in use. */
+  borrow(): ShellArray {
+    const copy = new ShellArray(this.isAssociative);
+    copy.#items = this.#items;
+    copy.#isBorrowed = true;
+    copy.#end = this.#end;
+    copy.#isSorted = this.#isSorted;
+    copy.#size = this.#size;
+    return copy;
   }
 }
 
@@ -128,9 +152,32 @@ interface Scope {
 
 export class Variables {
   readonly #scopes: Scope[];
+  /** The variables from which each global variable is copied at its first use. */
+  readonly #lender: Variables | undefined;
+  /** The names that have been looked up in `#lender`. */
+  readonly #fetched = new Set<string>();
 
-  constructor(scopes: Scope[] = [{ kind: 'global', variables: new Map() }]) {
+  constructor(scopes: Scope[] = [{ kind: 'global', variables: new Map() }], lender?: Variables) {
     this.#scopes = scopes;
+    this.#lender = lender;
+  }
+
+  #fetchGlobal(name: string): Variable | undefined {
+    const globals = this.#scopes[0]?.variables;
+    if (this.#lender !== undefined && !this.#fetched.has(name)) {
+      this.#fetched.add(name);
+      const lent = this.#lender.#fetchGlobal(name);
+      if (lent !== undefined) globals?.set(name, copyVariable(lent, 'borrow'));
+    }
+    return globals?.get(name);
+  }
+
+  #fetchGlobals(isWanted: (variable: Variable) => boolean = () => true): void {
+    if (this.#lender === undefined) return;
+    this.#lender.#fetchGlobals(isWanted);
+    this.#lender.#scopes[0]?.variables.forEach((variable, name) => {
+      if (isWanted(variable)) this.#fetchGlobal(name);
+    });
   }
 
   /** Follows namerefs. The result may have a subscript. */
@@ -149,9 +196,7 @@ export class Variables {
     const own = this.own(name);
     if (referenceOf(own) === undefined) return own;
     const target = this.resolve(name);
-    return [this.own(target), this.#scopes[0]?.variables.get(target)].find(
-      (each) => referenceOf(each) === undefined,
-    );
+    return [this.own(target), this.#fetchGlobal(target)].find((each) => referenceOf(each) === undefined);
   }
 
   /** As `find`, but a nameref is returned itself. */
@@ -160,6 +205,7 @@ export class Variables {
   }
 
   #scopeOf(name: string): Scope | undefined {
+    this.#fetchGlobal(name);
     return this.#scopes.findLast(({ variables }) => variables.has(name));
   }
 
@@ -185,7 +231,7 @@ export class Variables {
 
   /** Returns a global variable, also if a local one hides it, and creates it if necessary. */
   global(name: string): Variable {
-    return findOrAdd(this.#scopes[0], name, { value: undefined });
+    return this.#fetchGlobal(name) ?? findOrAdd(this.#scopes[0], name, { value: undefined });
   }
 
   /**
@@ -199,6 +245,7 @@ export class Variables {
   }
 
   isLocal(name: string): boolean {
+    this.#fetchGlobal(name);
     return this.#localScope?.variables.has(name) === true;
   }
 
@@ -231,6 +278,7 @@ export class Variables {
 
   /** All visible variables, sorted by name. */
   get all(): readonly (readonly [name: string, variable: Variable])[] {
+    this.#fetchGlobals();
     const seen = new Map<string, Variable>();
     for (const scope of this.#scopes)
       for (const [name, variable] of scope.variables) seen.set(name, variable);
@@ -249,6 +297,7 @@ export class Variables {
 
   /** The environment for programs. */
   get exported(): Map<string, string> {
+    this.#fetchGlobals(({ exported }) => exported === true);
     const environment = new Map<string, string>();
     for (const { variables } of this.#scopes) {
       for (const [name, { value, exported }] of variables)
@@ -258,17 +307,32 @@ export class Variables {
   }
 
   copy(): Variables {
-    return new Variables(this.#scopes.map(copyScope));
+    this.#fetchGlobals();
+    return new Variables(this.#scopes.map((scope) => copyScope(scope, 'copy')));
+  }
+
+  /**
+   * Like `copy`, but its time does not grow with the global variables or with the arrays. These variables must not
+   * change while the copy is in use.
+   */
+  borrow(): Variables {
+    const locals = this.#scopes.slice(1).map((scope) => copyScope(scope, 'borrow'));
+    return new Variables([{ kind: 'global', variables: new Map() }, ...locals], this);
   }
 }
 
-function copyScope({ kind, variables }: Scope): Scope {
+/** A subshell may borrow the variables of a parent that waits for its end. Any other subshell needs a copy. */
+export type Inheritance = 'copy' | 'borrow';
+
+function copyScope({ kind, variables }: Scope, inheritance: Inheritance): Scope {
   const copies = new Map<string, Variable>();
-  for (const [name, variable] of variables) {
-    const { value } = variable;
-    copies.set(name, { ...variable, value: value instanceof ShellArray ? value.copy() : value });
-  }
+  for (const [name, variable] of variables) copies.set(name, copyVariable(variable, inheritance));
   return { kind, variables: copies };
+}
+
+function copyVariable(variable: Variable, inheritance: Inheritance): Variable {
+  const { value } = variable;
+  return { ...variable, value: value instanceof ShellArray ? value[inheritance]() : value };
 }
 
 function findOrAdd(scope: Scope | undefined, name: string, added: Variable): Variable {

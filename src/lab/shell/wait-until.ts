@@ -28,7 +28,7 @@ export function* attempt(line: string, deadline: number, shell: Shell, session: 
   descriptors.set(0, new TextInput(''));
   descriptors.set(1, new Capture());
   descriptors.set(2, stderr);
-  const child = startShell(shell, (inner) => evaluateText(inner, line), descriptors, system);
+  const child = startShell(shell, (inner) => evaluateText(inner, line), { descriptors, system });
   const isOver = () => child.status !== undefined || rejection !== undefined;
   // The world polls its fibers only when time advances, so wake this one as soon as the line ends.
   const waker = system.processes.start(function* () {

@@ -122,7 +122,10 @@ export class Sandbox {
         ((call) => {
           const { shell, args } = call;
           if (!probes.get(name)?.test(commandLine(args))) return program(call);
-          return program({ ...call, shell: shell.copy(shell.proc, shell.descriptors, writable) });
+          return program({
+            ...call,
+            shell: shell.copy(shell.proc, { descriptors: shell.descriptors, system: writable }),
+          });
         })
       );
     };

@@ -63,7 +63,7 @@ export function query(run: Run, machine: string, line: string): string | undefin
   }, run.screen);
   const command = lab.processes.start((proc) => {
     const shell =
-      original?.copy(proc, new Descriptors(), system) ??
+      original?.copy(proc, { descriptors: new Descriptors(), system }) ??
       createShell(system, proc, {
         name: 'bash',
         host,

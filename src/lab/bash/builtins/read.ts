@@ -52,11 +52,9 @@ function* withTimeout(shell: Shell, seconds: string, reading: Fiber<number>): Fi
     for (let step = reading.next(); ; step = reading.next()) {
       if (step.done === true) return step.value;
       const isReady = step.value.until;
-      timer ??= startShell(
-        shell,
-        (inner) => runWords(inner, ['/usr/bin/sleep', seconds], true),
-        new Descriptors(),
-      );
+      timer ??= startShell(shell, (inner) => runWords(inner, ['/usr/bin/sleep', seconds], true), {
+        descriptors: new Descriptors(),
+      });
       yield until(() => isReady() || timer?.status !== undefined);
       if (!isReady()) return signalStatus('ALRM');
     }

@@ -53,7 +53,7 @@ class Runner {
     if (options.has('t')) errors.print(`${words.join(' ')}\n`);
     const descriptors = shell.descriptors.copy();
     if (!options.has('a')) descriptors.set(0, new TextInput(''));
-    this.#running.add(startShell(shell, (inner) => runWords(inner, words, true), descriptors));
+    this.#running.add(startShell(shell, (inner) => runWords(inner, words, true), { descriptors }));
     yield* this.waitForFewerThan(this.#maxRunning);
   }
 

@@ -152,7 +152,7 @@ export class Streams {
 
   #start(command: string, descriptors: Descriptors): Process {
     const { shell, env } = this.#call;
-    return startShell(shell, (inner) => runScript(inner, command, { name: 'sh', env }), descriptors);
+    return startShell(shell, (inner) => runScript(inner, command, { name: 'sh', env }), { descriptors });
   }
 }
 
