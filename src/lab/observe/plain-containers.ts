@@ -44,7 +44,7 @@ const noChanges: readonly ContainerChange[] = [];
 /** Finds the starts, exits and removals of plain containers. It looks only at machines that have had one. */
 export class PlainContainerChanges {
   /** By machine, then by container ID. */
-  readonly #seen = new Map<string, ReadonlyMap<string, SeenContainer>>();
+  readonly #seen = new Map<string, Map<string, SeenContainer>>();
 
   /** Takes note of the containers that exist already, without reporting them. */
   resume(world: SwarmWorld): void {
@@ -57,26 +57,34 @@ export class PlainContainerChanges {
   /** Call it after every event. @param state of the host that has handled the event */
   after({ to: machine, body }: SimEvent<SwarmTypes>, state: HostState): readonly ContainerChange[] {
     if (body.kind === 'node.create-container' && !this.#seen.has(machine)) this.#seen.set(machine, new Map());
-    const before = this.#seen.size === 0 ? undefined : this.#seen.get(machine);
-    if (before === undefined || state === undefined) return noChanges;
-    const after = snapshot(plainContainersOf(state));
-    this.#seen.set(machine, after);
-    return [...new Map([...before, ...after])].flatMap(([id, { container }]) => {
-      const { config, phase, startedAt, finishedAt, exitCode } = container;
-      const known = before.get(id);
+    const seen = this.#seen.size === 0 ? undefined : this.#seen.get(machine);
+    if (seen === undefined || state === undefined) return noChanges;
+    const present = state.role === 'node' ? state.daemon.containers : undefined;
+    const changes: ContainerChange[] = [];
+    const report = (container: Container, known: SeenContainer | undefined): void => {
+      const { id, config, phase, startedAt, finishedAt, exitCode } = container;
       const subject = { machine, container: config.name };
-      const changes: ContainerChange[] = [];
       if (startedAt !== (known?.startedAt ?? 0))
         changes.push({ ...subject, change: 'started', image: shortImage(config.image) });
       if (phase === 'exited' && finishedAt !== (known?.finishedAt ?? 0))
         changes.push({ ...subject, change: 'exited', exitCode });
-      if (!after.has(id)) changes.push({ ...subject, change: 'removed' });
-      return changes;
-    });
+      if (present?.has(id)) seen.set(id, { container, startedAt, finishedAt });
+      else if (seen.delete(id)) changes.push({ ...subject, change: 'removed' });
+    };
+    // This runs after every event, so it allocates nothing for a container that has not changed.
+    for (const known of seen.values()) {
+      const now = present?.get(known.container.id);
+      if (now !== known.container || now.startedAt !== known.startedAt || now.finishedAt !== known.finishedAt)
+        report(now ?? known.container, known);
+    }
+    if (present?.size === seen.size) return changes;
+    for (const container of plainContainersOf(state))
+      if (!seen.has(container.id)) report(container, undefined);
+    return changes;
   }
 }
 
-function snapshot(containers: readonly Container[]): ReadonlyMap<string, SeenContainer> {
+function snapshot(containers: readonly Container[]): Map<string, SeenContainer> {
   return new Map(
     containers.map((container) => {
       const { id, startedAt, finishedAt } = container;
