@@ -5,12 +5,16 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 
 /** Events per machine between two snapshots. A snapshot costs about two events per machine, so the overhead is 10%. */
 const eventsPerMachine = 20;
+/** Further events for each container. The copy of a container, with its task, costs up to a third of an event. */
+const eventsPerContainer = 4;
 /** Above this number, every second snapshot is dropped and the interval is doubled. */
 const maxSnapshots = 240;
 
 export class Past {
   #snapshots: SwarmWorld[];
   #factor = 1;
+  /** The containers in the last snapshot. */
+  #containers = 0;
 
   /** @param world the earliest state that can be shown */
   constructor(world: SwarmWorld) {
@@ -23,9 +27,11 @@ export class Past {
 
   /** Takes a snapshot if one is due. Call it between two events. */
   keep(world: SwarmWorld): void {
-    const spacing = this.#factor * eventsPerMachine * world.hostCount;
+    const spacing =
+      this.#factor * (eventsPerMachine * world.hostCount + eventsPerContainer * this.#containers);
     if (world.handled - (this.#snapshots.at(-1)?.handled ?? 0) < spacing) return;
     this.#snapshots.push(world.fork());
+    this.#containers = containerCount(world);
     if (this.#snapshots.length <= maxSnapshots) return;
     this.#snapshots = this.#snapshots.filter((_, i) => i % 2 === 0);
     this.#factor *= 2;
@@ -59,6 +65,15 @@ export class Past {
     if (copy === undefined) throw new Error('a past has a beginning');
     return copy.fork();
   }
+}
+
+function containerCount(world: SwarmWorld): number {
+  let count = 0;
+  for (const host of world.hostNames()) {
+    const state = world.stateOf(host);
+    if (state?.role === 'node') count += state.daemon.containers.size;
+  }
+  return count;
 }
 
 /** Advances an earlier copy of a world to `time`, with the inputs that the run had. */
