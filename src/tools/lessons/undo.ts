@@ -40,11 +40,12 @@ export function undoOf(command: string): string | undefined {
 
 /** Removes each pair of a command and a later command that takes it back. */
 export function uncorrected(commands: readonly string[]): readonly string[] {
-  const open: string[] = [];
+  const open: { readonly command: string; readonly undo: string | undefined }[] = [];
   for (const command of commands) {
-    const undone = open.findLastIndex((earlier) => undoOf(earlier) === squeezed(command));
-    if (undone < 0) open.push(command);
+    const line = squeezed(command);
+    const undone = open.findLastIndex(({ undo }) => undo === line);
+    if (undone < 0) open.push({ command, undo: undoOf(command) });
     else open.splice(undone, 1);
   }
-  return open;
+  return open.map(({ command }) => command);
 }

@@ -32,12 +32,10 @@ import { conditionText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
 import type { LessonAction, LessonView } from '../protocol.ts';
 import { Run } from './run.ts';
-import { UnmetNotice } from './unmet-notice.ts';
+import { type NoticeControls, UnmetNotice } from './unmet-notice.ts';
 
 /** What a lesson needs from the playground. */
-export interface LessonControls {
-  /** Wall-clock time in milliseconds. */
-  readonly clock: () => number;
+export interface LessonControls extends NoticeControls {
   readonly setSpeed: (speed: number) => void;
   readonly seek: (to: number) => void;
   /** Whether waits run at full speed from their start. */
@@ -132,7 +130,7 @@ export class LessonRun {
       concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),
       advance: (limit, mayContinue) => run.advance(limit, mayContinue),
     });
-    this.#unmetNotice = new UnmetNotice(this.#player, controls.clock);
+    this.#unmetNotice = new UnmetNotice(this.#player, controls);
     run.onOutput = (text) => this.#recordOutput(text);
     run.onFailure = (failure) => this.#player.onFailure(failure);
   }
@@ -278,9 +276,14 @@ export class LessonRun {
     if (this.#runsForCommand && !terminals.isBusy) this.#stop();
     if (!this.#hasEnded && !terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
     await this.#adjustSpeed();
+    await this.refreshView();
+    return isReached;
+  }
+
+  /** Like `sendView`, but first brings the notice of an unmet goal up to date. */
+  async refreshView(): Promise<void> {
     await this.#unmetNotice.refresh();
     this.sendView();
-    return isReached;
   }
 
   /** Sends the view if it has changed. */

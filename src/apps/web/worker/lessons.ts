@@ -69,6 +69,7 @@ export class Lessons {
         const choice = { name: file.name, lesson: read, seed, isTest: position === 'test' };
         const opened = await LessonRun.open(choice, position, {
           clock: this.#host.clock,
+          isRepeating: () => this.recorder.isRepeating,
           setSpeed: (speed) => {
             this.#pace.speed = speed;
           },

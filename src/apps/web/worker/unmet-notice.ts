@@ -8,17 +8,23 @@ import { type FeedbackText, feedbackText } from '../../../tools/lessons/unmet-te
 /** The least wall-clock milliseconds between two evaluations. */
 const refreshInterval = 500;
 
+export interface NoticeControls {
+  /** Wall-clock time in milliseconds. */
+  readonly clock: () => number;
+  /** Whether the learner's work is being restored. An evaluation replays the run, so only the last one is made. */
+  readonly isRepeating: () => boolean;
+}
+
 export class UnmetNotice {
   readonly #player: LessonPlayer;
-  readonly #clock: () => number;
+  readonly #controls: NoticeControls;
   #isShown = false;
   /** The last evaluation, with the wall-clock time at which it ended. */
   #cached: { readonly feedback: Feedback | undefined; readonly at: number } | undefined;
 
-  /** @param clock wall-clock time in milliseconds */
-  constructor(player: LessonPlayer, clock: () => number) {
+  constructor(player: LessonPlayer, controls: NoticeControls) {
     this.#player = player;
-    this.#clock = clock;
+    this.#controls = controls;
   }
 
   async show(): Promise<void> {
@@ -38,9 +44,10 @@ export class UnmetNotice {
 
   /** Call it whenever time has passed. */
   async refresh(): Promise<void> {
-    if (!this.#isShown || !this.#player.isAtPrompt) this.invalidate();
-    else if (this.#cached === undefined || this.#clock() - this.#cached.at >= refreshInterval)
-      this.#cached = { feedback: await this.#player.feedback(), at: this.#clock() };
+    const { clock, isRepeating } = this.#controls;
+    if (!this.#isShown || !this.#player.isAtPrompt || isRepeating()) this.invalidate();
+    else if (this.#cached === undefined || clock() - this.#cached.at >= refreshInterval)
+      this.#cached = { feedback: await this.#player.feedback(), at: clock() };
   }
 
   /** Undefined while the notice is hidden or a command runs, and once the goal is reached. */
