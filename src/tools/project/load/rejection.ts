@@ -84,47 +84,67 @@ export function* searchCause(
   const suspects: Suspect[] = [];
   // The removal of an item changes the indexes of the later ones.
   const withoutIndexes = (text: string): string => text.replace(/(?<=[.[])\d+\b/g, '');
-  function* examine(source: number, value: Value, path: KeyPath, inherited: number): Search<void> {
-    for (const [key, child] of childrenOf(value)) {
-      const at = [...path, key];
-      const after = yield contents.map((content, i) => (i === source ? withoutKey(content, at) : content));
+  function* examine(source: number, children: Children, path: KeyPath, inherited: number): Search<void> {
+    for (const group of groupsOf(children)) {
+      const keys = new Set(group.map(([key]) => key));
+      const after = yield contents.map((content, i) =>
+        i === source ? withoutKeys(content, path, keys) : content,
+      );
       if (after !== undefined && withoutIndexes(after) === withoutIndexes(error)) continue;
+      const [only] = group;
+      if (only === undefined || group.length > 1) {
+        yield* examine(source, group, path, inherited);
+        continue;
+      }
+      const [key, child] = only;
+      const at = [...path, key];
       const isCaused = after !== undefined && causedByRemoval.test(after) && !causedByRemoval.test(error);
       const own = after === undefined ? ranks.accepted : ranks.otherError;
       const rank = isCaused ? ranks.causedByRemoval : Math.min(own, inherited);
-      yield* examine(source, child, at, rank);
+      yield* examine(source, childrenOf(child), at, rank);
       suspects.push({ source, path: at, rank });
     }
   }
   for (const [source, content] of [...contents.entries()].reverse())
-    yield* examine(source, content, [], ranks.causedByRemoval);
+    yield* examine(source, childrenOf(content), [], ranks.causedByRemoval);
   // A definition is at fault before the service that uses it, and that before the version that lacks its key.
   const order = ({ path }: Suspect): number => ['services', 'version'].indexOf(String(path[0]));
   const [{ source = 0, path = [] } = {}] = suspects.sort((a, b) => a.rank - b.rank || order(a) - order(b));
   return locator(sources.slice(source, source + 1))(path)?.place ?? {};
 }
 
-function childrenOf(value: Value): readonly (readonly [string | number, Value])[] {
+type Children = readonly (readonly [key: KeyPath[number], child: Value])[];
+type Keys = ReadonlySet<KeyPath[number]>;
+
+function childrenOf(value: Value): Children {
   return isMapping(value) || isSequence(value) ? [...value.entries()] : [];
 }
 
-function withoutKey(mapping: Mapping, [key, ...rest]: KeyPath): Mapping {
+/** Each step loads the whole file, so more keys than this are left out by halves, and not one by one. */
+const maxSingleKeys = 24;
+
+function groupsOf(children: Children): readonly Children[] {
+  if (children.length <= maxSingleKeys) return children.map((child) => [child]);
+  const middle = Math.floor(children.length / 2);
+  return [children.slice(0, middle), children.slice(middle)];
+}
+
+/** Removes keys from the mapping or the sequence at a path. */
+function withoutKeys(mapping: Mapping, [step, ...rest]: KeyPath, keys: Keys): Mapping {
   return new Map(
     [...mapping].flatMap(([name, value]): readonly (readonly [string, Value])[] => {
-      if (name !== key) return [[name, value]];
-      if (rest.length > 0) return [[name, without(value, rest)]];
+      if (name === step) return [[name, without(value, rest, keys)]];
+      if (step !== undefined || !keys.has(name)) return [[name, value]];
       // A service needs an image, so it gets a valid one instead.
       return name === 'image' ? [[name, 'image']] : [];
     }),
   );
 }
 
-function without(value: Value, path: KeyPath): Value {
-  if (isMapping(value)) return withoutKey(value, path);
+function without(value: Value, path: KeyPath, keys: Keys): Value {
+  if (isMapping(value)) return withoutKeys(value, path, keys);
   if (!isSequence(value)) return value;
   const [index, ...rest] = path;
-  return value.flatMap((item, i) => {
-    if (i !== index) return [item];
-    return rest.length === 0 ? [] : [without(item, rest)];
-  });
+  if (index === undefined) return value.filter((_, i) => !keys.has(i));
+  return value.map((item, i) => (i === index ? without(item, rest, keys) : item));
 }
