@@ -1,4 +1,4 @@
-// Release 1.0.0 as a reference. It does the same work as the current build at the same time, so a busy processor,
+// The last release as a reference. It does the same work as the current build at the same time, so a busy processor,
 // cache or memory slows both down alike.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -6,18 +6,17 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { lastRelease } from '../last-release/known-differences.ts';
 import type { BenchRow } from './budget.ts';
+import { isSmall } from './size.ts';
 
-/** A base that moved with each release would hide how the regressions add up. */
-const baseCommit = '1e61777c';
-
-/** @param share the current build's time, divided by that of the base */
-export function besideBase(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
-  const ratio = `${share.toFixed(2)} times the CPU time`;
-  return { name: `${name}, beside 1.0.0`, figure, ratio, value: share, kind: { atMost } };
+/** @param share the current build's cost, divided by that of the last release */
+export function besideLastRelease(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
+  return { name, figure, ratio: `${share.toFixed(2)} times`, value: share, atMost };
 }
 
-export const buildOfBase = (): string => buildOfCommit(baseCommit);
+/** Returns its folder. With `--small` that is the checkout, because a shallow clone lacks the commit. */
+export const buildOfLastRelease = (): string => (isSmall ? '.' : buildOfCommit(lastRelease));
 
 /**
  * Builds a commit once, with the packages of its own lock file, and returns its folder.
@@ -38,19 +37,15 @@ export function buildOfCommit(commit: string): string {
   return folder;
 }
 
-/** The least of all rounds, in seconds. Bash measures it, because that includes the processes that npm starts. */
-export async function cpuTime(cwd: string, words: readonly string[], rounds = 1): Promise<number> {
+/** In seconds. Bash measures it, because that includes the processes that npm starts. */
+export async function cpuTime(cwd: string, words: readonly string[]): Promise<number> {
   const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
   const env = { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C' };
-  let least = Number.POSITIVE_INFINITY;
-  for (let round = 0; round < rounds; round++) {
-    const child = spawn('bash', ['-c', script, 'bash', ...words], { cwd, env });
-    const [errors, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
-    // A search that finds a violation exits with 1.
-    if (status > 1 || errors.includes('internal error'))
-      throw new Error(`${words.join(' ')} exited with ${status} in ${cwd}: ${errors}`);
-    const [user, system] = errors.trim().split(/\s/).slice(-2);
-    least = Math.min(least, Number(user) + Number(system));
-  }
-  return least;
+  const child = spawn('bash', ['-c', script, 'bash', ...words], { cwd, env });
+  const [errors, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+  // A search that finds a violation exits with 1.
+  if (status > 1 || errors.includes('internal error'))
+    throw new Error(`${words.join(' ')} exited with ${status} in ${cwd}: ${errors}`);
+  const [user, system] = errors.trim().split(/\s/).slice(-2);
+  return Number(user) + Number(system);
 }

@@ -81,7 +81,7 @@ function missRow(name: string, named: readonly boolean[], atMost: number): Bench
     figure: `${named.length - missed} of ${named.length} name the mistake`,
     ratio: `${missed} missed`,
     value: missed,
-    kind: { atMost },
+    atMost,
   };
 }
 
@@ -94,13 +94,13 @@ function adviceRows(name: string, verdicts: readonly Verdict[]): BenchRow[] {
       figure: `${count('passes')} of ${followed} pass, ${count('stated')} state what remains; ${count('no advice')} of ${verdicts.length} runs get none`,
       ratio: `${count('fails')} fail`,
       value: count('fails'),
-      kind: { atMost: Math.floor(followed / 20) },
+      atMost: Math.floor(followed / 20),
     },
     {
       name: `${name}, silent harm`,
       figure: `${count('harms')} runs`,
       value: count('harms'),
-      kind: { atMost: 0 },
+      atMost: 0,
     },
   ];
 }

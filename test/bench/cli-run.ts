@@ -1,6 +1,10 @@
 // Runs the `swarmlab` command as a user does, in a new process, and measures that process.
 
-import { spawnSync } from 'node:child_process';
+import { ok } from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 
 export interface Usage {
   /** User and system time of all threads, in seconds. */
@@ -21,15 +25,18 @@ export function parseUsage(written: string): Usage {
   return { cpu: (userCPUTime + systemCPUTime) / 1e6, memory: (maxRSS * 1_024) / 1e6 };
 }
 
-/** @param cli the `dist/cli.js` of a build */
-export function measureCommand(cli: string, args: readonly string[]): Usage {
-  const { status, stderr, output } = spawnSync(process.execPath, [...usageFlags, cli, ...args], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+/** @param cwd the folder of a build */
+export async function measureCommand(cwd: string, args: readonly string[]): Promise<Usage> {
+  const child = spawn(process.execPath, [...usageFlags, 'dist/cli.js', ...args], {
+    cwd,
+    stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
     env: { ...process.env, NODE_OPTIONS: '' },
   });
-  if (status !== 0) throw new Error(`${cli} ${args.join(' ')} failed: ${stderr}`);
-  return parseUsage(output[3] ?? '');
+  const [, , , report] = child.stdio;
+  ok(report instanceof Readable);
+  const [written, [status]] = await Promise.all([text(report), once(child, 'close')]);
+  if (status !== 0) throw new Error(`swarmlab ${args.join(' ')} exited with ${status} in ${cwd}`);
+  return parseUsage(written);
 }
 
 export function usageText({ cpu, memory }: Usage): string {

@@ -1,18 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { captured } from '../apps/cli/captured.ts';
-import { budgetOf, readRecorded } from './budget.ts';
-import { failingSearch, rowsOf, searches, workOf } from './counts.ts';
+import { countsFile, failingSearch, rowsOf, searches, workOf } from './counts.ts';
 
-const recorded = readRecorded();
+const recorded: Readonly<Record<string, number>> = JSON.parse(readFileSync(countsFile, 'utf8'));
 
 test.each(Object.entries(searches))('%s makes no run twice, and meets its budgets', async (name, search) => {
   await captured(async () => {
     const work = await workOf(search);
     expect(work.repeatedRuns).toBe(0);
     for (const row of rowsOf(name, work)) {
-      const { text, isMet } = budgetOf(row, recorded);
-      expect(isMet, `${row.name}: ${row.value}, but the budget is ${text}`).toBe(true);
-      expect(row.value, `${row.name} have changed: run \`npm run counts\``).toBe(recorded[row.name]?.value);
+      expect(row.value, `the budget of ${row.name}`).toBeLessThanOrEqual(row.atMost);
+      expect(row.value, `${row.name} have changed: run \`npm run counts\``).toBe(recorded[row.name]);
     }
     return 0;
   });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { campaignCommand } from '../../src/apps/cli/campaign/campaign.ts';
 import { assertScenario, holds, plans, tolerance } from '../../src/testing.ts';
 import { withSteps } from '../support/report-steps.ts';
-import type { BenchRow } from './budget.ts';
+import { type BenchRow, inLastRelease } from './budget.ts';
 import { countWork, type Work } from './count-work.ts';
 
 const property = 'web.running >= 1 within 1m';
@@ -65,19 +65,14 @@ export const failingSearch: Search = [
   (file) => campaign(file, ['web.running >= 1 within 10s'], 1),
 ];
 
-export async function benchCounts(): Promise<BenchRow[]> {
-  const rows: BenchRow[] = [];
-  for (const [name, search] of Object.entries(searches)) rows.push(...rowsOf(name, await workOf(search)));
-  return rows;
-}
+export const countsFile = 'test/bench/counts.json';
 
-export function rowsOf(name: string, { runs, events }: Work): BenchRow[] {
-  return Object.entries({ runs, events }).map(([unit, value]) => ({
-    name: `counts: ${unit} of ${name}`,
-    figure: String(value),
-    value,
-    kind: 'count',
-  }));
+/** A change of the simulation places tasks differently, so a count may be a tenth above that of the last release. */
+export function rowsOf(search: string, { runs, events }: Work): BenchRow[] {
+  return Object.entries({ runs, events }).map(([unit, value]) => {
+    const name = `counts: ${unit} of ${search}`;
+    return { name, figure: String(value), value, atMost: Math.ceil((11 * inLastRelease(name)) / 10) };
+  });
 }
 
 export async function workOf([name, lines, search]: Search): Promise<Work> {

@@ -124,7 +124,7 @@ export async function benchFlaws(): Promise<BenchRow[]> {
       figure: run === undefined ? 'not found' : `found by run ${run}`,
       ratio: `needs ${flaw.needs}`,
       value: run ?? Number.MAX_SAFE_INTEGER,
-      kind: { atMost: runBudget(flaw) },
+      atMost: runBudget(flaw),
     });
   }
   return rows;

@@ -37,16 +37,3 @@ export function heapReference(): () => void {
     }
   };
 }
-
-/** The CPU seconds of one heap operation, for benchmarks that measure another process. The best of five rounds. */
-export function heapOperationSeconds(): number {
-  const run = heapReference();
-  const calls = 1_000;
-  const rounds = Array.from({ length: 5 }, () => {
-    const start = process.cpuUsage();
-    for (let call = 0; call < calls; call += 1) run();
-    const { user, system } = process.cpuUsage(start);
-    return (user + system) / 1e6;
-  });
-  return Math.min(...rounds) / (calls * OPERATIONS);
-}

@@ -24,7 +24,7 @@ async function timed(play: Play, seed: number, invariants: boolean): Promise<num
   return process.cpuUsage(begun).user / 1_000;
 }
 
-async function rowOf(what: string, play: Play): Promise<BenchRow> {
+async function rowOf(what: string, atMost: number, play: Play): Promise<BenchRow> {
   for (let seed = 1; seed <= warmUp; seed++) await play(`warm-${seed}`, true);
   let off = 0;
   let on = 0;
@@ -33,18 +33,18 @@ async function rowOf(what: string, play: Play): Promise<BenchRow> {
     on += await timed(play, seed, true);
   }
   return {
-    name: `invariants: all on, ${what}`,
-    figure: `${((seeds * 1_000) / on).toFixed(1)} seeds /s`,
-    ratio: `${(on / off).toFixed(2)} x without`,
+    name: `invariants: ${what}`,
+    figure: `${((seeds * 1_000) / on).toFixed(1)} seeds a second`,
+    ratio: `${(on / off).toFixed(2)} times`,
     value: on / off,
-    kind: 'relative cost',
+    atMost,
   };
 }
 
 export async function benchInvariants(): Promise<BenchRow[]> {
   return [
-    await rowOf('random-faults', (seed, invariants) => runScenario(randomFaults, { seed, invariants })),
-    await rowOf('drawn swarms', (seed, invariants) =>
+    await rowOf('random-faults', 2.69, (seed, invariants) => runScenario(randomFaults, { seed, invariants })),
+    await rowOf('drawn swarms', 2.44, (seed, invariants) =>
       runAndCheck(withProperties(generatePlan(seed), [selfTestProperty]), { invariants }),
     ),
   ];

@@ -23,11 +23,11 @@ export async function benchLibrary(): Promise<BenchRow[]> {
   );
   return [
     {
-      ...row('library: createLab, beside an empty scenario', ofCreation),
+      ...row('library: createLab, beside an empty scenario', ofCreation, 1.75),
       figure: `${(creation() / 1_000).toFixed(1)} ms`,
     },
-    row('library: an update with listeners, beside one without', compare(listening, plain)),
-    row('library: an update with an invariant, beside one without', compare(checking, plain)),
+    row('library: an update with listeners, beside one without', compare(listening, plain), 1.62),
+    row('library: an update with an invariant, beside one without', compare(checking, plain), 1.75),
   ];
 }
 

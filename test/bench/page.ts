@@ -1,14 +1,15 @@
-// Playground benchmark: the built page in Chromium, served from this machine.
+// Playground benchmark: the built page in Chromium, served from this machine, beside that of the last release.
 
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from '../apps/web/page/browser.ts';
-import type { BenchRow } from './budget.ts';
-import { sized } from './size.ts';
+import { besideLastRelease, buildOfLastRelease } from './base-release.ts';
+import { type BenchRow, downloadRow } from './budget.ts';
+import { isSmall, sized } from './size.ts';
 
 const page = 'dist/web';
 const rounds = sized(5, 1);
@@ -53,27 +54,47 @@ export async function benchPage(): Promise<BenchRow[]> {
       'thousands.json',
       planOf({ managers: 5, workers: sized(4_995, 495) }, sized(10_000, 500), '2m'),
     );
-    return [
-      ...(await firstRender(browser)),
-      await drags(browser, small, '8 machines'),
-      await drags(browser, large, '57 machines'),
-      await frames(browser, large, '7 + 50 machines, 500 tasks, at 60 times real time', 60),
-      await frames(browser, thousands, '5000 machines, 10,000 tasks, as a map', 1),
-    ];
+    const measurements: Readonly<Record<string, (site: Site) => Promise<number>>> = {
+      'the first render': firstRender,
+      'a drag on the timeline, 8 machines': (site) => dragTime(site, small),
+      'a drag on the timeline, 57 machines': (site) => dragTime(site, large),
+      'a frame of 57 machines and 500 tasks, at 60 times real time': (site) => frameTime(site, large, 60),
+      'a frame of 5,000 machines and 10,000 tasks, as a map': (site) => frameTime(site, thousands, 1),
+    };
+    const rows = await downloads({ browser, build: '.' });
+    for (const [what, measure] of Object.entries(measurements)) {
+      const now = await measure({ browser, build: '.' });
+      const before = isSmall ? now : await measure({ browser, build: pageOfLastRelease() });
+      rows.push(besideLastRelease(`page: ${what}`, `${now.toFixed(0)} ms`, now / before, 1.5));
+    }
+    return rows;
   } finally {
     await browser.close();
     rmSync(folder, { recursive: true });
   }
 }
 
+interface Site {
+  readonly browser: Browser;
+  /** The folder of the build that serves the page. */
+  readonly build: string;
+}
+
+function pageOfLastRelease(): string {
+  const cwd = buildOfLastRelease();
+  if (!existsSync(join(cwd, page, 'index.html')))
+    execFileSync('npm', ['run', '--silent', 'build:web'], { cwd });
+  return cwd;
+}
+
 /** Runs `swarmlab play` and calls `use` with a new browser page and the server's URL. */
 async function play<R>(
-  browser: Browser,
+  { browser, build }: Site,
   file: string | undefined,
   use: (page: Page, address: string) => Promise<R>,
 ): Promise<R> {
   const args = ['--max-semi-space-size=64', 'dist/cli.js', 'play', '--no-open', '--port', '0'];
-  const server = spawn(process.execPath, file === undefined ? args : [...args, file]);
+  const server = spawn(process.execPath, file === undefined ? args : [...args, file], { cwd: build });
   try {
     const address = await new Promise<string>((resolve, reject) => {
       server.stdout.on('data', (text) => {
@@ -120,26 +141,21 @@ async function earlyDownload(opened: Page, address: string): Promise<number> {
   return kilobytes(['index.html', ...named]);
 }
 
-async function firstRender(browser: Browser): Promise<BenchRow[]> {
+async function firstRender(site: Site): Promise<number> {
   const times: number[] = [];
-  for (let round = 0; round < rounds; round++) times.push(await play(browser, undefined, renderFirst));
-  const early = await play(browser, undefined, earlyDownload);
+  for (let round = 0; round < rounds; round++) times.push(await play(site, undefined, renderFirst));
+  return median(times);
+}
+
+async function downloads(site: Site): Promise<BenchRow[]> {
+  const early = await play(site, undefined, earlyDownload);
   const all = kilobytes([
     'index.html',
     ...readdirSync(join(page, 'assets'))
       .filter((name) => /\.(?:js|css|svg)$/.test(name))
       .map((name) => `assets/${name}`),
   ]);
-  const time = median(times);
-  return [
-    row('page: first render', `${time.toFixed(0)} ms`, time, 'time'),
-    row('page: download before the first render', `${early} kB`, early, 'size'),
-    row('page: total download', `${all} kB`, all, 'size'),
-  ];
-}
-
-function row(name: string, figure: string, value: number, kind: BenchRow['kind']): BenchRow {
-  return { name, figure, value, kind };
+  return [downloadRow('download before the first render', early), downloadRow('total download', all)];
 }
 
 /** Opens the page and waits until the plan has been loaded. */
@@ -149,8 +165,8 @@ async function openAndLoad(opened: Page, address: string): Promise<void> {
 }
 
 /** Measures the time from a drag on the timeline until that moment is rendered. */
-async function drags(browser: Browser, file: string, what: string): Promise<BenchRow> {
-  const times = await play(browser, file, async (opened, address) => {
+async function dragTime(site: Site, file: string): Promise<number> {
+  const times = await play(site, file, async (opened, address) => {
     // The page's text does not change with every moment, so wait for the worker's frame messages instead.
     await opened.addInitScript(() => {
       const { Worker: Plain } = window;
@@ -186,13 +202,12 @@ async function drags(browser: Browser, file: string, what: string): Promise<Benc
       return taken;
     }, moments);
   });
-  const time = median(times);
-  return row(`page: dragging to a moment of ten minutes, ${what}`, `${time.toFixed(0)} ms`, time, 'time');
+  return median(times);
 }
 
-/** Measures the frame rate while the simulation plays. */
-async function frames(browser: Browser, file: string, what: string, speed: number): Promise<BenchRow> {
-  const rate = await play(browser, file, async (opened, address) => {
+/** Measures the milliseconds per frame while the simulation plays. */
+function frameTime(site: Site, file: string, speed: number): Promise<number> {
+  return play(site, file, async (opened, address) => {
     await openAndLoad(opened, address);
     await opened.locator('h1').first().click();
     while ((await opened.locator('.speed').textContent())?.startsWith(`${speed}`) !== true)
@@ -204,11 +219,9 @@ async function frames(browser: Browser, file: string, what: string, speed: numbe
         await new Promise((resolve) => requestAnimationFrame(resolve));
         drawn += 1;
       }
-      return (drawn * 1_000) / (performance.now() - start);
+      return (performance.now() - start) / drawn;
     });
   });
-  // Allow one frame less, since a 60 Hz display measures slightly below 60.
-  return row(`page: ${what}`, `${rate.toFixed(0)} frames a second`, rate, 'speed');
 }
 
 function median(values: readonly number[]): number {

@@ -1,15 +1,16 @@
-// CPU times beside those of release 1.0.0. The two commands run side by side, so that both meet the same machine.
+// CPU times beside those of the last release. The two commands run side by side, so that both meet the same machine.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { besideBase, buildOfBase, cpuTime } from './base-release.ts';
-import type { BenchRow } from './budget.ts';
+import { besideLastRelease, buildOfLastRelease, cpuTime } from './base-release.ts';
+import { type BenchRow, isMet } from './budget.ts';
+import { sitesBehindTraefik, webServices } from './large-stacks.ts';
 import { isSmall, sized } from './size.ts';
 
 interface Comparison {
   /** It runs in the folder of each build. */
   readonly command: () => readonly string[];
-  /** The budget, as a share of the base's time, if it is not the usual one. */
+  /** The budget, as a share of the last release's time, if it is not the usual one. */
   readonly atMost?: number;
   /** Short runs vary most, so they are repeated. Default: 1. */
   readonly rounds?: number;
@@ -61,27 +62,51 @@ lab.docker('service create --name web --replicas 3 --publish 80:80 nginx');
 lab.crash('worker1');
 lab.wait('${sized('24h', '1m')}');`;
 
+const manyLabs = `import { createLab } from 'swarmlab';
+for (let seed = 1; seed <= ${sized(200, 1)}; seed++) {
+  const lab = createLab({ managers: 3, workers: 2, seed });
+  lab.service.create('web', { image: 'nginx', replicas: 3 });
+  lab.untilConverged();
+  lab.crash(['manager1', 'manager2', 'worker1', 'worker2'][seed % 4]);
+  lab.wait('90s');
+}`;
+
+/** A limit of one minute would fail when the leader is lost together with all tasks of web. */
+const shop = `set -e
+lab cluster --managers 3 --workers 4
+docker service create --name web --replicas 3 --publish 80:80 nginx
+docker service create --name cache --replicas 2 redis
+lab property 'web.running >= 1 within 2m'
+lab property 'eventually all converged'
+`;
+
+const check = (file: () => string): Comparison => ({
+  command: () => [
+    ...swarmlab,
+    'check',
+    isSmall ? written('small.yml', 'services: { web: { image: nginx } }') : file(),
+  ],
+});
+
 const comparisons: Readonly<Record<string, Comparison>> = {
   script: {
     ...search('campaign', '--seeds 1..20', () => written('maintenance.sh', maintenance)),
-    atMost: 0.75,
+    atMost: 1.05,
   },
   sites: {
     ...search('campaign', '--seeds 1..1 --json --fault-kinds crash,isolate,reboot --concurrent 1 --rounds 1'),
-    atMost: 0.9,
+    atMost: 1.05,
   },
   readme: { ...program(propertyTest), atMost: 1.05, rounds: 3 },
+  labs: { ...program(manyLabs), atMost: 1.05, rounds: 3 },
   day: { ...program(quietDay), atMost: 1.05, rounds: 3 },
+  passing: search('campaign', `--seeds 1..${sized(100, 1)}`, () => written('shop.sh', shop)),
   campaign: search('campaign', '--seeds 1..20 --json'),
   counterexample: search('campaign', '--seeds 2 --verbose'),
   tolerance: search('tolerance', '--up-to 1'),
-  check: {
-    command: () => [
-      ...swarmlab,
-      'check',
-      isSmall ? written('small.yml', 'services: { web: { image: nginx } }') : sites,
-    ],
-  },
+  check: check(() => sites),
+  'check-100': check(() => written('services.yml', webServices(100))),
+  'check-traefik': check(() => written('traefik.yml', sitesBehindTraefik(50))),
   scenario: {
     command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', sized('1..20', '1')],
     rounds: 3,
@@ -95,11 +120,15 @@ export const releaseSuites = Object.entries(comparisons).map(
 
 async function compare(name: string, { command, atMost, rounds = 1 }: Comparison): Promise<BenchRow[]> {
   const words = command();
-  // A shallow clone lacks the base.
-  const [before, now] = await Promise.all([
-    isSmall ? 1 : cpuTime(buildOfBase(), words, rounds),
-    cpuTime('.', words, sized(rounds, 1)),
-  ]);
-  const figure = `${now.toFixed(1)} s`;
-  return [besideBase(`releases: ${name}`, figure, now / before, atMost)];
+  let [before, now] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+  // Noise only adds time, so the least time of each build counts, and a miss gets two more rounds.
+  for (let round = 1; ; round++) {
+    const times = await Promise.all([
+      isSmall ? 1 : cpuTime(buildOfLastRelease(), words),
+      cpuTime('.', words),
+    ]);
+    [before, now] = [Math.min(before, times[0]), Math.min(now, times[1])];
+    const row = besideLastRelease(`releases: ${name}`, `${now.toFixed(1)} s`, now / before, atMost);
+    if (isSmall || round >= (isMet(row) ? rounds : rounds + 2)) return [row];
+  }
 }

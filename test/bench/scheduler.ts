@@ -80,18 +80,18 @@ export async function benchScheduler(): Promise<BenchRow[]> {
     const speed = heapThere / Math.min(...runs.map((run) => run.heap));
     const total = Math.min(...runs.map((run) => run.total));
     const choice = Math.min(...runs.map((run) => run.choice));
-    const row = (part: string, time: number, theirs: number): BenchRow => {
+    const row = (part: string, time: number, theirs: number, atMost: number): BenchRow => {
       const share = (time * speed) / theirs;
       return {
         name: `scheduler: ${cell.nodes} nodes, ${cell.tasks} tasks, ${cell.load}${part}`,
         figure: `${time.toFixed(2)} ms`,
         ratio: `${share.toFixed(3)} of SwarmKit's`,
         value: share,
-        kind: 'relative cost',
+        atMost,
       };
     };
-    const whole = row('', total, cell.total);
-    return cell.choice === undefined ? [whole] : [whole, row(', choice', choice, cell.choice)];
+    const whole = row('', total, cell.total, 0.12);
+    return cell.choice === undefined ? [whole] : [whole, row(', choice', choice, cell.choice, 0.9)];
   });
 }
 

@@ -1,27 +1,20 @@
-// Benchmarks of `swarmlab serve` against a bare server that sends the same bytes, and of a script of docker
-// commands.
+// Benchmarks of `swarmlab serve` against a bare server that sends the same bytes.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, createServer, request, type Server } from 'node:http';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Pacer } from '../../src/apps/serve/pacer.ts';
 import { createEngineServer } from '../../src/apps/serve/server.ts';
 import { Session } from '../../src/lab/session/session.ts';
 import { minute } from '../../src/simulation/model/duration.ts';
 import { Client } from '../simulation/cluster/client.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
-import { runScript } from '../support/run-script.ts';
 import type { BenchRow } from './budget.ts';
 
 const services = 1_000;
 const connections = 50;
 /** How long to send requests, in milliseconds. */
 const sendTime = 3_000;
-const commands = 100;
 
 export async function benchServe(): Promise<BenchRow[]> {
-  const script = await timeScript();
   const session = new Session({ seed: 'bench', cluster: { managers: 3, workers: 3 }, fresh: false });
   const client = new Client(session.swarm, 'manager1');
   for (let i = 0; i < services; i++) {
@@ -49,35 +42,19 @@ export async function benchServe(): Promise<BenchRow[]> {
   return [
     {
       name: `serve: docker service ls, ${services} services`,
-      figure: `${listTime.toFixed(1)} ms, ${(listTime / bareListTime).toFixed(1)} x a bare server`,
-      value: listTime,
-      kind: 'time',
+      figure: `${listTime.toFixed(1)} ms`,
+      ratio: `${(listTime / bareListTime).toFixed(1)} times a bare server`,
+      value: listTime / bareListTime,
+      atMost: 14,
     },
     {
       name: `serve: GET /nodes at ${connections} connections`,
-      figure: `${Math.round(rate)} a second, ${(rate / bareRate).toFixed(2)} of a bare server`,
-      value: rate,
-      kind: 'speed',
-    },
-    {
-      name: `script: ${commands} docker commands`,
-      figure: `${script.toFixed(0)} ms`,
-      value: script,
-      kind: 'time',
+      figure: `${Math.round(rate)} a second`,
+      ratio: `${(bareRate / rate).toFixed(1)} times a bare server`,
+      value: bareRate / rate,
+      atMost: 3.9,
     },
   ];
-}
-
-async function timeScript(): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));
-  const file = join(folder, 'hundred.sh');
-  writeFileSync(file, `for i in $(seq ${commands}); do docker service ls > /dev/null; done\n`);
-  const begun = performance.now();
-  const { exitCode } = await runScript(file, { seed: '1', out: () => {}, err: () => {} });
-  const time = performance.now() - begun;
-  rmSync(folder, { recursive: true });
-  if (exitCode !== 0) throw new Error('the script failed');
-  return time;
 }
 
 function bareServer(body: string): Server {

@@ -29,9 +29,9 @@ export async function benchStart(): Promise<BenchRow[]> {
   };
   const swarmlab = ['--max-semi-space-size=64', 'dist/cli.js'];
   const starts = [
-    { what: '--help', args: [...swarmlab, '--help'] },
-    { what: 'a small .js scenario', args: [...swarmlab, 'run', write('small.js', scenario)] },
-    { what: 'a small .sh script', args: [...swarmlab, 'run', write('small.sh', script)] },
+    { what: '--help', args: [...swarmlab, '--help'], atMost: 2.2 },
+    { what: 'a small .js scenario', args: [...swarmlab, 'run', write('small.js', scenario)], atMost: 7.1 },
+    { what: 'a small .sh script', args: [...swarmlab, 'run', write('small.sh', script)], atMost: 8.7 },
   ];
   const empty = ['-e', '0'];
   const ratios = starts.map((): number[] => []);
@@ -46,14 +46,14 @@ export async function benchStart(): Promise<BenchRow[]> {
     }
   }
   rmSync(folder, { recursive: true });
-  return starts.map(({ what }, i) => {
+  return starts.map(({ what, atMost }, i) => {
     const ratio = median(ratios[i] ?? []);
     return {
       name: `start: ${what}`,
       figure: `${median(times[i] ?? []).toFixed(0)} ms`,
-      ratio: `${ratio.toFixed(1)} x node -e 0`,
+      ratio: `${ratio.toFixed(1)} times`,
       value: ratio,
-      kind: 'relative cost',
+      atMost,
     };
   });
 }

@@ -1,11 +1,11 @@
 // How many violations a default campaign finds in generated systems that have no planted flaw.
 
-import type { BenchRow } from './budget.ts';
+import { type BenchRow, inLastRelease } from './budget.ts';
 import { firstViolation } from './first-violation.ts';
 import { ordinarySystem } from './ordinary-system.ts';
 import { sized } from './size.ts';
 
-/** The sample of docs/dev/performance.md. To draw a fresh one, set FIRST_SYSTEM to a number that was not used before. */
+/** The sample that the budget is for. To draw a fresh one, set FIRST_SYSTEM to a number that was not used before. */
 const firstSystem = Number(process.env.FIRST_SYSTEM ?? 1001);
 const sampleSize = sized(60, 1);
 const seedCount = sized(20, 1);
@@ -17,12 +17,14 @@ export async function benchSystems(): Promise<BenchRow[]> {
     if ((await firstViolation(script, property, seedCount)) !== undefined) violated.push(number);
   }
   process.stderr.write(`systems with a violation: ${violated.join(' ')}\n`);
+  const share = inLastRelease('systems: 60 from number 1001') / violated.length;
   return [
     {
       name: `systems: ${sampleSize} from number ${firstSystem}`,
       figure: `${violated.length} violate their property`,
-      value: violated.length,
-      kind: 'finds',
+      ratio: `the last release finds ${share.toFixed(2)} times as many`,
+      value: share,
+      atMost: 1.05,
     },
   ];
 }

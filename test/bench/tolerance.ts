@@ -18,17 +18,28 @@ docker service create --name api --replicas 2 --constraint node.role==worker sho
 docker service create --name db --constraint node.hostname==worker2 --mount src=data,dst=/var/lib/postgresql/data -e POSTGRES_PASSWORD=example postgres:17
 `;
 
-const searches: readonly (readonly [name: string, workers: number, options: SearchOptions])[] = [
-  ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 6, {}],
+const searches: readonly (readonly [
+  name: string,
+  atMost: number,
+  workers: number,
+  options: SearchOptions,
+])[] = [
+  ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 0.74, 6, {}],
   [
     'sets of up to 2 of 6 machines, with responds, success and keeps its data',
+    0.61,
     3,
     {
       upTo: 2,
       properties: ['web responds within 2m', 'web.success >= 50% over 1m within 2m', 'db keeps its data'],
     },
   ],
-  ['reboots of up to 3 of 6 machines in turn, 1 seed', 3, { fault: 'reboot', inTurn: true, seeds: [1] }],
+  [
+    'reboots of up to 3 of 6 machines in turn, 1 seed',
+    0.67,
+    3,
+    { fault: 'reboot', inTurn: true, seeds: [1] },
+  ],
 ];
 
 async function cpuSeconds(action: () => Promise<unknown>): Promise<number> {
@@ -43,7 +54,7 @@ export async function benchTolerance(): Promise<BenchRow[]> {
   const file = join(folder, 'shop.sh');
   const rows: BenchRow[] = [];
   try {
-    for (const [name, workers, full] of searches) {
+    for (const [name, atMost, workers, full] of searches) {
       const options = sized(full, { ...full, upTo: 1, seeds: [1], spare: ['managers'] });
       writeFileSync(file, script(workers));
       let outcomes: readonly RunOutcome[] = [];
@@ -60,7 +71,7 @@ export async function benchTolerance(): Promise<BenchRow[]> {
         figure: `${outcomes.length} runs, ${search.toFixed(1)} s of CPU`,
         ratio: `${(search / naive).toFixed(2)} of the same runs from scratch (${naive.toFixed(1)} s)`,
         value: search / naive,
-        kind: 'relative cost',
+        atMost,
       });
     }
     return rows;

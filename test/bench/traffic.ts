@@ -6,9 +6,9 @@ import { heapReference, OPERATIONS } from './hold.ts';
 import { sized } from './size.ts';
 
 const ways = [
-  { name: 'a published port', requests: { to: 'worker1:8080' } },
-  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' } },
-  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' } },
+  { name: 'a published port', requests: { to: 'worker1:8080' }, atMost: 73 },
+  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' }, atMost: 122 },
+  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' }, atMost: 144 },
 ] as const;
 
 const perSecond = 1_000;
@@ -28,7 +28,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
         lab.untilConverged('web');
         lab.loadBalancer('lb', { backends: ['worker1:8080', 'worker2:8080', 'worker3:8080'] });
         lab.wait('10s');
-        for (const { name, requests } of ways) {
+        for (const { name, requests, atMost } of ways) {
           const request = best(() => {
             const traffic = lab.traffic({ ...requests, perSecond });
             lab.wait('10s');
@@ -49,7 +49,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
             figure: `${(request - idle).toFixed(1)} µs`,
             ratio: `${ratio.toFixed(0)} heap operations`,
             value: ratio,
-            kind: 'relative cost',
+            atMost,
           });
         }
       },

@@ -71,21 +71,19 @@ export async function benchWaiting(): Promise<BenchRow[]> {
     });
   const blocking = compare(pulling('', '0s'), pulling('--detach', '10m'));
   return [
-    {
-      ...row(
-        `waiting: a blocking command beside ${services} services, compared with the same wait`,
-        blocking,
-      ),
-      kind: { atMost: 3 },
-    },
-    row(`waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`, looking),
-    row(`waiting: until ${many} tasks run, compared with ${few}`, growth),
-    row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck),
+    row(`waiting: a blocking command beside ${services} services, compared with the same wait`, blocking, 3),
+    row(
+      `waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`,
+      looking,
+      2.07,
+    ),
+    row(`waiting: until ${many} tasks run, compared with ${few}`, growth, 14.7),
+    row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck, 2.07),
   ];
 }
 
-export function row(name: string, ratio: number): BenchRow {
-  return { name, figure: '-', ratio: `${ratio.toFixed(1)} times`, value: ratio, kind: 'relative cost' };
+export function row(name: string, ratio: number, atMost: number): BenchRow {
+  return { name, figure: '-', ratio: `${ratio.toFixed(1)} times`, value: ratio, atMost };
 }
 
 /** The median ratio of two timings. They alternate, so that machine load affects both equally. */

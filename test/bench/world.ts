@@ -57,14 +57,14 @@ export async function benchWorld(): Promise<BenchRow[]> {
     return (OPERATIONS * 1_000) / result.latency.p50;
   });
   if (heap === undefined || world === undefined) throw new Error('a measurement is missing');
-  const ratio = world / heap;
+  const ratio = heap / world;
   return [
     {
       name: 'world: handle an event, 1,000 pending',
       figure: `${(world / 1e6).toFixed(2)} M/s`,
-      ratio: `${ratio.toFixed(2)} of the heap`,
+      ratio: `${ratio.toFixed(2)} heap operations`,
       value: ratio,
-      kind: 'relative speed',
+      atMost: 2.5,
     },
   ];
 }

@@ -17,11 +17,10 @@ function earlierReleasesIn(path: string, page: string): string[] {
   let prose = '';
   changeProse(page, (text) => (prose += text));
   if (hasTablesOfFormats(path)) prose = prose.replace(/^\|.*/gm, '');
-  const allowed = path === 'docs/dev/performance.md' ? [release, '1.0.0'] : [release];
-  return (prose.match(releaseNumber) ?? []).filter((number) => !allowed.includes(number));
+  return (prose.match(releaseNumber) ?? []).filter((number) => number !== release);
 }
 
-test('no page names an earlier release, except as the base of the benchmarks', () => {
+test('no page names an earlier release', () => {
   const named = [...pagePaths(), 'CONTRIBUTING.md']
     .filter((path) => path !== 'docs/upgrading.md')
     .flatMap((path) => earlierReleasesIn(path, readFileSync(path, 'utf8')).map((each) => `${path}: ${each}`));

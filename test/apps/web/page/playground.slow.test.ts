@@ -11,7 +11,7 @@ import { Run } from '../../../../src/apps/web/worker/run.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import type { Plan, PlanLine } from '../../../../src/lab/session/plan/plan.ts';
-import { budgetOf, readRecorded } from '../../../bench/budget.ts';
+import { downloadRow } from '../../../bench/budget.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { testFailures } from './failures.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
@@ -72,8 +72,10 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     })) {
       const value =
         ['index.html', ...paths].reduce((sum, path) => sum + gzipSync(read(path)).length, 0) / 1000;
-      const { isMet, text } = budgetOf({ name: `page: ${name}`, value, kind: 'size' }, readRecorded());
-      expect(isMet, `${name}: ${value} kB, ${text}`).toBe(true);
+      const row = downloadRow(name, value);
+      expect(row.value, `${name}: ${row.figure}, divided by that of the last release`).toBeLessThanOrEqual(
+        row.atMost,
+      );
     }
   });
 
