@@ -3,10 +3,9 @@
 // makes the same run again without the limit, and with the faults left in force. If one of their repairs would have
 // come during the outage, it also follows the run as it was, because that is the run which a report describes.
 
-import { distinctBy } from '../../lab/base/groups.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeKeyOf, isLasting, longestCause, type Reading } from '../../lab/observe/cause/outage-causes.ts';
-import { type DataIncident, incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { type DataIncident, distinctIncidents, incidentsOf } from '../../lab/observe/data/incidents.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { type OutagePhases, type Phase, phasesOf } from '../../lab/observe/outages/phases.ts';
 import { quietPeriod } from '../../lab/observe/quiescence.ts';
@@ -165,11 +164,7 @@ function withOwnRun(unrepaired: WholeOutage, { outage, readings }: Followed): Wh
     causeWithRepairs: (isAlike && longestCause(alike, readings)) || outage.cause,
     causeAfterRepair: undefined,
     election: outage.election,
-    data: distinctBy([...outage.data, ...unrepaired.data], ({ kind, access }) => [
-      kind,
-      access.slot,
-      access.path,
-    ]),
+    data: distinctIncidents([...outage.data, ...unrepaired.data]),
   };
 }
 

@@ -1,13 +1,13 @@
 // The rows of a failure that say how long its outage lasts, and how many seeds fail.
 
-import { distinctBy, groupsOf } from '../../lab/base/groups.ts';
+import { groupsOf } from '../../lab/base/groups.ts';
 import { timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
 import { render } from '../../lab/explain/catalogue/message.ts';
 import { incidentSentences } from '../../lab/explain/data-text.ts';
 import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
-import { incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { distinctIncidents, incidentsOf } from '../../lab/observe/data/incidents.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { shortOutage } from '../../lab/observe/outages/phases.ts';
 import { second } from '../../simulation/model/duration.ts';
@@ -31,11 +31,7 @@ export function outageRows(found: RunFailure): readonly Row[] {
 /** What happens to the data of any service, until the run or its outage ends. */
 function dataRows({ outage, checked }: RunFailure): readonly Row[] {
   const inRun = checked ? incidentsOf(DataObserver.of(checked.run.session.swarm.world)) : [];
-  const incidents = distinctBy([...(outage?.data ?? []), ...inRun], ({ kind, access }) => [
-    kind,
-    access.slot,
-    access.path,
-  ]);
+  const incidents = distinctIncidents([...(outage?.data ?? []), ...inRun]);
   return listRows(
     'data',
     incidentSentences(incidents, false).map((each) => render(each, english)),

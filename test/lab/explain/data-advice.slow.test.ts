@@ -95,3 +95,15 @@ test('a global service that has moved to another group is not advised to return'
   expect(why('web')).toContain('skips worker1');
   expect(why('web')).not.toContain('You can');
 });
+
+test('a second writer is seen although a leader that was cut off has missed all heartbeats', async () => {
+  const why = await explainerAfter(
+    `lab image app:1 --stop ignores; lab image app:2 --missing
+    ${create} db --constraint node.hostname==worker1 ${files} app:1; sleep 30
+    lab isolate manager1; sleep 60
+    ssh manager2 docker service update -d --image app:2 db; sleep 2
+    ssh manager2 docker service rollback -d db; sleep 3`,
+    3,
+  );
+  expect(why('db')).toContain('2 containers of db.1 write to files at once');
+});

@@ -97,3 +97,13 @@ test('a repair just before an outage does not make it look short', async () => {
   const args = ['run', '--property', 'db.running <= 1', '--faults', 'isolate worker2 at 0s for 15s'];
   expect(await report(create(''), ...args)).toContain('under 1s, but it lasts as long as the fault');
 });
+
+test('a report names each machine on which a task has started empty', async () => {
+  const script = `lab node add worker3; ${create(volume)}
+    lab property 'db.running >= 1 within 5s'
+    lab image app:2 --exit 1 --after 0s
+    docker service update -d --image app:2 db; sleep 60`;
+  const text = await report(script, 'run');
+  const machines = [...text.matchAll(/db.1 starts on (worker\d) without its data/g)].map(([, name]) => name);
+  expect(new Set(machines).size).toBe(2);
+});

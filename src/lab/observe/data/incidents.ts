@@ -63,16 +63,18 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
     },
   );
   const all = [lost, gone, shared, separate].flatMap((some) => some.toReversed());
-  return distinctBy(
-    all.filter(({ access }) => isWorthKeeping(access)),
-    (each) => [
-      each.kind,
-      each.access.service,
-      each.access.path,
-      each.kind === 'writers' ? each.access.copy : each.access.slot,
-      each.kind === 'loss' && each.loss.machine,
-    ],
-  );
+  return distinctIncidents(all.filter(({ access }) => isWorthKeeping(access)));
+}
+
+/** Keeps the first of the incidents that repeat. An empty start on another machine is no repeat. */
+export function distinctIncidents(incidents: readonly DataIncident[]): readonly DataIncident[] {
+  return distinctBy(incidents, (each) => [
+    each.kind,
+    each.access.service,
+    each.access.path,
+    each.kind === 'writers' ? each.access.copy : each.access.slot,
+    each.kind === 'loss' && each.loss.machine,
+  ]);
 }
 
 /** A user who names a writable volume wants its files kept, whatever they are. */

@@ -15,6 +15,7 @@ import { backingOf } from '../../../simulation/model/volume-options.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import { distinctBy, groupsOf } from '../../base/groups.ts';
 import { allowedMachinesOf } from '../allowed-machines.ts';
+import { quorumCause } from '../cause/votes.ts';
 import { runningContainersOn, runsOn } from '../running.ts';
 import { type DataMount, dataMountsOf, describedData, needsOwnFiles } from './mounts.ts';
 
@@ -260,6 +261,9 @@ export class DataObserver {
       if (task !== undefined && this.#noteStart(task, to, container.mounts))
         this.#count(this.accessesOf(task));
     } else if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
+      // A leader that is cut off misses the heartbeats of every node, but cannot mark any as down.
+      const swarm = SwarmView.of(this.#world);
+      if (this.#open.size === 0 || swarm.leader() !== to || quorumCause(swarm) !== undefined) return;
       for (const { task } of this.#stillOpen())
         if (task.nodeId === body.timer.nodeId) this.#history.stranded.add(task.id);
     } else if (body.kind === 'wipe') {
