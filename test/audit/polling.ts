@@ -125,6 +125,14 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
     hasQuorum: leader !== undefined && reachesMajority(leader),
     machines,
     nodes: nodes.length,
+    /** The entries of all leaders. A machine that has joined again has two. */
+    listedNodes: managers.flatMap(([host, { raft, store }]) =>
+      raft.role === 'leader'
+        ? reader(store)
+            .list('node')
+            .map(({ id, description, status }) => `${host} ${id} ${description?.hostname} ${status.state}`)
+        : [],
+    ),
     containers,
     tasks,
     update: (service === everyService ? state?.findByName('service', 'web') : record)?.updateStatus?.state,

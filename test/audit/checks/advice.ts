@@ -59,10 +59,21 @@ function managerAt(snapshots: readonly Snapshot[], at: number): string {
 const repairs: readonly (readonly [sentence: RegExp, line: (hosts: string) => string])[] = [
   [/^Restart (?:manager|worker)\d/, (hosts) => `for host in ${hosts}; do lab restart $host; done`],
   [/^Resume /, (hosts) => `for host in ${hosts}; do lab resume $host; done`],
-  [/^Repair the network/, () => 'lab heal'],
+  [/^Repair the network/, () => 'lab heal; restore_links'],
   [/^Bring the registry up/, () => 'lab registry up'],
   [/^(?:Undo this fault|Open \S+ again|Give \S+ its address)/, () => 'lab repair'],
 ];
+
+/** Defines `restore_links`. A network with a slow or lossy link is not repaired, but `lab heal` leaves such links. */
+function linkRepair({ schedule }: Occasion, { snapshots }: PolledRun): string {
+  const hosts = (snapshots.at(-1)?.machines ?? [])
+    .map(({ name }) => name)
+    .filter((name) => name !== 'registry');
+  const lines = schedule.faults
+    .flatMap(({ kind, targets }) => (kind.endsWith('-link') ? targets : []))
+    .map((target) => `lab link ${target} ${hosts.filter((name) => name !== target)} --loss 0`);
+  return `restore_links() { ${[...lines, 'true'].join('; ')}; }`;
+}
 
 /** A step that the reader takes without a printed command. */
 export interface Repair {
@@ -100,7 +111,7 @@ export async function checkAdvice(
   });
   const alone = await pollProgram(programWith([]));
   const manager = managerAt(alone.snapshots, occasion.at);
-  const typed: string[] = [];
+  const typed = [linkRepair(occasion, alone)];
   let last = alone;
   for (const [i, line] of lines.entries()) {
     const isRepair = typeof line !== 'string';

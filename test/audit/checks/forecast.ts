@@ -95,9 +95,11 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
   ),
   willLead: inSomeState(([host], { elected }) => elected.includes(String(host))),
   willStepDown: inSomeState(([host], { elected }) => !elected.includes(String(host))),
-  willMarkNode: inSomeState(([host, state], { machines }) =>
-    machines.some(({ name, status }) => name === host && status === messagesIn(state)[0]?.args[0]),
-  ),
+  willMarkNode: ([host, state], states) =>
+    states
+      .flatMap(({ listedNodes }) => listedNodes)
+      .filter((entry) => !states[0]?.listedNodes.includes(entry))
+      .some((entry) => entry.endsWith(` ${host} ${messagesIn(state)[0]?.args[0]}`)),
   willFindNoNode: hasTask('pending'),
   // After two forced new clusters, the polls show the tasks of only one of them.
   willRun: (args, states, viewOf) =>
