@@ -113,6 +113,14 @@ test.each([
     /converged/,
   ],
   [
+    'a task that is not retried, although its node now qualifies',
+    'web',
+    `docker service create -d --name web --constraint node.labels.a==b web; sleep 5
+    docker service scale -d web=2; sleep 5; docker node update --label-add a=b worker1; sleep 10`,
+    /You can: Force an update/,
+    /--constraint-rm/,
+  ],
+  [
     'a stack',
     'site_api',
     stack('image: nginx, deploy: {placement: {constraints: [node.hostname==x]}}'),

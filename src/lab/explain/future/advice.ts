@@ -141,10 +141,14 @@ export function sendLogin({ spec: { name, task } }: Service, ...flags: readonly 
   return { text: msg('sendLogin'), command: `${loginCommand(task.container.image)} && ${update}` };
 }
 
-/** The last file in the last deploy of the service's stack. Empty if it is not known. */
+/**
+ * The last file in the last deploy of the service's stack. Empty unless a script has deployed it, because a project is
+ * deployed from copies with other names.
+ */
 export function stackFileOf(record: RunRecord, service: Service): string {
-  const words = lastDeployOf(record, service)?.words;
-  return words?.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
+  const { words = [], location } = lastDeployOf(record, service) ?? {};
+  if (location === undefined) return '';
+  return words.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
 }
 
 /** Replaces all tasks of a service without changing anything else. */

@@ -6,11 +6,13 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { allEdits, edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { usualValues } from '../../fixes/usual-values.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { lostSuccessor, serviceCause } from '../../observe/cause/cause-of.ts';
+import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { absenceOf, attachAdvice, dependencyOf } from '../network/dependencies.ts';
@@ -86,6 +88,10 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
   const force = isJob(service.spec.mode)
     ? undefined
     : forceUpdateAdvice(record, service, lost && msg('forceStuckUpdate'));
+  // Such a task keeps its old error, and is not placed even once a node qualifies (R-S38).
+  const isAbandoned =
+    cause.kind === 'shortfall' &&
+    cause.tasks.some((task) => task.status.state === TaskState.Pending && isUnqueued(record.swarm, task));
   const placement = placementRemedies(record, service);
   return [
     lost && force,
@@ -95,7 +101,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
       missedConstraint(record, service)?.correction,
       dependency && attachAdvice(record, service, dependency),
       ...allowances(record, cause),
-      lost || obstacle === 'not restarted' || obstacle === 'not retried' ? force : undefined,
+      lost || obstacle === 'not restarted' || isAbandoned ? force : undefined,
     ].flatMap((change) => afterRepairs(change)),
     ...placement.preferred,
     ...afterRepairs(rollBack(record, service), { ...service, spec: service.previousSpec ?? service.spec }),
