@@ -14,6 +14,13 @@ export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => unknown): r
   return [...groups.values()];
 }
 
+/** Appends an item to the group with this key, which it creates if necessary. */
+export function addToGroup<Key, T>(groups: Map<Key, T[]>, key: Key, item: T): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [item]);
+  else group.push(item);
+}
+
 /** The first item of each group of `groupsOf`. */
 export function distinctBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[] {
   return groupsOf(items, keyOf).map(([first]) => first);

@@ -11,7 +11,7 @@ import { assert } from '../../simulation/sim/assert.ts';
 import type { Sender } from '../../simulation/sim/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { type Change, type Event, managerOn, Recording, stateOf } from './recording.ts';
-import { type ReplayableRun, replay, replayBefore } from './replay.ts';
+import { continueReplay, type ReplayableRun, replay, replayBefore } from './replay.ts';
 
 export type { Change, ChangeOrigin, Draw, Event, Note, RecordedUpdate } from './recording.ts';
 export { containerOf, managerOn, stateOf } from './recording.ts';
@@ -30,14 +30,23 @@ export function tooLongText({ handled }: ReplayableRun, subject: string): string
   return `The run is too long to explain here. Run \`lab explain ${subject}\` at the failure.`;
 }
 
+/** How many past states a record keeps, as starting points for later questions about the past. */
+const maxPastWorlds = 8;
+
+/** The record that `RunRecord.kept` has returned last, by its run. It has one entry, because a record is large. */
+let keptRecord = new WeakMap<ReplayableRun, RunRecord>();
+
 export class RunRecord extends Recording {
   /** The original, for further replays. */
   readonly run: ReplayableRun;
   #swarm: SwarmState | undefined;
   #foundings: readonly Event[] | undefined;
-  #senders: ReadonlyMap<unknown, Sender | undefined> | undefined;
-  /** Caches the last past state requested, because the next question is often about the same moment. */
-  #past: { readonly seq: number; readonly world: SwarmWorld } | undefined;
+  /** By the body of an input, for the first `#inputCount` inputs. */
+  readonly #senders = new Map<unknown, Sender | undefined>();
+  #inputCount = 0;
+  #edition: object = {};
+  /** The past states that were requested last, the most recent request first. */
+  #pastWorlds: readonly SwarmWorld[] = [];
 
   private constructor(run: ReplayableRun, world: SwarmWorld) {
     super(world);
@@ -47,6 +56,34 @@ export class RunRecord extends Recording {
   /** Replays `run` up to its current time and records it. */
   static of(run: ReplayableRun): RunRecord {
     return RunRecord.#record(run);
+  }
+
+  /**
+   * Like `of`, but keeps the record, so that the next call for the same run replays only the events since this one.
+   * That call extends the record in place.
+   */
+  static kept(run: ReplayableRun): RunRecord {
+    const earlier = keptRecord.get(run);
+    // A replay that throws must not leave half a record behind.
+    keptRecord = new WeakMap();
+    const record =
+      earlier !== undefined && earlier.world.focus === run.focus ? earlier.#extend() : RunRecord.of(run);
+    keptRecord.set(run, record);
+    return record;
+  }
+
+  #extend(): RunRecord {
+    continueReplay(this.world, this.run);
+    this.outages.advanceTo(this.world.now);
+    this.#swarm = undefined;
+    this.#foundings = undefined;
+    this.#edition = {};
+    return this;
+  }
+
+  /** The key for a cache of anything that is derived from this record. It changes when the record is extended. */
+  get edition(): object {
+    return this.#edition;
   }
 
   /** The record of the same run, with another swarm as the one under test. */
@@ -95,12 +132,10 @@ export class RunRecord extends Recording {
 
   /** The command line behind an input event. Undefined for other events, and if it was not recorded. */
   senderOf({ body }: Event): Sender | undefined {
-    this.#senders ??= new Map(
-      this.world.journal.map(({ input, sender }) => [
-        input.kind === 'fault' ? input.fault : input.body,
-        sender,
-      ]),
-    );
+    const { journal } = this.world;
+    for (const { input, sender } of journal.slice(this.#inputCount))
+      this.#senders.set(input.kind === 'fault' ? input.fault : input.body, sender);
+    this.#inputCount = journal.length;
     return this.#senders.get(body);
   }
 
@@ -111,12 +146,12 @@ export class RunRecord extends Recording {
 
   /** The changes of records of one kind, in order. */
   changesOf<K extends Kind>(kind: K): readonly Change<K>[] {
-    return this.changes.filter((change): change is Change<K> => change.event.kind === kind);
+    return ofKind(kind, this.changesByKind.get(kind));
   }
 
   /** The changes of one record, in order. */
   historyOf<K extends Kind>(kind: K, id: string): readonly Change<K>[] {
-    return this.changesOf(kind).filter(({ event }) => event.id === id);
+    return ofKind(kind, this.changesById.get(id));
   }
 
   /** The last event up to and including `seq` that satisfies `test`. */
@@ -156,10 +191,24 @@ export class RunRecord extends Recording {
   worldAfter(seq: number): SwarmWorld {
     const position = this.positions.get(seq);
     assert(position !== undefined, `event ${seq} was handled in the run`);
-    if (this.#past?.seq !== seq) {
-      this.#past = { seq, world: replay(this.run, { events: this.skippedEvents + position + 1 }) };
-    }
-    return this.#past.world.fork();
+    return this.#worldWith(position + 1);
+  }
+
+  /** Like `worldAfter`, for the last event before a time. Unlike `worldBefore`, it leaves out no scheduled input. */
+  worldAtLastEventBefore(time: number): SwarmWorld {
+    return this.#worldWith(this.events.findLastIndex(({ at }) => at < time) + 1);
+  }
+
+  /** A copy of the world after the first `count` events of the record. The replay starts at the nearest past state. */
+  #worldWith(count: number): SwarmWorld {
+    const events = this.skippedEvents + count;
+    const [nearest] = this.#pastWorlds
+      .filter(({ handled }) => handled <= events)
+      .sort((a, b) => b.handled - a.handled);
+    const start = nearest?.handled === events ? nearest : nearest?.fork();
+    const world = start ? continueReplay(start, this.run, events) : replay(this.run, { events });
+    this.#pastWorlds = [world, ...this.#pastWorlds.filter((each) => each !== world)].slice(0, maxPastWorlds);
+    return world.fork();
   }
 
   /** Replays the run until just before a time, without its inputs from then on. */
@@ -219,7 +268,7 @@ export class RunRecord extends Recording {
 
   /** A task as it was created, even if it has been deleted. */
   taskOf(id: string): Task | undefined {
-    const { event } = this.changesOf('task').find((change) => change.event.id === id) ?? {};
+    const { event } = this.historyOf('task', id)[0] ?? {};
     return event && (event.action === 'remove' ? event.before : event.after);
   }
 
@@ -236,7 +285,7 @@ export class RunRecord extends Recording {
 
   /** The name of an object by ID, even if it has been deleted; the ID itself if it never existed. */
   nameOf(kind: 'service' | 'config' | 'secret' | 'network' | 'volume', id: string): string {
-    const { event } = this.changesOf(kind).find((change) => change.event.id === id) ?? {};
+    const { event } = this.historyOf(kind, id)[0] ?? {};
     if (event === undefined) return id;
     return (event.action === 'remove' ? event.before : event.after).spec.name;
   }
@@ -261,6 +310,10 @@ export class RunRecord extends Recording {
     const last = this.historyOf(kind, id).findLast((change) => this.isBefore(change.seq, seq));
     return last === undefined || last.event.action === 'remove' ? undefined : last.event.after;
   }
+}
+
+function ofKind<K extends Kind>(kind: K, changes: readonly Change[] = []): readonly Change<K>[] {
+  return changes.filter((change): change is Change<K> => change.event.kind === kind);
 }
 
 export type Leader = readonly [host: string, manager: ManagerState];

@@ -12,11 +12,12 @@ import type { ManagerState } from '../../simulation/manager/state.ts';
 import type { Kind } from '../../simulation/model/objects.ts';
 import { lastIndex } from '../../simulation/raft/index.ts';
 import { assert } from '../../simulation/sim/assert.ts';
-import type { SimEvent } from '../../simulation/sim/event.ts';
+import type { FaultEvent, SimEvent } from '../../simulation/sim/event.ts';
 import type { Watcher } from '../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
+import { addToGroup } from '../base/groups.ts';
 import { DataObserver } from '../observe/data/observer.ts';
 import { type Commit, watchCommits } from '../observe/events/change-feed.ts';
 import { ServiceOutages } from '../observe/outages/service-outages.ts';
@@ -84,6 +85,8 @@ export class Recording implements Watcher<SwarmTypes> {
   readonly since: number | undefined;
   /** In the order in which they were handled. */
   readonly events: Event[] = [];
+  /** The events that are faults, which include changes of the setup. */
+  readonly faults: FaultEvent<SwarmTypes>[] = [];
   readonly notes: Note[] = [];
   readonly draws: Draw[] = [];
   readonly changes: Change[] = [];
@@ -108,6 +111,9 @@ export class Recording implements Watcher<SwarmTypes> {
   readonly departures = new Map<string, Event>();
   /** The index of each event in `events`, by its sequence number. */
   protected readonly positions = new Map<number, number>();
+  protected readonly changesByKind = new Map<Kind, Change[]>();
+  /** By the ID of the changed record. */
+  protected readonly changesById = new Map<string, Change[]>();
   protected readonly noOpFaults = new Set<number>();
   /** The events in which a machine started or joined another swarm, beside the one under test. */
   protected readonly otherFoundings = new Set<number>();
@@ -140,6 +146,7 @@ export class Recording implements Watcher<SwarmTypes> {
   event(event: Event): void {
     this.positions.set(event.seq, this.events.length);
     this.events.push(event);
+    if (event.kind === 'fault') this.faults.push(event);
     if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.noOpFaults.add(event.seq);
     if (event.kind === 'fault' && isFault(event.body)) {
       const fault = event.body;
@@ -199,8 +206,11 @@ export class Recording implements Watcher<SwarmTypes> {
     const first = this.changes.length;
     const changes = events.map((event, i): Change => ({ at, seq, index: first + i, host, event, origin }));
     this.changes.push(...changes);
-    this.#changesBySeq.set(seq, [...this.changesIn(seq), ...changes]);
-    for (const event of events) {
+    for (const change of changes) {
+      const { event } = change;
+      addToGroup(this.changesByKind, event.kind, change);
+      addToGroup(this.changesById, event.id, change);
+      addToGroup(this.#changesBySeq, seq, change);
       if (event.kind === 'node' && event.action !== 'remove') {
         this.nodeNames.set(event.id, event.after.description?.hostname ?? event.id);
       }

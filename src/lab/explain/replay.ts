@@ -39,8 +39,12 @@ export type ReplayableRun = Pick<
 export function replay(run: ReplayableRun, { onStart, events }: ReplayOptions = {}): SwarmWorld {
   const world = startOf(run);
   onStart?.(world);
-  const end = events ?? run.handled;
-  feedInputs(world, run, end);
+  return continueReplay(world, run, events);
+}
+
+/** Continues a replay of `run` up to the run's current position, or until it has handled `events` events. */
+export function continueReplay(world: SwarmWorld, run: ReplayableRun, events?: number): SwarmWorld {
+  feedInputs(world, run, events ?? run.handled);
   if (events === undefined) {
     // Events that are due at this exact time but were not handled yet stay pending.
     if (world.now < run.now) world.runUntil(run.now);
@@ -78,16 +82,18 @@ export function replayQuorum(run: ReplayableRun): OutageRecorder {
 /**
  * Replays `run`, and divides one outage into phases. Undefined if the outage is short.
  * @param to default: the outage lasts until the present
+ * @param start returns a replay that has not reached the outage yet
  */
 export function replayPhases(
   run: ReplayableRun,
   question: Question,
   from: number,
   to?: number,
+  start: () => SwarmWorld = () => startOf(run),
 ): OutagePhases | undefined {
   const [end, isOver] = [to ?? run.now, to !== undefined];
   if (end - from < shortOutage) return undefined;
-  const world = startOf(run);
+  const world = start();
   const log = createWaitLog();
   let watcher: WaitWatcher | undefined;
   let hasEnded = false;
@@ -104,7 +110,7 @@ export function replayPhases(
       else watcher.handled(log, event);
     },
   });
-  feedInputs(world, run, run.handled);
+  feedInputs(world, run, run.handled, () => hasEnded);
   return { seconds: (end - from) / second, isOver, phases: phasesOf(log, from, end, isOver) };
 }
 
@@ -160,16 +166,22 @@ function withCall(input: Input<SwarmTypes>, change: (call: ApiCall) => ApiCall):
     : input;
 }
 
-/** Feeds a world the run's remaining inputs until it has handled `end` events. */
-function feedInputs(world: SwarmWorld, { journal }: ReplayableRun, end: number): void {
+/** Feeds a world the run's remaining inputs until it has handled `end` events, or until `isDone`. */
+function feedInputs(
+  world: SwarmWorld,
+  { journal }: ReplayableRun,
+  end: number,
+  isDone: () => boolean = () => false,
+): void {
   for (const entry of journal.slice(world.journal.length)) {
     if (entry.after > end) break;
-    while (world.handled < entry.after && world.step()) {}
+    while (world.handled < entry.after && !isDone() && world.step()) {}
+    if (isDone()) return;
     // Time passed without events: none is due before the input was given.
     if (world.now < entry.given) world.runUntil(entry.given);
     world.schedule([entry]);
   }
-  while (world.handled < end && world.step()) {}
+  while (world.handled < end && !isDone() && world.step()) {}
 }
 
 type WorldFactory = () => SwarmWorld;

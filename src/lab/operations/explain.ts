@@ -19,7 +19,7 @@ export function explainSession(
 ): Explanation {
   const [first] = session.commands.waiting;
   const asked = subject.trim() || (first?.service ?? '');
-  const explanation = explainIn(RunRecord.of(session.swarm.world), asked, catalogue);
+  const explanation = explainIn(RunRecord.kept(session.swarm.world), asked, catalogue);
   const waits = waitingTexts(session, catalogue, subject.trim());
   return waits.length === 0 ? explanation : { ...explanation, waits: catalogue.sentences(waits) };
 }

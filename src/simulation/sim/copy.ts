@@ -17,6 +17,10 @@ export function markImmutable(data: unknown): void {
   else for (const item of Object.values(data)) markImmutable(item);
 }
 
+export function isMarkedImmutable(data: object): boolean {
+  return immutable.has(data);
+}
+
 /** Deep-copies plain data. Objects that are shared in the original are shared in the copy too. */
 export function copyPlain<Data>(root: Data): Data {
   const copies = new Map<object, object>();

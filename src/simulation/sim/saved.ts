@@ -4,7 +4,7 @@
 
 import { decodeGraph, type EncodedGraph, encodeGraph } from './codec.ts';
 import type { Program, SharedStorage } from './context.ts';
-import { copyPlain, markImmutable } from './copy.ts';
+import { copyPlain, isMarkedImmutable, markImmutable } from './copy.ts';
 import type { Delivery, JournalEntry, SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { LinkState } from './network.ts';
@@ -148,6 +148,8 @@ export function copyWorld<T extends WorldTypes>(parts: WorldParts<T>): WorldPart
     for (const { records } of disk.synced.values()) for (const record of records) markImmutable(record);
     for (const write of disk.unsynced) markImmutable(write);
   }
-  for (const entry of parts.journal) markImmutable(entry);
-  return copyPlain(parts);
+  // An earlier fork has marked the start of the journal, which is long after many polls of a docker command.
+  const { journal } = parts;
+  for (const entry of journal.slice(journal.findLastIndex(isMarkedImmutable) + 1)) markImmutable(entry);
+  return { ...copyPlain({ ...parts, journal: [] }), journal };
 }

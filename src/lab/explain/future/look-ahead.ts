@@ -60,11 +60,11 @@ export interface Future {
   readonly data: DataObserver;
 }
 
-const futures = new WeakMap<RunRecord, Future>();
+const futures = new WeakMap<object, Future>();
 
 /** All questions about one record share one copy. */
 export function futureOf(record: RunRecord): Future {
-  let future = futures.get(record);
+  let future = futures.get(record.edition);
   if (future === undefined) {
     const world = record.world.fork();
     const watcher = new MilestoneWatcher(record, world);
@@ -72,7 +72,7 @@ export function futureOf(record: RunRecord): Future {
     const data = record.data.fork(world);
     const length = runAhead(world);
     future = { length, milestones: watcher.milestonesUntil(record.world.now + length), world, data };
-    futures.set(record, future);
+    futures.set(record.edition, future);
   }
   return future;
 }

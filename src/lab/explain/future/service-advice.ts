@@ -28,12 +28,12 @@ import { runningTasks, standingOf } from './standing.ts';
 import { type Advice, type Candidate, type Goal, hasSteps, verifiedAdvice } from './trial.ts';
 
 /** By record and service ID, because the explanations of a service and of its tasks ask for the same advice. */
-const known = new WeakMap<RunRecord, Map<string, readonly Fix[] | undefined>>();
+const known = new WeakMap<object, Map<string, readonly Fix[] | undefined>>();
 
 /** Undefined if the service converges by itself, or if nothing helps. */
 export function serviceAdvice(record: RunRecord, serviceId: string): readonly Fix[] | undefined {
-  const advice = known.get(record) ?? new Map<string, readonly Fix[] | undefined>();
-  known.set(record, advice);
+  const advice = known.get(record.edition) ?? new Map<string, readonly Fix[] | undefined>();
+  known.set(record.edition, advice);
   if (!advice.has(serviceId)) {
     const state = record.state();
     const service = state?.get('service', serviceId);

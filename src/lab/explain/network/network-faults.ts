@@ -46,8 +46,7 @@ const gossipPorts = ['7946/udp', '7946/tcp'];
 function activeNetworkFaults(record: RunRecord, isLookup = false): readonly NetworkFault[] {
   const found = new Map<string, NetworkFault>();
   const closings = new Map<string, Map<string, Event>>();
-  for (const event of record.events.toReversed()) {
-    if (event.kind !== 'fault') continue;
+  for (const event of record.faults.toReversed()) {
     const { body } = event;
     for (const [host, closed] of portsClosedBy(record, body)) {
       const port = gossipPorts.includes(closed) ? gossipPort : closed;

@@ -59,13 +59,11 @@ function managersOf(record: RunRecord): readonly string[] {
 }
 
 /** Oldest first. */
-export function faultsInForce({ events, hits, world }: RunRecord): readonly Event[] {
-  const faults = events.flatMap((event) =>
-    event.kind === 'fault' && isFault(event.body)
-      ? { event, fault: event.body, isHit: hits.has(event.seq) }
-      : [],
+export function faultsInForce({ faults, hits, world }: RunRecord): readonly Event[] {
+  const entries = faults.flatMap((event) =>
+    isFault(event.body) ? { event, fault: event.body, isHit: hits.has(event.seq) } : [],
   );
-  return stillInForce(faults, world)
+  return stillInForce(entries, world)
     .map(({ event }) => event)
     .sort((one, other) => one.seq - other.seq);
 }

@@ -41,7 +41,7 @@ export function faultThatSilenced(record: RunRecord, host: string, expired: Even
 }
 
 /** Caches the results of `testedFault`, because many chains of causes contain the same timeout. */
-const tested = new WeakMap<Event, Map<string, Event | undefined>>();
+const tested = new WeakMap<object, Map<string, Event | undefined>>();
 
 /** @param loss names what the timeout has ended. It is the key of the cached result for this event */
 function testedFault(
@@ -50,13 +50,11 @@ function testedFault(
   loss: string,
   isAvoidedIn: (world: SwarmWorld) => boolean,
 ): Event | undefined {
-  const known = tested.get(timeout) ?? new Map<string, Event | undefined>();
-  if (known.has(loss)) return known.get(loss);
-  const faults = record.events.flatMap((event) =>
-    event.kind === 'fault' &&
-    isFault(event.body) &&
-    record.hits.has(event.seq) &&
-    record.isBefore(event.seq, timeout.seq)
+  const known = tested.get(record.edition) ?? new Map<string, Event | undefined>();
+  const key = `${timeout.seq} ${loss}`;
+  if (known.has(key)) return known.get(key);
+  const faults = record.faults.flatMap((event) =>
+    isFault(event.body) && record.hits.has(event.seq) && record.isBefore(event.seq, timeout.seq)
       ? { event, fault: event.body }
       : [],
   );
@@ -66,6 +64,6 @@ function testedFault(
     .findLast((omitted) =>
       attempt(WorldError, () => isAvoidedIn(replayWithout(record.run, omitted, timeout.at + margin))),
     );
-  tested.set(timeout, known.set(loss, found?.[0].event));
+  tested.set(record.edition, known.set(key, found?.[0].event));
   return found?.[0].event;
 }

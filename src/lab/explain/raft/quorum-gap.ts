@@ -24,12 +24,12 @@ interface QuorumGap {
 }
 
 /** A cache, because each recorder takes a replay. */
-const recorders = new WeakMap<RunRecord, OutageRecorder>();
+const recorders = new WeakMap<object, OutageRecorder>();
 
 /** Undefined if the election has ended no outage. */
 export function quorumGapBefore(record: RunRecord, won: RaftNote): QuorumGap | undefined {
-  const recorder = recorders.get(record) ?? replayQuorum(record.run);
-  recorders.set(record, recorder);
+  const recorder = recorders.get(record.edition) ?? replayQuorum(record.run);
+  recorders.set(record.edition, recorder);
   const earlier = recorder.outages.filter(({ from }) => from <= won.at);
   const first = earlier.findLastIndex(({ from }, i) => from - (earlier[i - 1]?.to ?? -stable) >= stable);
   const outages = earlier.slice(first);

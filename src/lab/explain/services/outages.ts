@@ -38,7 +38,7 @@ export function latestOutage(record: RunRecord, service: Service): OutagePhases 
   const created = record.historyOf('service', service.id)[0]?.at;
   const from = since === 'starting' ? created : (since ?? last?.start.at);
   const question = { service: service.spec.name, about: 'serving' } as const;
-  return from === undefined
-    ? undefined
-    : replayPhases(record.run, question, from, since === undefined ? last?.end.at : undefined);
+  if (from === undefined) return undefined;
+  const to = since === undefined ? last?.end.at : undefined;
+  return replayPhases(record.run, question, from, to, () => record.worldAtLastEventBefore(from));
 }

@@ -70,18 +70,20 @@ interface UpdateCommand {
 }
 
 function lastUpdateCommand({ world }: RunRecord, { id }: Service): UpdateCommand | undefined {
-  const commands = world.journal.flatMap((entry, position) => {
+  for (let position = world.journal.length - 1; position >= 0; position--) {
+    const entry = world.journal[position];
+    if (entry === undefined) break;
     const { input, at } = entry;
-    if (input.kind !== 'command' || input.body.kind !== 'node.call') return [];
+    if (input.kind !== 'command' || input.body.kind !== 'node.call') continue;
     const [body, call] = [input.body, input.body.call];
-    if (call.method !== 'service.update' || call.serviceId !== id) return [];
+    if (call.method !== 'service.update' || call.serviceId !== id) continue;
     const edited = (edit: SpecEdit): JournalEntry<SwarmTypes> => ({
       ...entry,
       input: { ...input, body: { ...body, call: { ...call, spec: edit(call.spec) } } },
     });
     return { position, at, spec: call.spec, edited };
-  });
-  return commands.at(-1);
+  }
+  return undefined;
 }
 
 /** Whether the edited update comes to an end without meeting the race. */
