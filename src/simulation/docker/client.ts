@@ -132,6 +132,19 @@ export function* fetchList<T>(client: ApiClient, path: string, query?: Query): F
   return (yield* fetchJson<T[] | null>(client, path, query)) ?? [];
 }
 
+/** Returns a function that GETs a JSON list. It parses only the items that the previous list did not have. */
+export function listFetcher<T>(client: ApiClient, path: string): (query: Query) => Fiber<readonly T[]> {
+  let parsed = new Map<string, T>();
+  return function* (query) {
+    const response = yield* call(client, { method: 'GET', path, query });
+    if (response.items === undefined) return parseResponse<T[]>(yield* readBodyText(response));
+    const known = parsed;
+    parsed = new Map();
+    for (const json of response.items) parsed.set(json, known.get(json) ?? parseResponse<T>(json));
+    return [...parsed.values()];
+  };
+}
+
 /** GETs a response body as unparsed text. */
 export function* fetchText(client: ApiClient, path: string, query?: Query): Fiber<string> {
   return yield* readBodyText(yield* call(client, { method: 'GET', path, query }));

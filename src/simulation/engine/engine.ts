@@ -54,6 +54,7 @@ function* respond(engine: Engine, request: Request): Fiber<Response> {
     status: reply.status,
     headers: headersOf(reply, release),
     body: request.method === 'HEAD' ? '' : reply.body,
+    ...(reply.items && { items: reply.items }),
     ...(reply.omission && { omission: reply.omission }),
   };
 }

@@ -51,6 +51,8 @@ export interface Response {
   readonly status: number;
   readonly headers: Headers;
   readonly body: string | Stream;
+  /** If the body is a list, the JSON of each item, for a client that polls it. It is no part of the HTTP response. */
+  readonly items?: readonly string[];
   /** What the request has asked for and is not simulated. It is no part of the HTTP response. */
   readonly omission?: Omission;
 }

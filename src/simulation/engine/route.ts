@@ -24,6 +24,7 @@ export interface Reply {
   readonly type?: string;
   readonly headers?: readonly (readonly [name: string, value: string])[];
   readonly body: string | Stream;
+  readonly items?: readonly string[];
   readonly omission?: Omission;
 }
 
@@ -51,7 +52,9 @@ export function encodedJson(text: string, status = 200): Reply {
 
 /** A reply with a list of items that are already encoded. */
 export function jsonList(items: readonly string[]): Reply {
-  return encodedJson(`[${items.join(',')}]`);
+  // Unlike `join`, concatenation copies no text until the body is read, and a client that polls reads only `items`.
+  const text = items.reduce((list, item, i) => (i === 0 ? item : `${list},${item}`), '');
+  return { ...encodedJson(`[${text}]`), items };
 }
 
 /** A body whose chunks are all known, and need not be text. */

@@ -5,7 +5,7 @@ import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { isOlder } from '../../model/engine-versions.ts';
-import { type ApiClient, fetchDaemonFeatures, fetchJson } from '../client.ts';
+import { type ApiClient, fetchDaemonFeatures, listFetcher, type Query } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { CommandFailure } from '../failure.ts';
@@ -65,8 +65,9 @@ export function* waitOnService(
   let id = '';
   const nextService = cachedPoll(host, () => findService(client, ref));
   const nextActiveNodes = pollActiveNodes(client);
+  const fetchTasks = listFetcher<Task>(client, '/tasks');
   const nextSnapshot = cachedPoll(host, function* (): Fiber<TaskListing> {
-    return { tasks: yield* fetchTasks(client, id), activeNodes: yield* nextActiveNodes() };
+    return { tasks: yield* fetchTasks(upToDateTasksOf(id)), activeNodes: yield* nextActiveNodes() };
   });
   for (;;) {
     const start = host.now();
@@ -108,12 +109,12 @@ export function* waitOnService(
 
 type TaskListing = Omit<TaskSnapshot, 'rollingBack'>;
 
-function* fetchTasks(client: ApiClient, service: string): Fiber<readonly Task[]> {
+function upToDateTasksOf(service: string): Query {
   const filters = encodeFilters(
     new Map([
       ['service', new Set([service])],
       ['_up-to-date', new Set(['true'])],
     ]),
   );
-  return yield* fetchJson(client, '/tasks', { filters });
+  return { filters };
 }

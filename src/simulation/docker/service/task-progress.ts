@@ -110,16 +110,17 @@ function replicatedProgress(
     }
   }
   const current = currentTasks(snapshot.tasks, ({ Slot = 0 }) => Number(Slot), snapshot.activeNodes);
-  const bySlot = [...current].sort(([a], [b]) => a - b);
-  const wasDone = progress.done && bySlot.every(([, task]) => task.Status.State === 'running');
+  const tasks = [...current.values()];
+  const wasDone = progress.done && tasks.every((task) => task.Status.State === 'running');
+  const bySlot = replicas <= maxTaskLines ? [...current].sort(([a], [b]) => a - b) : [];
   const slots = [...new Set([...progress.slots, ...bySlot.map(([slot]) => slot)])];
-  if (!wasDone && replicas <= maxTaskLines) {
+  if (!wasDone) {
     for (const [slot, task] of bySlot) {
       const shown = slots.indexOf(slot) + 1;
       if (shown <= replicas) output.push(...serviceTask(`${shown}/${replicas}`, task));
     }
   }
-  const count = bySlot.filter(([, task]) => isRunning(task)).length;
+  const count = tasks.filter(isRunning).length;
   if (!wasDone) output.push(overall(count, replicas, snapshot));
   const converged = count === replicas;
   return {

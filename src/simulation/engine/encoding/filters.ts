@@ -103,6 +103,7 @@ export function booleanFilter(filters: Filters, key: string, fallback: boolean):
  * the label to exist.
  */
 export function matchesLabels(filters: Filters, key: string, labels: Labels): boolean {
+  if (!filters.has(key)) return true;
   const wanted = makeLabels(valuesFor(filters, key).map(splitPair));
   return wanted.every(([name, value]) =>
     labels.some(([present, content]) => present === name && (value === '' || content === value)),

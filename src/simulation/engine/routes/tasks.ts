@@ -15,7 +15,7 @@ import {
   valuesFor,
 } from '../encoding/filters.ts';
 import { encodeAs } from '../encoding/json.ts';
-import { cachedJson } from '../encoding/json-cache.ts';
+import { cachedJson, cachedJsonList } from '../encoding/json-cache.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { findService, findTask } from '../lookup.ts';
@@ -37,7 +37,7 @@ function byId<R extends { readonly id: string }>(records: readonly R[]): Readonl
 
 const accepted = ['name', 'id', 'label', 'service', 'node', 'desired-state', '_up-to-date', 'runtime'];
 
-/** The JSON of longer lists is not cached: the Raft log would keep it alive for every version of each task. */
+/** Longer lists are not cached by record: the Raft log would keep the JSON alive for every version of each task. */
 const maxCachedTasks = 100;
 
 function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
@@ -58,7 +58,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
       (serviceIds.length === 0 || serviceIds.includes(task.serviceId)) &&
       (nodeIds.length === 0 || nodeIds.includes(task.nodeId)) &&
       (states.length === 0 || states.includes(task.desiredState)) &&
-      matchesPrefix(filters, 'name', fullTaskName(task)) &&
+      (!filters.has('name') || matchesPrefix(filters, 'name', fullTaskName(task))) &&
       matchesPrefix(filters, 'id', task.id) &&
       matchesLabels(filters, 'label', task.serviceAnnotations.labels) &&
       (!filters.has('_up-to-date') || (service !== undefined && !isDirty(reader, service, task))) &&
@@ -68,8 +68,8 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const networks = byId(tables.network);
   const { view } = engine;
   const encode = (task: Task): string => encodeAs(taskType, toTask(task, networks, view));
-  if (found.length > maxCachedTasks) return jsonList(found.map(encode));
   const inputs = [view.calendar, view.pidOffset, ...tables.network];
+  if (found.length > maxCachedTasks) return jsonList(cachedJsonList(engine.swarm, found, inputs, encode));
   return jsonList(found.map((task) => cachedJson(task, inputs, () => encode(task))));
 }
 
