@@ -111,6 +111,12 @@ export class DataObserver {
   readonly #peaks = new Map<string, Peaks>();
   /** By copy, the accesses whose containers may still run, in the order of their starts. */
   readonly #open = new Map<string, DataAccess[]>();
+  /** The same accesses by service and path. */
+  readonly #openAtPath = new Map<string, Set<DataAccess>>();
+  /** By slot and path. */
+  readonly #latest = new Map<string, DataAccess>();
+  /** Every copy that a task has had. Most starts on another machine find a new copy, which then needs no search. */
+  readonly #copies = new Set<string>();
   /** How many accesses are older than the observer. */
   #inherited = 0;
 
@@ -157,6 +163,8 @@ export class DataObserver {
     };
     this.#accesses.clear();
     this.#open.clear();
+    this.#openAtPath.clear();
+    this.#latest.clear();
     this.#homes.clear();
     for (const all of groupsOf(homes, ({ slot }) => slot)) this.#homes.set(all[0].slot, all);
     this.#overlapping = new Set(overlaps.map((all) => all.at(-1)));
@@ -340,6 +348,7 @@ export class DataObserver {
       );
       if (restored !== undefined) {
         homes.splice(homes.indexOf(home), 1, restored);
+        this.#copies.add(restored.copy);
         for (const slot of [home.slot, restored.slot])
           this.#homes.set(
             slot,
@@ -349,6 +358,7 @@ export class DataObserver {
       }
       const isIn = (all: readonly DataAccess[]): boolean =>
         inPlace[0]?.source !== '' &&
+        this.#copies.has(inPlace[0]?.copy ?? '') &&
         all.some(
           (each) => each.path === home.path && each.service === service && each.copy === inPlace[0]?.copy,
         );
@@ -368,11 +378,21 @@ export class DataObserver {
   }
 
   #index(access: DataAccess): void {
+    this.#copies.add(access.copy);
     this.#accesses.set(access.task.id, [...this.accessesOf(access.task), access]);
     // Skip the anonymous volume of a cache: it has only one writer, and its copies do not matter.
-    if (access.isEssential || access.source !== '')
-      this.#open.set(access.copy, [...(this.#open.get(access.copy) ?? []), access]);
+    if (access.isEssential || access.source !== '') this.#addOpen(access);
     this.#described.set(access.service, describedData(this.#world, access.service).join());
+  }
+
+  /** Also forgets the access that this one replaces, which spares a rolling update the search of all others. */
+  #addOpen(access: DataAccess): void {
+    const [key, place] = [keyOf(access), `${access.slot} ${access.path}`];
+    this.#open.set(access.copy, [...(this.#open.get(access.copy) ?? []), access]);
+    this.#openAtPath.set(key, (this.#openAtPath.get(key) ?? new Set<DataAccess>()).add(access));
+    const previous = this.#latest.get(place);
+    if (previous !== undefined && !this.#mayRun(previous)) this.#close(previous);
+    this.#latest.set(place, access);
   }
 
   /** A global service gets new slots when it moves. It has moved if its constraints exclude all machines that it has had. */
@@ -422,43 +442,48 @@ export class DataObserver {
 
   /** The copies that several containers write to now. */
   get writers(): readonly Writers[] {
-    return groupsOf(this.#writing(this.#stillOpen()), ({ copy }) => copy).flatMap((all) => {
+    return groupsOf(this.#stillOpen().filter(this.#isWriting), ({ copy }) => copy).flatMap((all) => {
       const writers = asWriters(all);
       return writers === undefined ? [] : [writers];
     });
   }
 
-  /** Keeps only the accesses whose containers run and may write. */
-  #writing(accesses: readonly DataAccess[]): readonly DataAccess[] {
-    const state = SwarmView.of(this.#world).state();
-    // A returning machine briefly runs the old task beside the new one. No setting avoids that, so it is not counted.
-    const isGivenUp = ({ id }: Task): boolean =>
-      this.#history.stranded.has(id) &&
-      (state?.get('task', id)?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
-    return accesses.filter(
-      ({ isShared, task, machine, mount }) =>
-        !mount?.readOnly && runsOn(this.#world, machine, task.id) && (isShared || !isGivenUp(task)),
-    );
+  /** Whether the container of an access runs and may write. */
+  readonly #isWriting = ({ isShared, task, machine, mount }: DataAccess): boolean =>
+    !mount?.readOnly && runsOn(this.#world, machine, task.id) && (isShared || !this.#isGivenUp(task));
+
+  /** A returning machine briefly runs the old task beside the new one. No setting avoids that, so it is not counted. */
+  #isGivenUp({ id }: Task): boolean {
+    if (!this.#history.stranded.has(id)) return false;
+    const task = SwarmView.of(this.#world).state()?.get('task', id);
+    return (task?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
   }
 
   /** Updates the overlaps and peaks that these accesses can have changed. A service may have thousands of tasks. */
   #count(changed: readonly DataAccess[]): void {
     const { overlaps } = this.#history;
     for (const access of distinctBy(changed, (each) => [keyOf(each), each.copy])) {
-      const { service, path, copy } = access;
-      const onCopy = this.#writing(this.#open.get(copy) ?? []);
+      const onCopy = (this.#open.get(access.copy) ?? []).filter(this.#isWriting);
       const writers = asWriters(onCopy);
       if (writers !== undefined && !this.#overlapping.has(writers.at(-1))) {
         overlaps.push(writers);
         this.#overlapping.add(writers.at(-1));
       }
       const isNewCopy = changed.length > 1 || onCopy.length === 1;
-      const own = isNewCopy
-        ? this.#stillOpen().filter((each) => each.service === service && each.path === path)
-        : [];
-      const copies = new Set(this.#writing(own).map((each) => each.copy)).size;
-      this.#raisePeaks(access, copies, writers ?? onCopy.slice(0, 1));
+      this.#raisePeaks(access, isNewCopy ? this.#countCopies(access) : 0, writers ?? onCopy.slice(0, 1));
     }
+  }
+
+  /** How many copies a service writes to at one path. It is 0 if too few accesses are open to exceed the peak. */
+  #countCopies(access: DataAccess): number {
+    const open = this.#openAtPath.get(keyOf(access));
+    if (open === undefined || open.size <= (this.#peaks.get(keyOf(access))?.copies ?? 0)) return 0;
+    const copies = new Set<string>();
+    for (const each of open) {
+      if (this.#isWriting(each)) copies.add(each.copy);
+      else if (!this.#mayRun(each)) this.#close(each);
+    }
+    return copies.size;
   }
 
   #raisePeaks(access: DataAccess, copies: number, writers: readonly DataAccess[]): void {
@@ -471,18 +496,23 @@ export class DataObserver {
     });
   }
 
-  /** Forgets the containers that have ended. Those of a machine whose engine is down or frozen may run again. */
   #stillOpen(): readonly DataAccess[] {
-    const world = this.#world;
-    for (const [copy, all] of this.#open) {
-      const open = all.filter(
-        ({ machine, task }) =>
-          runsOn(world, machine, task.id) || !world.isUp(machine) || world.isPaused(machine),
-      );
-      if (open.length === 0) this.#open.delete(copy);
-      else this.#open.set(copy, open);
-    }
+    for (const access of [...this.#open.values()].flat()) if (!this.#mayRun(access)) this.#close(access);
     return [...this.#open.values()].flat();
+  }
+
+  /** The containers of a machine whose engine is down or frozen may run again. */
+  #mayRun({ machine, task }: DataAccess): boolean {
+    const world = this.#world;
+    return runsOn(world, machine, task.id) || !world.isUp(machine) || world.isPaused(machine);
+  }
+
+  /** Forgets an access whose container has ended. */
+  #close(access: DataAccess): void {
+    const others = (this.#open.get(access.copy) ?? []).filter((each) => each !== access);
+    if (others.length === 0) this.#open.delete(access.copy);
+    else this.#open.set(access.copy, others);
+    this.#openAtPath.get(keyOf(access))?.delete(access);
   }
 }
 
