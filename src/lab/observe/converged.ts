@@ -25,7 +25,8 @@ export function areAllConverged(world: SwarmWorld, state: Reader, blocking: Conv
     !isConverged(world, state, service, blocking) && !isOneOff(world, service);
   const last = state.get('service', blocking.serviceId);
   if (last !== undefined && lags(last)) return false;
-  blocking.serviceId = state.list('service').find(lags)?.id ?? '';
+  // The newest service is the most likely one to lag.
+  blocking.serviceId = state.list('service').findLast(lags)?.id ?? '';
   return blocking.serviceId === '';
 }
 
@@ -47,13 +48,14 @@ export function isConverged(
   }
   const update = service.updateStatus?.state;
   if (update === 'updating' || update === 'rollback_started') return false;
-  const last = state.get('task', blocking.taskIds.get(service.id) ?? '');
+  const lastId = blocking.taskIds.get(service.id);
+  const last = lastId === undefined ? undefined : state.get('task', lastId);
   if (last !== undefined && shouldRun(last) && !isSettled(world, state, service, last)) return false;
   const wanted = state.tasksOfService(service.id).filter(shouldRun);
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
-  if (waiting === undefined) return wanted.length === desiredTaskCount(state, service);
-  blocking.taskIds.set(service.id, waiting.id);
-  return false;
+  if (waiting !== undefined) blocking.taskIds.set(service.id, waiting.id);
+  else if (lastId !== undefined) blocking.taskIds.delete(service.id);
+  return waiting === undefined && wanted.length === desiredTaskCount(state, service);
 }
 
 /** Whether a task's desired state is running, or an earlier state. */

@@ -149,6 +149,7 @@ export function canReconnect(swarm: Swarm, machine: string, nodeId: string, lead
  * updater's.
  */
 function isBeingEvicted(swarm: Swarm, task: Task): boolean {
+  if (task.spec.placement.constraints.length === 0) return false;
   const state = swarm.state();
   const [service, node] = [state?.get('service', task.serviceId), state?.get('node', task.nodeId)];
   if (service === undefined || node?.spec.availability !== 'active' || !shouldRun(task)) return false;

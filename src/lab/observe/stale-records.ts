@@ -73,8 +73,7 @@ export function withWatchedStatus(
 function staleEntries(swarm: Swarm, read: Read) {
   const entries = claimsOf(swarm, read).flatMap((claim) => {
     const { machine, service } = claim;
-    // The record of a removed node has its ID in place of a machine's name.
-    const difference = swarm.world.hasHost(machine) ? differenceFrom(swarm, claim) : undefined;
+    const difference = differenceFrom(swarm, claim);
     if (difference === undefined) return [];
     const [subject, remedy] = wordsOf(read.kind, service);
     const what = `the test relied on ${subject} while ${difference}`;
@@ -115,7 +114,10 @@ function claimsOf(swarm: Swarm, read: Read): readonly Claim[] {
     case 'containers':
       return [{ that: 'machine runs', machine: read.machine }];
     case 'converged':
-      return placementsOf(swarm, read.service).map((placed) => ({ that: 'reaches the managers', ...placed }));
+      return doubtfulPlacements(swarm, read.service).map((placed) => ({
+        that: 'reaches the managers',
+        ...placed,
+      }));
     case 'managers':
       return swarm.managers().map(([machine]) => ({ that: 'machine runs', machine }));
     case 'leader': {
@@ -128,26 +130,34 @@ function claimsOf(swarm: Swarm, read: Read): readonly Claim[] {
   }
 }
 
-/** Returns the ready nodes on which a service has running tasks. @param only default: all services */
-function placementsOf(
+/**
+ * Returns the ready nodes on which a service has running tasks, except for the nodes that reach the managers.
+ * @param only default: all services
+ */
+function doubtfulPlacements(
   swarm: Swarm,
   only: string | undefined,
 ): readonly { machine: string; service: string }[] {
   const state = swarm.state();
   return (state?.list('node') ?? []).flatMap(({ id, description, status }) => {
     if (description === undefined || status.state !== 'ready') return [];
+    const machine = description.hostname;
+    // A swarm may have thousands of services, and one check covers all that run on this machine.
+    if (differenceFrom(swarm, { that: 'reaches the managers', machine }) === undefined) return [];
     const tasks = state
       ?.tasksOfNode(id)
       .filter((task) => shouldRun(task) && task.status.state === TaskState.Running);
     return [...new Set(tasks?.map((task) => task.serviceAnnotations.name))]
       .filter((service) => (only ?? service) === service)
-      .map((service) => ({ machine: description.hostname, service }));
+      .map((service) => ({ machine, service }));
   });
 }
 
 /** Says how the world differs from a claim. Returns undefined if the claim is true. */
 function differenceFrom(swarm: Swarm, claim: Claim): string | undefined {
   const { machine } = claim;
+  // The record of a removed node has its ID in place of a machine's name.
+  if (!swarm.world.hasHost(machine)) return undefined;
   if (swarm.world.isPaused(machine)) return 'a machine was frozen';
   switch (claim.that) {
     case 'machine runs':

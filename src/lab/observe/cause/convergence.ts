@@ -12,11 +12,7 @@ import { serviceCause } from './cause-of.ts';
 
 /** Why a service (any service, without `name`) cannot converge by itself. Undefined if it still may. */
 export function convergenceBlocker(swarm: Swarm, name?: string): string | undefined {
-  const abandoned = (): string | undefined =>
-    servicesNamed(swarm, name)
-      .map((service) => abandonedSlot(swarm, service))
-      .find((why) => why !== undefined);
-  return unlessScheduled(swarm, managerShortage(swarm) ?? abandoned());
+  return unlessScheduled(swarm, managerShortage(swarm) ?? abandonedSlot(swarm, name));
 }
 
 /**
@@ -40,23 +36,30 @@ function servicesNamed(swarm: Swarm, name: string | undefined): readonly Service
 }
 
 /** Describes a slot whose task has ended and will not be replaced, because the leader has no pending work. */
-function abandonedSlot(swarm: Swarm, service: Service): string | undefined {
+function abandonedSlot(swarm: Swarm, name: string | undefined): string | undefined {
   const [leadership, state] = [swarm.leadership(), swarm.state()];
-  if (leadership === undefined || state === undefined || service.spec.mode.kind !== 'replicated')
-    return undefined;
+  if (leadership === undefined || state === undefined) return undefined;
   const { inFlight, queue, reactors } = leadership;
   if (inFlight !== undefined || queue.length > 0) return undefined;
-  if (reactors === undefined || reactors.replicated.updates.active.has(service.id)) return undefined;
+  if (reactors === undefined) return undefined;
   const { timer, writing } = reactors.dispatcher.batch;
   // Status updates from agents are still waiting to be written.
   if (timer !== undefined || writing !== undefined) return undefined;
-  const tasks = state.tasksOfService(service.id);
+  for (const { id, spec } of servicesNamed(swarm, name)) {
+    if (spec.mode.kind !== 'replicated' || reactors.replicated.updates.active.has(id)) continue;
+    const last = lastEndedInEmptySlot(state.tasksOfService(id), spec.mode.replicas);
+    if (last !== undefined) return `${taskText(swarm, last)}, and its restart policy allows no other`;
+  }
+  return undefined;
+}
+
+function lastEndedInEmptySlot(tasks: readonly Task[], replicas: number): Task | undefined {
+  if (!tasks.some(({ status }) => isTerminal(status.state))) return undefined;
   const filled = new Set(tasks.filter(shouldRun).map(({ slot }) => slot));
   // Count slots instead of calling `serviceCause`, because this function runs after every change.
-  if (filled.size >= service.spec.mode.replicas) return undefined;
+  if (filled.size >= replicas) return undefined;
   const ended = tasks.filter(({ slot, status }) => !filled.has(slot) && isTerminal(status.state));
-  const [last] = ended.sort((a, b) => b.status.timestamp - a.status.timestamp);
-  return last && `${taskText(swarm, last)}, and its restart policy allows no other`;
+  return ended.sort((a, b) => b.status.timestamp - a.status.timestamp)[0];
 }
 
 /** Describes a cause by the state and error of a task. Undefined if no task's record shows it. */
