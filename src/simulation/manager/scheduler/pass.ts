@@ -115,6 +115,8 @@ function decideQueue(
 ): Decision[] {
   const decisions: Decision[] = [];
   const groups = takeGroups(state, order);
+  // Every change of a node starts a pass, which must not cost a survey of all nodes.
+  if (groups.length === 0) return decisions;
   const services = new Set<string>();
   for (const group of groups) services.add(group.first.serviceId);
   const survey = surveyNodes(inOrder(state.nodes), services, order);
