@@ -83,11 +83,9 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
   if (isOver)
     return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended${endsWithoutData ? ', and ended without the data' : ''}`;
   if (repair?.seconds === undefined) return `${length}; if the fault lasts longer, ${outageText(outage)}`;
-  if (repair.machines.length > 0) return `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
-  // A longer outage shows by itself that it ends with the fault.
-  return own.seconds * second < shortOutage
+  return repair.machines.length === 0 && own.seconds * second < shortOutage
     ? `${length}, but it lasts as long as the fault if that does not end`
-    : length;
+    : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
 }
 
 function endingText({ needsNoRepair, endsWithoutData }: OutageLength): string {
