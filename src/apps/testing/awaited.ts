@@ -42,7 +42,12 @@ export function awaitedTest<Result>(
     signal?.removeEventListener('abort', update);
     if (promise.isUsed) update();
   });
-  const promise = new WatchedPromise<Result>((resolve) => resolve(verdict.catch(throwMasked)));
+  const promise = new WatchedPromise<Result>((resolve) => {
+    const result = verdict.catch(throwMasked);
+    // Without isolation, a forgotten loop of runs would go on in the next test file, and fail that file too.
+    const settle = (): void => void (owed.isOverdue || resolve(result));
+    result.then(settle, settle);
+  });
   promise.onUse = () => hasEnded && update();
   signal?.addEventListener('abort', update);
   update();

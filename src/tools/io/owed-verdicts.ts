@@ -10,7 +10,10 @@ const maxProblems = 10;
 
 const endCheck: EndCheck = {
   briefRuns,
-  problem: () => [...new Set(owed.values())].slice(0, maxProblems).join('\n') || undefined,
+  problem: () => {
+    for (const verdict of owed.keys()) verdict.isOverdue = true;
+    return [...new Set(owed.values())].slice(0, maxProblems).join('\n') || undefined;
+  },
 };
 
 function watchedRunner(): TestRunner {
@@ -26,6 +29,8 @@ function watchedRunner(): TestRunner {
 export class OwedVerdict {
   readonly #call: { stack?: string } = {};
   readonly #text: string;
+  /** A test file has ended without this verdict, and has failed for that reason. */
+  isOverdue = false;
 
   /**
    * @param entry the function that the user has called. The message names the place of that call
