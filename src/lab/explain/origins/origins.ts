@@ -8,7 +8,14 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
-import { type RaftNote, raftNotes, rootBefore } from '../raft/raft-facts.ts';
+import {
+  campaignsOf,
+  firstOfTerm,
+  isCampaign,
+  type RaftNote,
+  raftNotes,
+  rootBefore,
+} from '../raft/raft-facts.ts';
 import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
 import { leakLinks } from './leak.ts';
@@ -99,7 +106,34 @@ function faultBehindHeartbeat(record: RunRecord, timer: Event): Event | undefine
 /** A tick matters if it ends a leader's term, or follows that end. */
 function faultBehindTick(record: RunRecord, tick: Event): Event | undefined {
   const leader = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, tick.seq));
-  return leader && hasLostTerm(record, leader, tick) ? faultThatDeposed(record, leader, tick) : undefined;
+  const fault = leader && hasLostTerm(record, leader, tick) && faultThatDeposed(record, leader, tick);
+  return fault || faultBehindCampaign(record, tick);
+}
+
+/** A manager campaigns until it hears from a leader again, which can be long after the repair (R-R232). */
+function faultBehindCampaign(record: RunRecord, tick: Event): Event | undefined {
+  if (!isCampaign(record, tick)) return undefined;
+  const contact = record.lastEvent(
+    tick.seq,
+    ({ kind, to, body }) =>
+      kind === 'message' &&
+      to === tick.to &&
+      body.kind === 'raft' &&
+      (body.message.kind === 'heartbeat' || body.message.kind === 'heartbeat-response'),
+  );
+  if (contact === undefined) return undefined;
+  const during = (host: string) => disruptionDuring(record, host, tick, contact);
+  const disruption = during(tick.to) ?? during(contact.from);
+  if (disruption !== undefined) return disruption.event;
+  // The campaign of another manager may have deposed its leader.
+  const deposed = raftNotes(record, 'raft.deposed').find(
+    ({ host, seq }) =>
+      host === contact.from && record.isBefore(contact.seq, seq) && record.isBefore(seq, tick.seq),
+  );
+  const rival = deposed && firstOfTerm(record, deposed.term);
+  if (deposed === undefined || rival === undefined || rival === deposed.host) return undefined;
+  const campaign = campaignsOf(record, rival, 0, deposed.seq).at(-1);
+  return campaign && faultBehindCampaign(record, record.eventOf(campaign.seq));
 }
 
 /** Whether a leader has stepped down or has a successor, before a timer or as its effect. */
@@ -111,9 +145,13 @@ function hasLostTerm(record: RunRecord, leader: RaftNote, timer: Event): boolean
   );
 }
 
-/** What has disconnected a machine at any time while a timer ran. */
-function disruptionDuring(record: RunRecord, host: string, timer: Event): Disruption | undefined {
-  const start = record.eventOf(timer.cause);
+/** What has disconnected a machine at any time while a timer ran, or since another `start`. */
+function disruptionDuring(
+  record: RunRecord,
+  host: string,
+  timer: Event,
+  start = record.eventOf(timer.cause),
+): Disruption | undefined {
   return (
     lastDisruption(record, host, timer.seq) ??
     lastDisruption(record, host, start.seq) ??

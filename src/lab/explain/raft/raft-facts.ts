@@ -75,6 +75,11 @@ export function campaignsOf(
   });
 }
 
+/** Whether a manager began a campaign on this tick. */
+export function isCampaign({ draws }: RunRecord, tick: Event): boolean {
+  return draws.some(({ stream, seq }) => seq === tick.seq && stream === `election/${tick.to}`);
+}
+
 /** The random draw that set the election timer that expired in event `seq`. */
 export function drawBefore(record: RunRecord, host: string, seq: number): Draw | undefined {
   return record.draws.findLast(
