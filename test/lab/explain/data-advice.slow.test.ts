@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
 import { msg, render } from '../../../src/lab/explain/catalogue/message.ts';
-import { changeService } from '../../../src/lab/explain/future/advice.ts';
+import { changeService, forceUpdateAdvice } from '../../../src/lab/explain/future/advice.ts';
 import { verifiedAdvice } from '../../../src/lab/explain/future/trial.ts';
 import { RunRecord, stateOf } from '../../../src/lab/explain/record.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
@@ -53,6 +53,29 @@ test('a database gets no further replica', async () => {
   expect(advice?.map(({ text }) => render(text, english))).toEqual([
     'Each remedy found does harm: each further replica of cache is a separate database.',
   ]);
+});
+
+test('a forced update is refused if only the load of the other machine keeps the task at its data', async () => {
+  const script = `lab cluster --managers 1 --workers 2
+    ${create} load --constraint node.hostname==worker2 --replicas 3 app:1; sleep 9
+    ${create} db ${files} app:1; sleep 9`;
+  const record = RunRecord.of((await sessionAfter(script)).session.swarm.world);
+  const service = record.state()?.findByName('service', 'db');
+  const force = service && forceUpdateAdvice(record, service);
+  const advice = verifiedAdvice(record, [force], {
+    // A pin would avert the harm, so the goal rules it out.
+    isMet: (world) => {
+      const task = stateOf(world)?.findByName('service', 'db')?.spec.task;
+      return task?.forceUpdate === 1 && task.placement.constraints.length === 1;
+    },
+  });
+  expect(advice?.map(({ text }) => render(text, english))).toEqual([
+    'Each remedy found does harm: db may start on worker2, but its data in files is on worker1.',
+  ]);
+  const { out } = await sessionAfter(`${script}
+    docker service scale -d load=0; ${create} other --constraint node.hostname==worker1 app:1; sleep 20
+    docker service update -q --force db; docker service ps db -f desired-state=running --format '{{.Node}}'`);
+  expect(out).toMatch(/\nworker2\n$/);
 });
 
 const postgres = `lab image postgres:17 --memory 300m; lab image postgres:99 --missing

@@ -104,3 +104,30 @@ test.each([
   expect(seen).toMatch(shows);
   expect(explain(subject)).toMatch(says);
 });
+
+test('a manager that has missed a second join knows only the old entry', async () => {
+  const { seen, explain } = await staged(
+    '--managers 3 --workers 1',
+    `old=$(ssh worker1 docker info -f '{{.Swarm.NodeID}}'); token=$(docker swarm join-token -q worker)
+    lab isolate manager3; ssh worker1 docker swarm leave; ssh worker1 docker swarm join --token $token manager1:2377
+    sleep 5; lab crash manager1 manager2; sleep 30`,
+    `new=$(ssh worker1 docker info -f '{{.Swarm.NodeID}}'); [[ -n $new && $new != $old ]] && echo 'a new ID'`,
+  );
+  expect(seen).toBe('a new ID');
+  expect(explain('worker1')).toMatch(/^Only an old entry of worker1 is known to manager3\./);
+});
+
+test('the task of a manager that has lost its listen address', async () => {
+  const cluster = '--managers 2 --workers 1';
+  const script = `ssh worker1 docker swarm leave
+    ssh worker1 docker swarm join --listen-addr 192.168.99.102:2377 --token $(docker swarm join-token -q manager) manager1:2377
+    docker service create -q --name web --constraint node.hostname==worker1 nginx
+    lab change-address worker1 192.168.99.200; lab daemon-restart worker1; sleep 6`;
+  const error = (await staged(cluster, script, "ssh worker1 docker info -f '{{.Swarm.Error}}'")).seen;
+  expect(error).toMatch(/listen tcp 192.168.99.102:2377: bind: cannot assign requested address$/);
+  const { seen, explain } = await staged(cluster, script, "docker service ls --format '{{.Replicas}}'");
+  expect(seen).toBe('1/1');
+  expect(explain('web.1')).toMatch(
+    /^web.1 does not run: worker1 cannot listen on 192.168.99.102:2377 as a manager, and the swarm has not noticed/,
+  );
+});

@@ -74,3 +74,26 @@ test.each([
   expect(seen).toMatch(shows);
   for (const [subject, sentence] of Object.entries(says)) expect(explain(subject)).toContain(sentence);
 });
+
+test.each(['docker service create -q', 'docker run -d'])('a wrong target port in %s', async (create) => {
+  const { seen, explain } = await staged(
+    '--managers 1 --workers 0',
+    `${create} --name web -p 8080:81 nginx:1.27; sleep 5`,
+    "curl -s manager1:8080 || echo $?; docker exec $(docker ps -q) curl -s -o /dev/null -w '%{http_code}' localhost:80",
+  );
+  expect(seen).toBe('7\n200');
+  expect(explain('web')).toMatch(/^web refuses connections: nginx:1.27 listens on port 80, and not on 81\./);
+});
+
+test('a firewall that dropped encrypted traffic, and has been disabled', async () => {
+  const request = "ssh worker1 'docker exec $(docker ps -q) curl -s -o /dev/null -m 2 web'; echo $?";
+  const create = 'docker service create -q --network n --constraint';
+  const script = `${network} --opt encrypted n
+    ${create} node.role==worker --name client nginx; ${create} node.role==manager --name web nginx
+    for rule in 22/tcp 2377/tcp 7946 4789/udp; do ufw allow $rule; done; ufw --force enable; sleep 5`;
+  const repaired = `${request}; ufw disable >/dev/null; sleep 5`;
+  const { seen, explain } = await staged(pair, script, repaired);
+  expect(seen).toBe('28');
+  expect(explain('request')).toMatch(/dropped encrypted traffic \(ESP\) on manager1\..*would succeed now/s);
+  expect((await staged(pair, script, `${repaired}; ${request}`)).seen).toBe('28\n0');
+});
