@@ -15,6 +15,9 @@ export interface Result {
   readonly output: string;
 }
 
+/** `swarmlab check` prints these lines only if the machine is slow or busy. */
+const slowCheckProgress = /^(?:Searching for fixes .*|.*: (?:round \d+, )?failure \d+ of \d+)\n/gm;
+
 export class Project {
   readonly folder = mkdtempSync(join(tmpdir(), 'swarmlab-page-'));
 
@@ -35,7 +38,7 @@ export class Project {
       encoding: 'utf8',
       env: environmentIn(this.folder),
     });
-    return { exitCode: status, output: stdout };
+    return { exitCode: status, output: stdout.replace(slowCheckProgress, '') };
   }
 
   /** Runs a script in a simulated swarm. */
