@@ -74,7 +74,9 @@ test('a clone without a seed ends as its original does, and leaves it alone', in
     const rest: readonly Step[] = [...after, ['finish'], ['story'], ['plan']];
     const original = prepared();
     const [refusal] = play(original, [['clone', { seed: 2 }]]);
-    fc.pre(typeof refusal !== 'string' || !refusal.includes('a property has failed'));
+    const hasFailed = typeof refusal === 'string' && refusal.includes('a property has failed');
+    if (hasFailed) original.discard();
+    fc.pre(!hasFailed);
     const expected = play(prepared(), rest);
     expect(play(original.clone(), rest)).toEqual(expected);
     expect(play(original, rest)).toEqual(expected);

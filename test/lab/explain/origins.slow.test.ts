@@ -9,9 +9,10 @@ import { explainerAfter } from './explainer.ts';
 
 test.each(
   tierItems(
-    [basic, ...further].flatMap((sample) =>
-      sample.mistakes.map(([name], i) => [name, sample, i + 1] as const),
-    ),
+    [basic, ...further]
+      .flatMap((sample) => sample.mistakes.map(([name], i) => [name, sample, i + 1] as const))
+      // A global service lacks no task on a node that the operator has removed. The table below has this case.
+      .filter(([name]) => name !== 'live node removed'),
   ),
 )('the mistake is a root: %s', inBothTiers, (_, sample, number) => {
   expect(playSession(sample, number + sample.mistakes.length, true)).toMatchObject({
@@ -133,6 +134,13 @@ test.each([
     'ssh worker1 docker swarm leave; sleep 30',
     /^worker1 has left the swarm, and stays listed until docker node rm/,
     /heartbeat/,
+  ],
+  [
+    'a global service after the removal of a node',
+    'web',
+    `${create} --mode global web:1; docker node rm --force worker2; sleep 30`,
+    /^web runs 4 of 4 tasks.*"docker node rm --force worker2"/s,
+    /no task on/,
   ],
   [
     'a refused removal',

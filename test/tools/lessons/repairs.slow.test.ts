@@ -150,7 +150,7 @@ const moreRepairs: readonly Repair[] = [
   [
     'e6',
     '1',
-    `${update} --publish-rm 80 --publish-add mode=host,published=8080,target=80 web`,
+    `docker service update -q --publish-rm 80 web; ${update} --publish-add mode=host,published=8080,target=80 web`,
     ['host port'],
   ],
   [

@@ -40,6 +40,7 @@ test(
     expect(report.properties.map(({ property, minimalFailures }) => [property, minimalFailures])).toEqual([
       ['has quorum within 1m', [['manager1']]],
       ['db.running >= 1 within 2m', [['worker2']]],
+      ['db keeps its data', [['worker2']]],
     ]);
     expect(report.properties[1]?.counterexamples[0]?.cause).toMatch(
       /^no container of db runs: .*no suitable node/,

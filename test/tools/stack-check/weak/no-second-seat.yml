@@ -3,7 +3,7 @@ services:
   front:
     image: nginx:1.27
     ports:
-      - { target: 443, published: 443, mode: host }
+      - { target: 80, published: 80, mode: host }
     healthcheck:
       test: ["CMD", "wget", "-qO-", "localhost"]
       interval: 5s
