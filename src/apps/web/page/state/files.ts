@@ -12,10 +12,11 @@ import { draft, editPasted, kindOf, leaveReplay, saveDraft, writeFiles } from '.
 import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
 import { notify } from './notices.ts';
 import { openWorld } from './open-world.ts';
-import { terminal } from './preferences.ts';
+import { pace, terminal } from './preferences.ts';
 import { isIdle } from './terminals.ts';
 import { shownView } from './views.ts';
 import { askFile } from './worker-link.ts';
+import { speed } from './world.ts';
 
 /** Larger files are not read. */
 const maxMegabytes = 200;
@@ -93,7 +94,9 @@ async function open(chosen: Iterable<File>): Promise<void> {
   const all = contents.filter((content) => typeof content !== 'string');
   const world = all.findLast((file) => !isLesson(file) && isWorld(file));
   const others = all.filter((file) => !isLesson(file) && !isWorld(file));
-  if (world !== undefined && !(await openWorld({ kind: 'file', ...world }))) return;
+  // If the user has paused, time stays paused.
+  const newSpeed = speed.value === 0 ? 0 : pace.value;
+  if (world !== undefined && !(await openWorld({ kind: 'file', ...world }, newSpeed))) return;
   for (const lesson of all.filter(isLesson)) withLessons(({ openFile }) => openFile(lesson));
   const first = others.find((file) => kindOf(file) !== 'other') ?? others[0];
   if (first === undefined || !(await saveDraft())) return;
