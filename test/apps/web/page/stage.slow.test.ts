@@ -277,6 +277,8 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
       const page = await open('#lesson=8&step=5', still);
       await headline(page, 'There is no request yet.');
       await type(page, 'docker service scale -d web=3');
+      await headline(page, /^web wants 3 tasks and runs 1/);
+      await type(page, 'lab wait 1s');
       await headline(page, 'web wants 3 tasks and runs 1: no node fits.');
       expect(await page.locator('.pending .task').count()).toBe(2);
       await page.getByText('web runs 1 container.').waitFor();

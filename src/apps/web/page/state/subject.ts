@@ -59,13 +59,14 @@ const unmetGoal = computed(() => {
 });
 
 /**
- * While the learner's attempt misses the goal, moves a service with pending tasks to the front, because it
+ * While the learner's attempt misses the goal, moves a service that lacks tasks to the front, because it
  * shows the cause. The subjects of the network view are then dropped.
  */
 function withCauseFirst(named: readonly DiagramSubject[]): readonly DiagramSubject[] {
+  // The clock stops at the end of a command, so the missing tasks may not have been created yet.
+  const short = swarm.value?.services.filter(({ pending, running, wanted }) => pending || running < wanted);
   const stuck = named.find(
-    ({ kind, name }) =>
-      kind === 'service' && swarm.value?.services.some((service) => service.name === name && service.pending),
+    ({ kind, name }) => kind === 'service' && short?.some((each) => each.name === name),
   );
   if (stuck === undefined || unmetGoal.value === undefined) return named;
   return [stuck, ...named.filter((other) => other !== stuck && viewOf(other) !== 'network')];
