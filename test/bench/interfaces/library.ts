@@ -261,12 +261,14 @@ const features: readonly Job[] = [
     async run(n) {
       const predicate = holds('eventually converged agent');
       const setup = ['docker service create -q --name agent --mode global agent:1'];
+      // With fewer runs the property is not tested, and that fails.
+      const numRuns = Math.max(n, 10);
       await predicate.assert(plans({ managers: 3, workers: 2, setup }), {
-        numRuns: n,
+        numRuns,
         seed: 1,
         search: false,
       });
-      equal(predicate.runs, n);
+      equal(predicate.runs, numRuns);
     },
   },
   {
