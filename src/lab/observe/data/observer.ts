@@ -148,7 +148,13 @@ export class DataObserver {
     };
     if (options.hasTaskHistory) this.#noteEndedTasks();
     this.continueFrom(options.history ?? this.#history);
-    world.watch({ isFirst: true, handled: (event) => this.#handled(event) });
+    world.watch({
+      isFirst: true,
+      handled: (event) => {
+        // Most events are messages or syncs, and only a timer or a fault starts a container or changes a disk.
+        if (event.kind === 'timer' || event.kind === 'fault') this.#handled(event);
+      },
+    });
   }
 
   /** Takes over the history of the world of which this one is a copy. */
