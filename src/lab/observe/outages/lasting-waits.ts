@@ -1,6 +1,8 @@
 // The waits of a task that do not end by themselves, each with the setting that has made it endless.
 
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { RestartRefusal } from '../../../simulation/cluster/waits.ts';
+import { isUnusable } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
@@ -9,6 +11,7 @@ import type { Loss, Outage, ServiceCount, StoppedUpdate } from '../cause/cause.t
 import { isLostToFault, isPeriodic } from '../cause/losses.ts';
 import { hasFailedByOwnFault, whyNoRollback } from '../cause/no-rollback.ts';
 import { gapOf } from '../cause/obstacles.ts';
+import { hostOf } from '../cause/outages.ts';
 import type { ServiceScope, Slot } from '../cause/slots.ts';
 import type { Wait } from './phases.ts';
 
@@ -28,7 +31,8 @@ export function nodeWait(scope: ServiceScope, task: Task): LastingWait {
 }
 
 /** The demand that excludes the available nodes. A constraint counts only if no allowed node is available. */
-function placementSetting({ swarm }: ServiceScope, { status, spec, endpoint }: Task): Setting {
+function placementSetting(scope: ServiceScope, { status, spec, endpoint }: Task): Setting {
+  const { swarm } = scope;
   const { placement, reservations } = spec;
   const filters = rejectionsIn(status.err).map(({ filter }) => filter);
   if (filters.includes('resources')) {
@@ -45,7 +49,14 @@ function placementSetting({ swarm }: ServiceScope, { status, spec, endpoint }: T
   if (filters.includes('host ports') && port)
     return { setting: '--publish', value: `mode=host,published=${port.publishedPort}` };
   const isConstrained = filters.includes('constraints') && !filters.includes('platform');
-  return isConstrained ? constraintSetting(placement.constraints) : {};
+  return isConstrained && hasSpareNode(scope) ? constraintSetting(placement.constraints) : {};
+}
+
+/** Whether a node could start the task without its constraints. A manager that is cut off could not pull the image. */
+function hasSpareNode({ swarm, state }: ServiceScope): boolean {
+  return state
+    .list('node')
+    .some((node) => !isUnusable(node) && !swarm.world.isCut(hostOf(swarm, node), registryHost));
 }
 
 function constraintSetting(constraints: readonly string[]): Setting {

@@ -242,8 +242,10 @@ function programStep(scope: Scope, task: Task): Step | undefined {
 }
 
 function stopStep(scope: Scope, task: Task): Step | undefined {
-  const wait = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
-  if (wait?.kind !== 'stop') return undefined;
+  const machine = machineOf(scope, task);
+  const wait = agentWaitOf(scope.swarm, machine, task.id);
+  // On a frozen machine, the grace period does not pass.
+  if (wait?.kind !== 'stop' || scope.swarm.world.isPaused(machine)) return undefined;
   if (wait.grace === undefined) return { kind: 'old task' };
   const [old, present] = [task.spec, scope.service.spec.task].map(
     ({ container }) => container.stopGracePeriod ?? defaultStopGracePeriod,
