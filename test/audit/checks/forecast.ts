@@ -97,8 +97,8 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
   willStepDown: inSomeState(([host], { elected }) => !elected.includes(String(host))),
   willMarkNode: ([host, state], states) =>
     states
-      .flatMap(({ listedNodes }) => listedNodes)
-      .filter((entry) => !states[0]?.listedNodes.includes(entry))
+      .slice(1)
+      .flatMap(({ listedNodes }, i) => listedNodes.filter((entry) => !states[i]?.listedNodes.includes(entry)))
       .some((entry) => entry.endsWith(` ${host} ${messagesIn(state)[0]?.args[0]}`)),
   willFindNoNode: hasTask('pending'),
   // After two forced new clusters, the polls show the tasks of only one of them.

@@ -208,9 +208,15 @@ async function checkSetting(
     const lengths = outagesOf(incident, symptom, states).map((each) =>
       each.to > from ? each.to - each.from : 0,
     );
-    return symptom.rules === 'measurement'
-      ? Math.max(0, ...lengths)
-      : secondsDown(incident, symptom, states, from);
+    const total =
+      symptom.rules === 'measurement'
+        ? Math.max(0, ...lengths)
+        : secondsDown(incident, symptom, states, from);
+    // If the new task starts earlier, its first crash can fall into the polled time, and make up for the gain.
+    const first = outagesOf(incident, { ...symptom, rules: 'measurement' }, states).find(
+      ({ to }) => to > from,
+    );
+    return { total, first: end === 'over' && first?.isOver ? first.to - first.from : undefined };
   };
   const values =
     setting in otherValues || typeof value !== 'number' ? [otherValues[setting]] : ['1s', `${2 * value}s`];
@@ -218,8 +224,10 @@ async function checkSetting(
   const bases = end === 'never' && typeof value !== 'number' ? [incident, withRepairs(incident)] : [incident];
   let change = 0;
   for (const [base, other] of bases.flatMap((each) => values.map((other) => [each, other] as const)))
-    if (change < Math.min(seconds / 4, 20))
-      change = Math.abs((await down(withFlag(base, setting, other))) - (await down(base)));
+    if (change < Math.min(seconds / 4, 20)) {
+      const [a, b] = [await down(withFlag(base, setting, other)), await down(base)];
+      change = Math.max(Math.abs(a.total - b.total), a.first && b.first ? Math.abs(a.first - b.first) : 0);
+    }
   findings.check(
     `setting ${setting}`,
     change >= Math.min(seconds / 4, 20),
