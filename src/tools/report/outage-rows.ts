@@ -83,7 +83,7 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
   if (isOver)
     return `${length}; it would have lasted ${secondsText(seconds)} if the fault had not ended${endsWithoutData ? ', and ended without the data' : ''}`;
   if (repair?.seconds === undefined) return `${length}; if the fault lasts longer, ${outageText(outage)}`;
-  return repair.machines.length === 0 && own.seconds * second < shortOutage
+  return repair.machines.length === 0
     ? `${length}, but it lasts as long as the fault if that does not end`
     : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
 }

@@ -62,7 +62,7 @@ async function simulate(file: string, property: string, seed: string, schedule: 
 async function expectOutage(file: string, property: string, report: string) {
   const whole = groupOf(/ outage (.*?) odds /, report);
   // The auditor checks the figure with the repairs, which comes first.
-  const row = /^\S+; (?:it would have lasted|without a repair, it) (.*)/.exec(whole)?.[1] ?? whole;
+  const row = /^\S+[;,] (?:it would have lasted|without a repair, it|but it) (.*)/.exec(whole)?.[1] ?? whole;
   const seed = /repeat .*?--seed (\S+)/.exec(report)?.[1] ?? '1';
   const schedule = parseSchedule('faults', /--faults '(.*?)'/.exec(report)?.[1] ?? 'none');
   const at = duration('the time', `${groupOf(/violated at (\d+:[\d.]+)/, report).replace(':', 'm')}s`);
@@ -86,7 +86,7 @@ async function expectOutage(file: string, property: string, report: string) {
   const { from = Number.NaN, to = Number.POSITIVE_INFINITY } =
     (await withLateRepair(interrupted)) ?? (await withLateRepair(last)) ?? last ?? {};
   const time = (pattern: RegExp) => duration('the row', groupOf(pattern, row));
-  if (row.startsWith('lasts until')) expect(to).toBeGreaterThanOrEqual(repairAt);
+  if (row.startsWith('lasts ')) expect(to).toBeGreaterThanOrEqual(repairAt);
   else if (row.startsWith('until')) {
     const more = /^until [^.]*?, and then \S+ more/.test(row) ? time(/and then (\S+) more/) : 0;
     // The repair comes at another moment. Managers then need up to 105 s to reconnect and to elect a leader.

@@ -135,7 +135,7 @@ const cases = [
     property: 'app.running <= 2 within 20s',
     faults: 'isolate worker1 at 5s for 100s',
     workload: update,
-    expected: [/repaired \S+ worker1 is off or not connected to the managers/],
+    expected: [/as long as the fault[^:]* worker1 is off or not connected to the managers/],
   },
 ];
 
