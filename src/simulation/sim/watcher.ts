@@ -11,6 +11,8 @@ export interface Watcher<T extends WorldTypes> {
    * @param state the volatile state of the event's host; undefined for a fault
    */
   handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
+  /** The kinds of message and timer after which `handled` is called. Default: all. It gets every fault and command. */
+  readonly handledKinds?: readonly T['body']['kind'][];
   /** Whether its hooks, except `note`, are called before those of the watchers that were added earlier. */
   readonly isFirst?: true;
   /** The kinds of note that `note` gets. Default: all. */
@@ -32,18 +34,30 @@ export class Watchers<T extends WorldTypes> {
   readonly handled: Watcher<T>[] = [];
   readonly sent: Watcher<T>[] = [];
   readonly draw: Watcher<T>[] = [];
+  readonly #byBodyKind = new Map<string, Watcher<T>[]>();
   readonly #note: Watcher<T>[] = [];
   readonly #byNoteKind = new Map<string, Watcher<T>[]>();
 
   add(watcher: Watcher<T>): void {
     for (const hook of ['event', 'handled', 'sent', 'draw'] as const) {
-      if (watcher[hook] === undefined) continue;
-      if (watcher.isFirst) this[hook].unshift(watcher);
-      else this[hook].push(watcher);
+      if (watcher[hook] !== undefined) insert(this[hook], watcher);
     }
+    for (const [kind, watchers] of this.#byBodyKind) if (wantsBody(watcher, kind)) insert(watchers, watcher);
     if (watcher.note === undefined) return;
     this.#note.push(watcher);
     for (const [kind, watchers] of this.#byNoteKind) if (wantsNote(watcher, kind)) watchers.push(watcher);
+  }
+
+  /** Those whose `handled` is called after the event. */
+  after({ kind, body }: SimEvent<T>): readonly Watcher<T>[] {
+    if (kind === 'fault' || kind === 'command') return this.handled;
+    return this.#byBodyKind.get(body.kind) ?? this.#listForBody(body.kind);
+  }
+
+  #listForBody(kind: string): readonly Watcher<T>[] {
+    const watchers = this.handled.filter((watcher) => wantsBody(watcher, kind));
+    this.#byBodyKind.set(kind, watchers);
+    return watchers;
   }
 
   ofNote(kind: string): readonly Watcher<T>[] {
@@ -55,6 +69,15 @@ export class Watchers<T extends WorldTypes> {
     this.#byNoteKind.set(kind, watchers);
     return watchers;
   }
+}
+
+function insert<T extends WorldTypes>(watchers: Watcher<T>[], watcher: Watcher<T>): void {
+  if (watcher.isFirst) watchers.unshift(watcher);
+  else watchers.push(watcher);
+}
+
+function wantsBody<T extends WorldTypes>({ handled, handledKinds }: Watcher<T>, kind: string): boolean {
+  return handled !== undefined && (handledKinds?.includes(kind) ?? true);
 }
 
 function wantsNote<T extends WorldTypes>({ noteKinds }: Watcher<T>, kind: string): boolean {

@@ -310,7 +310,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
 
   #end(event: SimEvent<T>, state: T['state'] | undefined): void {
     this.#context.leave();
-    for (const watcher of this.#watchers.handled) watcher.handled?.(event, state);
+    for (const watcher of this.#watchers.after(event)) watcher.handled?.(event, state);
   }
 
   /** The part of this world that faults can change. */

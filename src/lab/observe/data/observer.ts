@@ -150,10 +150,8 @@ export class DataObserver {
     this.continueFrom(options.history ?? this.#history);
     world.watch({
       isFirst: true,
-      handled: (event) => {
-        // Most events are messages or syncs, and only a timer or a fault starts a container or changes a disk.
-        if (event.kind === 'timer' || event.kind === 'fault') this.#handled(event);
-      },
+      handledKinds: ['agent.container', 'manager.reactor'],
+      handled: (event) => this.#handled(event),
     });
   }
 

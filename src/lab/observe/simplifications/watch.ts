@@ -28,6 +28,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly #addresses: ForeignAddresses;
   /** Since when a firewall keeps another manager from each manager. */
   readonly #filteredSince = new Map<string, number>();
+  readonly handledKinds = ['agent.container'] as const;
 
   /** @param original the watcher of the world that `swarm` is a copy of */
   constructor(swarm: Swarm, onFound: (found: Simplification) => void, original?: SimplificationWatcher) {

@@ -2,6 +2,7 @@
 // shows only when the node is promoted.
 
 import { isPortBound } from '../../agent/ports.ts';
+import { defaultListenPort } from '../../model/defaults.ts';
 import { isLoopback } from '../../model/networking/ip.ts';
 import { portOfAddress } from '../../model/networking/manager-port.ts';
 import type { AddressBook } from '../../sim/addresses.ts';
@@ -13,6 +14,7 @@ type Addresses =
   | undefined;
 
 const anyAddress = '0.0.0.0';
+const defaultAddress = `${anyAddress}:${defaultListenPort}`;
 /** The address of `docker0`, which every machine has. */
 const bridgeAddress = '172.17.0.1';
 
@@ -22,7 +24,9 @@ export function listenPort(node: Addresses): number {
 
 /** Undefined if the node listens on all addresses of its machine. */
 export function listenIp(node: Addresses): string | undefined {
-  const ip = node?.listen?.replace(/:[0-9]*$/, '');
+  // This runs for every Raft message, so the usual case builds no string.
+  if (node?.listen === undefined || node.listen === defaultAddress) return undefined;
+  const ip = node.listen.replace(/:[0-9]*$/, '');
   return ip === anyAddress ? undefined : ip;
 }
 
