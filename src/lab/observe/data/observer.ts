@@ -237,16 +237,20 @@ export class DataObserver {
     return groupsOf(accesses, keyOf).map((all) => {
       const [{ service, path, source, isEssential }] = all;
       const moves = new Map<string, string>();
-      const [copies, machineOfSlot] = [new Set<string>(), new Map<string, string>()];
+      const [copies, lastOfSlot] = [new Set<string>(), new Map<string, DataAccess>()];
+      const inUse = new Set(new Map(all.map(({ slot, copy }) => [slot, copy])).values());
       for (const access of all) {
         const { slot, copy, machine, task } = access;
-        const from = machineOfSlot.get(slot);
-        // Data that is gone cannot be left behind.
-        const isMove = !copies.has(copy) && this.lossesOf(task).some(({ wasGone }) => !wasGone);
-        if (from !== undefined && isMove && accesses.indexOf(access) >= this.#inherited)
-          moves.set(from, machine);
+        const last = lastOfSlot.get(slot);
+        // Data that is gone cannot be left behind, and replicas that exchange their volumes leave none behind.
+        const isMove = this.lossesOf(task).some(
+          ({ wasGone, home }) =>
+            !wasGone && (!copies.has(copy) || (last?.copy === home.copy && !inUse.has(home.copy))),
+        );
+        if (last !== undefined && isMove && accesses.indexOf(access) >= this.#inherited)
+          moves.set(last.machine, machine);
         copies.add(copy);
-        machineOfSlot.set(slot, machine);
+        lastOfSlot.set(slot, access);
       }
       return {
         service,
