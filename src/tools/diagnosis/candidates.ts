@@ -192,7 +192,7 @@ function lackChanges(lack: Lack, { spec }: Service, edit: ServiceCandidates, ses
 
 function placementChanges(
   { service, loss }: Shortfall & ServiceCount,
-  { typo, isBesideOldTask, lacks, outages }: NoNode,
+  { typo, isBesideOldTask, lacks, outages, allowed }: NoNode,
   session: Session,
   machines: MachineCandidates,
 ): Candidates {
@@ -206,7 +206,14 @@ function placementChanges(
   const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
     field.endsWith('label'),
   );
+  // Nor does it have the name or the ID of a machine that exists.
+  const isPinned =
+    allowed.length > 0 &&
+    usableConstraints(service.spec.task.placement.constraints).some(
+      ({ field, operator }) => operator === '==' && (field === 'hostname' || field === 'id'),
+    );
   const hardware = hardwareLabels(service.spec);
+  const mayUseNewWorker = lacks !== 'platform' && !lacksLabel && !isPinned && hardware.length === 0;
   return [
     edit.correction(typo),
     ...activations(outages, lost, swarm, machines.isSpared),
@@ -218,7 +225,7 @@ function placementChanges(
     ...furtherLabels(service.spec, swarm, machines.isSpared),
     typo === undefined && edit.unpin,
     ...machines.zoneLabels.map(edit.leaveZone),
-    lacks !== 'platform' && !lacksLabel && hardware.length === 0 && machines.oneMoreWorker(session),
+    mayUseNewWorker && machines.oneMoreWorker(session),
     lacks === 'resources' && lowerReservation(service, session),
   ];
 }

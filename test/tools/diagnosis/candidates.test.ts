@@ -17,3 +17,14 @@ test.each([
   const candidates = changesFor(cause, session, machines).flat();
   expect(candidates.some((each) => each && each.text === text)).toBe(expected);
 });
+
+test('a further worker is no candidate for a service that is pinned to a lost machine', async () => {
+  const { session } = await sessionAfter(`lab cluster --managers 1 --workers 1
+    docker service create -q --name web --constraint node.hostname==worker1 nginx
+    lab crash worker1; sleep 30`);
+  const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
+  const candidates = changesFor(cause, session, new MachineCandidates(session, {})).flat();
+  const texts = candidates.flatMap((each) => (each ? each.text : [])).join();
+  expect(texts).toContain('let web run on other machines');
+  expect(texts).not.toContain('2 workers');
+});
