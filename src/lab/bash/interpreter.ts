@@ -213,7 +213,7 @@ function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
       inner.traps.delete('ERR');
     return yield* runList(inner, statement);
   });
-  const number = Math.max(0, ...shell.jobs.map((job) => job.number)) + 1;
+  const number = (shell.jobs.at(-1)?.number ?? 0) + 1;
   shell.jobs.push({ number, proc, text: statementText(statement) });
   shell.lastJob = proc;
   if (shell.isInteractive) yield* shell.write(2, `[${number}] ${proc.pid}\n`);

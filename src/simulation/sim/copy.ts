@@ -17,8 +17,8 @@ export function markImmutable(data: unknown): void {
   else for (const item of Object.values(data)) markImmutable(item);
 }
 
-export function isMarkedImmutable(data: object): boolean {
-  return immutable.has(data);
+export function isMarkedImmutable(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && immutable.has(data);
 }
 
 /** Deep-copies plain data. Objects that are shared in the original are shared in the copy too. */

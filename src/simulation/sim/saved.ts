@@ -145,11 +145,15 @@ export function decodeWorld<T extends WorldTypes>(
 export function copyWorld<T extends WorldTypes>(parts: WorldParts<T>): WorldParts<T> {
   for (const { body } of parts.agenda.queue) markImmutable(body);
   for (const { disk } of parts.hosts) {
-    for (const { records } of disk.synced.values()) for (const record of records) markImmutable(record);
+    for (const { records } of disk.synced.values()) markNewItems(records);
     for (const write of disk.unsynced) markImmutable(write);
   }
-  // An earlier fork has marked the start of the journal, which is long after many polls of a docker command.
   const { journal } = parts;
-  for (const entry of journal.slice(journal.findLastIndex(isMarkedImmutable) + 1)) markImmutable(entry);
+  markNewItems(journal);
   return { ...copyPlain({ ...parts, journal: [] }), journal };
+}
+
+/** A Raft log and the journal grow long, and an earlier fork has marked their start. */
+function markNewItems(items: readonly unknown[]): void {
+  for (const item of items.slice(items.findLastIndex(isMarkedImmutable) + 1)) markImmutable(item);
 }

@@ -85,7 +85,9 @@ const features: readonly Job[] = [
     run(n) {
       const lab = labWithApi(n);
       lab.property(`api.running >= ${n - 1}`);
-      release(lab, 1);
+      // Without --detach, the job itself is quadratic: docker lists all tasks five times a second.
+      lab.docker('service update --detach --image api:1 api');
+      lab.untilUpdate('api', 'completed', '3h');
       equal(lab.updateStatus('api')?.state, 'completed');
       lab.discard();
     },
