@@ -84,9 +84,10 @@ export class Fibers {
    */
   step(limit: number): boolean {
     const { world } = this.#swarm;
-    const next = Math.min(limit, Math.max(this.deadline, world.now));
+    // A plain wait has no fiber, and iterating even an empty set after every event is costly.
+    const next = this.size === 0 ? limit : Math.min(limit, Math.max(this.deadline, world.now));
     if (!world.step(next)) world.runUntil(next);
-    this.poll();
+    if (this.size > 0) this.poll();
     return world.now < limit;
   }
 

@@ -2,11 +2,12 @@
 
 export type Group<T> = readonly [T, ...T[]];
 
-/** Groups the items whose keys have the same JSON, in the order of their first members. */
+/** Groups the items whose keys are equal, or are objects with the same JSON, in the order of their first members. */
 export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => unknown): readonly Group<T>[] {
-  const groups = new Map<string, [T, ...T[]]>();
+  const groups = new Map<unknown, [T, ...T[]]>();
   for (const item of items) {
-    const key = JSON.stringify([keyOf(item)]);
+    const value = keyOf(item);
+    const key = typeof value === 'object' ? JSON.stringify(value) : value;
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [item]);
     else group.push(item);

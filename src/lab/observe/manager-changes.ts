@@ -47,6 +47,21 @@ export class ManagerChanges {
 
 /** The most frequent events of gossip and requests, in which no manager takes part. */
 function isDataPlane(body: SimEvent<SwarmTypes>['body']): boolean {
-  if (body.kind === 'agent.network') return body.what === 'probe' || body.what === 'news';
-  return body.kind === 'gossip.ping' || body.kind === 'gossip.pong' || body.kind === 'requests.alarm';
+  switch (body.kind) {
+    case 'agent.network':
+    case 'gossip.ping':
+    case 'gossip.pong':
+    case 'gossip.news':
+    case 'request':
+    case 'request.answered':
+    case 'overlay.request':
+    case 'overlay.answered':
+    case 'requests.start':
+    case 'requests.alarm':
+    case 'requests.next':
+    case 'requests.timeout':
+      return true;
+    default:
+      return false;
+  }
 }

@@ -92,7 +92,8 @@ export const swarmProgram: Program<SwarmTypes> = {
   portOf,
   outerPortOf,
   packetOf,
-  isProbe: (body) => 'probe' in body,
+  // This runs for every message, and reading a property is faster than `in`.
+  isProbe: ({ probe }: { readonly kind: string; readonly probe?: unknown }) => probe !== undefined,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
   advertisedBy,

@@ -39,14 +39,16 @@ export class PendingEvents<T extends WorldTypes> {
     return timer !== undefined && compareEvents(timer, other) < 0 ? this.#timers : this.#others;
   }
 
-  /** Removes the event that `peek` returns. Returns true if it was deferred by a pause. */
-  take(): boolean {
-    if (this.#resumed.length > 0) {
-      this.#resumed.shift();
-      return true;
-    }
-    this.#nextQueue().pop();
-    return false;
+  /** Whether the next event was deferred by a pause. */
+  get isNextDeferred(): boolean {
+    return this.#resumed.length > 0;
+  }
+
+  /** Removes the event that `peek` returns, unless it is later than `limit`. */
+  take(limit: number): SimEvent<T> | undefined {
+    if (this.#resumed.length > 0) return isDue(this.#resumed[0], limit) ? this.#resumed.shift() : undefined;
+    const queue = this.#nextQueue();
+    return isDue(queue.peek(), limit) ? queue.pop() : undefined;
   }
 
   /** Queues a delivery and returns its sequence number. */
@@ -157,4 +159,8 @@ export class PendingEvents<T extends WorldTypes> {
 
 function isRemoteMessage<T extends WorldTypes>(event: SimEvent<T>): event is Delivery<T> {
   return event.kind === 'message' && event.from !== event.to;
+}
+
+function isDue(event: { readonly at: number } | undefined, limit: number): boolean {
+  return event !== undefined && event.at <= limit;
 }

@@ -214,9 +214,9 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   /** Handles the next event, if there is one not later than `limit`. */
   step(limit: number = Number.MAX_SAFE_INTEGER): boolean {
     for (;;) {
-      const next = this.#pendingEvents.peek();
-      if (next === undefined || next.at > limit) return false;
-      const wasDeferred = this.#pendingEvents.take();
+      const wasDeferred = this.#pendingEvents.isNextDeferred;
+      const next = this.#pendingEvents.take(limit);
+      if (next === undefined) return false;
       // Dropped events let time pass too. Otherwise an input could come before something that was already
       // taken from the queue.
       if (next.at > this.#now) this.#now = next.at;

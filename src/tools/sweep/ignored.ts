@@ -25,10 +25,7 @@ import { dependencyFinder } from '../project/services/dependencies.ts';
 import { canLoseData } from '../run/data-services.ts';
 
 export function ignoredBy(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
-  return [...lostData(session), ...(result.operator === 'sometimes' ? [] : ignoredInSpecs(result, session))];
-}
-
-function ignoredInSpecs(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
+  if (result.operator === 'sometimes') return [];
   const { swarm, subjects } = session;
   const { condition } = result;
   const names = condition && servicesBehind(condition, swarm);

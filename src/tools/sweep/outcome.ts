@@ -13,7 +13,7 @@ import type { ReportedCause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
-import { ignoredBy } from './ignored.ts';
+import { ignoredBy, lostData } from './ignored.ts';
 import { workloadCaveats } from './workload-caveats.ts';
 
 export interface Failure extends ReportedCause {
@@ -190,18 +190,21 @@ interface EndedRun extends Pick<CheckedRun, 'broken' | 'causeOf'> {
 export function propertyOutcomes(checked: EndedRun): readonly PropertyOutcome[] {
   const { results } = checked.run.session.properties;
   const firsts = results.filter(({ text }, i) => results.findIndex((other) => other.text === text) === i);
-  return firsts.map((first) => propertyOutcome(first, checked));
+  const lost = firsts.length === 0 ? [] : lostData(checked.run.session);
+  return firsts.map((first) => propertyOutcome(first, checked, lost));
 }
 
 function propertyOutcome(
   { text, operator, condition, within, errorBudget }: PropertyResult,
   checked: EndedRun,
+  lost: readonly PropertyCaveat[],
 ): PropertyOutcome {
   const results = checked.run.session.properties.results.filter((each) => each.text === text);
   const exposure = exposuresByPriority.find((one) => results.some((each) => each.exposure === one));
   const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
   const caveats = results.flatMap((each) => [
     ...(each.caveats ?? []),
+    ...lost,
     ...ignoredBy(each, checked.run.session),
   ]);
   return {

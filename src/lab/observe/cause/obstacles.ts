@@ -126,8 +126,7 @@ export function restartObstacle({ swarm }: ServiceScope, task: Task): Obstacle {
 
 /** Whether a host port is held by the task that this one replaces, whose available machine is about to release it. */
 function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): boolean {
-  if (!rejectionsIn(task.status.err).some(({ filter }) => filter === 'host ports')) return false;
-  return slot
+  const hasLiveOldTask = slot
     .flatMap(({ id }) => state.get('task', id) ?? [])
     .filter((old) => !shouldRun(old) && !isTerminal(old.status.state))
     .flatMap(({ nodeId }) => state.get('node', nodeId) ?? [])
@@ -135,6 +134,7 @@ function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): 
       (node) =>
         meetsConstraints(task.spec.placement.constraints, node) && outagesOf(swarm, [node]).length === 0,
     );
+  return hasLiveOldTask && rejectionsIn(task.status.err).some(({ filter }) => filter === 'host ports');
 }
 
 function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot): NoNode {
