@@ -131,13 +131,13 @@ test('a second writer is seen although a leader that was cut off has missed all 
   expect(why('db')).toContain('2 containers of db.1 write to files at once');
 });
 
-test('two replicas are not brought from the volume of one to the volume of the other', async () => {
+test.each([1, 2])('after the drain of web.%i, the other replica is not moved to its volume', async (slot) => {
   const why = await explainerAfter(`docker node update --label-add group=apps worker1
     docker node update --label-add group=apps worker2
-    ${create} web --replicas 2 --constraint node.labels.group==apps --update-order start-first ${files} app:1; sleep 30
-    docker node update --availability drain worker1; sleep 30
+    ${create} web --replicas 2 --constraint node.labels.group==apps --update-order start-first ${files} app:1; sleep 9
+    docker node update --availability drain $(docker service ps --filter name=web.${slot} --format '{{.Node}}' web); sleep 120
     docker service update -d --constraint-rm node.labels.group==apps --constraint-add node.labels.group==front web; sleep 60
     docker service update -d --env-add DEBUG=1 web; sleep 60`);
-  expect(why('web')).toContain('skips worker1');
-  expect(why('web')).not.toContain('--availability active worker1');
+  expect(why('web')).toContain('without its data');
+  expect(why('web')).not.toContain('--availability active');
 });
