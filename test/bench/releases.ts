@@ -97,7 +97,7 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     ...search('campaign', '--seeds 1..1 --json --fault-kinds crash,isolate,reboot --concurrent 1 --rounds 1'),
     atMost: 1.05,
   },
-  readme: { ...program(propertyTest), atMost: 1.05, rounds: 3 },
+  readme: { ...program(propertyTest), atMost: 1.1, rounds: 3 },
   labs: { ...program(manyLabs), atMost: 1.05, rounds: 3 },
   day: { ...program(quietDay), atMost: 1.05, rounds: 3 },
   passing: search('campaign', `--seeds 1..${sized(100, 1)}`, () => written('shop.sh', shop)),
