@@ -141,3 +141,13 @@ test.each([1, 2])('after the drain of web.%i, the other replica is not moved to 
   expect(why('web')).toContain('without its data');
   expect(why('web')).not.toContain('--availability active');
 });
+
+test('a global service with data is advised to return to a drained node, and not to start on a new one', async () => {
+  const why = await explainerAfter(`docker node update --label-add group=apps worker1
+    docker node update --label-add group=apps worker2
+    docker service create -d --name web --mode global --constraint node.labels.group==apps ${files} app:1
+    docker service create -d --name db --mode global --constraint node.labels.group==data ${files} app:1; sleep 9
+    docker node update --availability drain worker2; sleep 60
+    docker node update --label-add group=data worker1; sleep 60`);
+  expect(why('web').replace(/\s+/g, ' ')).toContain(`You can: ${activate}`);
+});

@@ -54,7 +54,10 @@ export function placementRemedies(
       )
       .flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
   const lost = task && lostNodeOf(record, task);
-  const [unready, full, taken] = [rejectedBy('ready'), rejectedBy('resources'), rejectedBy('max replicas')];
+  const unready = task
+    ? rejectedBy('ready')
+    : nodes.filter((node) => isUnusable(node) && unmetConstraints(service, node).length === 0);
+  const [full, taken] = [rejectedBy('resources'), rejectedBy('max replicas')];
   // Labelling also activates a node.
   const excluded = task ? rejectedBy('constraints', 'ready') : nodes;
   const forgotten = labelCandidates(record, service, excluded, 'forgotten');
@@ -245,7 +248,12 @@ function labelCandidates(
 const maxNewMachines = 3;
 
 /** Adds the workers that a number of tasks need, with the labels that their constraints require. */
-function addMachines(record: RunRecord, { spec: { task } }: Service, tasks: number): Candidate {
+function addMachines(record: RunRecord, { spec: { name, mode, task } }: Service, tasks: number): Candidate {
+  // A global service gets a new slot on a new machine, so the judge would not see that its data stays behind.
+  const hasLocalData = record.data
+    .homesOf(name)
+    .some(({ isEssential, isShared }) => isEssential && !isShared);
+  if (mode.kind === 'global' && hasLocalData) return undefined;
   const { resources } = describeMachine({ name: '', role: 'worker' });
   const room = Math.min(
     Math.floor(resources.memoryBytes / task.reservations.memoryBytes),
@@ -260,9 +268,9 @@ function addMachines(record: RunRecord, { spec: { task } }: Service, tasks: numb
     field === 'node label' && operator === '==' ? `${label}=${value}` : [],
   );
   const flags = labels.map((label) => `--label-add ${quoted(label)}`).join(' ');
-  return names.map((name) => ({
+  return names.map((host) => ({
     text: labels.length > 0 ? msg('addMachineWith', list(labels)) : msg('addMachine'),
-    command: `lab node add ${name}${flags && ` && docker node update ${flags} ${name}`}`,
+    command: `lab node add ${host}${flags && ` && docker node update ${flags} ${host}`}`,
   }));
 }
 
