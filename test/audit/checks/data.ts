@@ -38,6 +38,21 @@ export function emptyStarts(snapshots: readonly Snapshot[]): readonly { at: numb
   });
 }
 
+/** The first volumes of slots that no task uses in the end, because their slot has moved to the volume of another. */
+function abandonedVolumes(snapshots: readonly Snapshot[]): readonly string[] {
+  const homes = new Map<string | undefined, string>();
+  for (const container of snapshots.flatMap(({ containers }) => containers)) {
+    const [place] = placesOf([container]);
+    if (place !== undefined && !homes.has(container.slot)) homes.set(container.slot, place);
+  }
+  const running = snapshots.at(-1)?.containers.filter(({ runs }) => runs) ?? [];
+  return running.flatMap((container) => {
+    const [home, [place = '']] = [homes.get(container.slot), placesOf([container])];
+    const isLeft = home !== undefined && !placesOf(running).includes(home);
+    return isLeft && [...homes.values()].includes(place) ? home : [];
+  });
+}
+
 /**
  * The most containers that have run on one volume at a time. One is no harm, so it is the least.
  *
@@ -114,6 +129,12 @@ export function checkData(findings: Findings, kind: 'fix' | 'advice', plain: Pol
     `${kind} keeps the data`,
     keepsData,
     `a task starts with the empty volume ${empty.join(' and ')}`,
+  );
+  const abandoned = abandonedVolumes(changed.snapshots);
+  findings.checkGrave(
+    `${kind} keeps each replica at its data`,
+    abandoned.length <= abandonedVolumes(plain.snapshots).length + emptyStarts(plain.snapshots).length,
+    `a replica leaves ${abandoned.join(' and ')} for the volume of another`,
   );
   const writers = mostWriters(changed.snapshots);
   findings.checkGrave(
