@@ -87,7 +87,11 @@ test.each<[string[], Incident, string]>([
     },
     'Activate manager1 (docker node update --availability active manager1)',
   ],
-  [['fix adds no writer'], twoDatabases, 'Allow 2 replicas of web per node (--replicas-max-per-node 2)'],
+  [
+    ['fix keeps each replica at its data', 'fix adds no writer'],
+    twoDatabases,
+    'Allow 2 replicas of web per node (--replicas-max-per-node 2)',
+  ],
   [['fix keeps the data in a crash'], { ...onOnlyManager, seed: '1' }, 'Use 3 managers'],
   [[], onOnlyManager, `Use 3 managers, and ${keepData('manager1')}`],
   [
@@ -135,7 +139,11 @@ test.each<[string[], Incident, string]>([
   [['advice keeps the data'], besideDrained, activate],
   [['advice keeps the data'], { ...besideDrained, flags: { '--mode': 'global', ...volume } }, activate],
   [['advice keeps the data in a crash'], { ...besideDrained, steps: [] }, activate],
-  [['advice adds no writer'], twoDatabases, 'docker service update --replicas-max-per-node 2 web'],
+  [
+    ['advice keeps each replica at its data', 'advice adds no writer'],
+    twoDatabases,
+    'docker service update --replicas-max-per-node 2 web',
+  ],
   [['advice keeps the containers'], calm, 'docker node update --availability drain worker1'],
   // A replica that has never run has no data to lose.
   [[], { ...twoDatabases, inactive: { worker2: 'drain' }, steps: [] }, activate],

@@ -93,9 +93,12 @@ async function checkSafeguards(findings: Findings, test: FailedTest, program: Pr
   if (!parts.some(isSafeguard)) return;
   const others = parts.filter((part) => !isSafeguard(part));
   const unpinned = withParts({ [language]: text }, others)[language] ?? '';
+  // Data on the only manager stays there while that is off, even if it has moved by chance after a restart.
+  const freesManager =
+    test.incident.managers === 1 && /use \d+ managers/i.test(fix) && /hostname==manager1\b/.test(fix);
   findings.check(
     'fix without its pin',
-    await doesHarm(test, program, unpinned),
+    freesManager || (await doesHarm(test, program, unpinned)),
     'the other parts do no harm',
   );
 }

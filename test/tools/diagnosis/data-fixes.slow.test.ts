@@ -28,6 +28,19 @@ test('more managers come with a pin for the database that the only manager has h
   ]);
 });
 
+test('more managers come with a pin, even if the database moves when its only manager returns', async () => {
+  const { text } = await run([
+    'lab cluster --managers 1 --workers 2',
+    'docker node update --availability pause worker1; docker node update --availability pause worker2',
+    `${create} --restart-delay 30s ${rows}`,
+    'docker node update --availability active worker1; docker node update --availability active worker2',
+    'docker service create -q --name load --replicas 3 --constraint node.hostname==manager1 nginx',
+    "lab property 'has quorum within 1m'",
+    'lab crash manager1; sleep 120',
+  ]);
+  expect(fixesIn(text).join()).toContain(`Use 3 managers (--set managers=3), and ${pin('manager1')}`);
+});
+
 test('more managers are not advised either if no pin can hold the data', async () => {
   const { text } = await run(onOnlyManager('--replicas 2 --mount source=files,target=/srv/files app:1'));
   expect([...fixesIn(text), ...rowsIn(text, 'advice')]).toEqual([]);

@@ -126,10 +126,13 @@ function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: D
   const staysPut = before.source === '' || use.replicas === Number.POSITIVE_INFINITY;
   if (staysPut || !use.isEssential || before.machines.size === 0 || before.moves.size > 0) return undefined;
   const trial = without.lossTrial?.();
-  if (trial === undefined || [...before.machines].some((lost) => trial(before, lost))) return undefined;
+  const earlier = [...before.machines].flatMap((lost) => trial?.(before, lost) ?? []);
+  if (trial === undefined || earlier.some(({ hasLeader }) => hasLeader)) return undefined;
   for (const lost of use.machines) {
-    const { to = '', starts } = changed.lossTrial?.()?.(use, lost) ?? {};
-    if (starts) return { kind: 'data at risk', use, from: homeOf(before, lost), to };
+    const { to = '', starts, hasLeader } = changed.lossTrial?.()?.(use, lost) ?? {};
+    // A task of the only manager moves by chance when that returns. With more managers, each crash moves it.
+    if (starts && (hasLeader || earlier.length === 0))
+      return { kind: 'data at risk', use, from: homeOf(before, lost), to };
   }
   return undefined;
 }

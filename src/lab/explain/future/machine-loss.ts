@@ -8,12 +8,12 @@ import { longestTrial } from './standing.ts';
 
 /**
  * Where Swarm places a task of a service after the loss of a machine, if that is a machine without its data.
- * Undefined if it places none there.
+ * Undefined if it places none there. Without a leader after the loss, the task had moved before it.
  */
 export type LossTrial = (
   use: DataUse,
   lost: string,
-) => { readonly to: string; readonly starts: boolean } | undefined;
+) => { readonly to: string; readonly starts: boolean; readonly hasLeader: boolean } | undefined;
 
 /** Returns undefined without a leader, as nothing would be placed. @param repaired a settled world without faults */
 export function lossTrialIn(repaired: Swarm): LossTrial | undefined {
@@ -36,7 +36,8 @@ export function lossTrialIn(repaired: Swarm): LossTrial | undefined {
       .map(({ nodeId }) => state?.get('node', nodeId)?.description?.hostname)
       .find(isEmpty);
     const to = started?.machine ?? placed;
-    return to === undefined ? undefined : { to, starts: started !== undefined };
+    const hasLeader = swarm.leader() !== undefined;
+    return to === undefined ? undefined : { to, starts: started !== undefined, hasLeader };
   };
 }
 
