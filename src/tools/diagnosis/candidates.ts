@@ -115,7 +115,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
     case 'too few wanted':
       return [
         edit.correction(cause.typo),
-        ...activations(cause.outages, [], swarm, machines.isSpared),
+        ...activations(cause.outages, faultTargets(session), swarm, machines.isSpared),
         cause.outages.length > 0 && machines.oneMoreWorker(session),
       ];
     case 'updating':
@@ -196,10 +196,10 @@ function placementChanges(
   session: Session,
   machines: MachineCandidates,
 ): Candidates {
-  const { swarm, faults } = session;
+  const { swarm } = session;
   const edit = serviceCandidates(service.spec, session);
   const lost = [
-    ...faults.schedule.faults.flatMap(({ targets }) => targets),
+    ...faultTargets(session),
     swarm.state()?.get('node', loss?.task.nodeId ?? '')?.description?.hostname ?? '',
   ];
   // An added machine has no label that all the others lack.
@@ -228,6 +228,11 @@ function placementChanges(
     mayUseNewWorker && machines.oneMoreWorker(session),
     lacks === 'resources' && lowerReservation(service, session),
   ];
+}
+
+/** A fix must not undo the faults of the test. */
+function faultTargets({ faults }: Session): readonly string[] {
+  return faults.schedule.faults.flatMap(({ targets }) => targets);
 }
 
 function machineWithData({ service }: ServiceCause, { world }: Swarm): string {

@@ -397,3 +397,16 @@ test('replicas alone are no fix for a lost quorum, even if they pass the test', 
   expect(unwrapped(text)).toMatch(/no quorum.* advice The swarm has fewer than 3 managers/);
   expect(text).not.toMatch(/--replicas|wins term/);
 });
+
+test('a fix does not undo a drain that is a fault of the test', async () => {
+  const { text } = await run(
+    [
+      'lab cluster --managers 1 --workers 1',
+      'docker service create -q --name web --mode global --constraint node.role==worker nginx',
+      "lab property 'web.running >= 1 within 10s'",
+      'lab faults begin; sleep 120',
+    ],
+    { faults: 'drain worker1 at 10s for 1m' },
+  );
+  expect(text).toMatch(/fix +Use 2 workers/);
+});
