@@ -38,18 +38,25 @@ export function emptyStarts(snapshots: readonly Snapshot[]): readonly { at: numb
   });
 }
 
-/** The first volumes of slots that no task uses in the end, because their slot has moved to the volume of another. */
-function abandonedVolumes(snapshots: readonly Snapshot[]): readonly string[] {
-  const homes = new Map<string | undefined, string>();
-  for (const container of snapshots.flatMap(({ containers }) => containers)) {
-    const [place] = placesOf([container]);
-    if (place !== undefined && !homes.has(container.slot)) homes.set(container.slot, place);
-  }
-  const running = snapshots.at(-1)?.containers.filter(({ runs }) => runs) ?? [];
+/** By slot, the volumes that its tasks have had, in their order. */
+function placesBySlot(snapshots: readonly Snapshot[]): ReadonlyMap<string | undefined, readonly string[]> {
+  const places = new Map<string | undefined, readonly string[]>();
+  for (const container of snapshots.flatMap(({ containers }) => containers))
+    places.set(container.slot, [
+      ...new Set([...(places.get(container.slot) ?? []), ...placesOf([container])]),
+    ]);
+  return places;
+}
+
+/** The volumes that no task uses in the end, because a slot that stays in `plain` has moved to the volume of another. */
+function abandonedVolumes(plain: readonly Snapshot[], changed: readonly Snapshot[]): readonly string[] {
+  const [before, after] = [placesBySlot(plain), placesBySlot(changed)];
+  const homes = Array.from(after.values(), ([home]) => home);
+  const running = changed.at(-1)?.containers.filter(({ runs }) => runs) ?? [];
   return running.flatMap((container) => {
-    const [home, [place = '']] = [homes.get(container.slot), placesOf([container])];
+    const [[home] = [], [place = '']] = [after.get(container.slot), placesOf([container])];
     const isLeft = home !== undefined && !placesOf(running).includes(home);
-    return isLeft && [...homes.values()].includes(place) ? home : [];
+    return isLeft && homes.includes(place) && before.get(container.slot)?.length === 1 ? home : [];
   });
 }
 
@@ -130,10 +137,10 @@ export function checkData(findings: Findings, kind: 'fix' | 'advice', plain: Pol
     keepsData,
     `a task starts with the empty volume ${empty.join(' and ')}`,
   );
-  const abandoned = abandonedVolumes(changed.snapshots);
+  const abandoned = abandonedVolumes(plain.snapshots, changed.snapshots);
   findings.checkGrave(
     `${kind} keeps each replica at its data`,
-    abandoned.length <= abandonedVolumes(plain.snapshots).length + emptyStarts(plain.snapshots).length,
+    abandoned.length === 0 || emptyStarts(plain.snapshots).length > 0,
     `a replica leaves ${abandoned.join(' and ')} for the volume of another`,
   );
   const writers = mostWriters(changed.snapshots);

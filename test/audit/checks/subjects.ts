@@ -18,7 +18,7 @@ function wordsIn(value: unknown): readonly string[] {
 }
 
 const idOf = (value: unknown) => messagesIn(value)[0]?.id;
-const micros = (duration: unknown) => Number(messagesIn(duration)[0]?.args[0]);
+export const micros = (duration: unknown) => Number(messagesIn(duration)[0]?.args[0]);
 const machineOf = ({ now }: Truth, host: unknown) => now.machines.find(({ name }) => name === host);
 
 /** The containers of a machine, a service or a slot. Those of a frozen machine count. */

@@ -7,8 +7,8 @@ import { draftExplanation } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import { withSubstitution } from '../../support/substitution.ts';
-import { checkForecast } from '../checks/forecast.ts';
-import { checkLine, isDegraded, viewOf } from '../checks/subjects.ts';
+import { checkForecast, messagesIn } from '../checks/forecast.ts';
+import { checkLine, isDegraded, micros, viewOf } from '../checks/subjects.ts';
 import type { Findings } from '../findings.ts';
 import { type History, historyFile } from '../history.ts';
 import { type Truth, truthOf } from '../truth.ts';
@@ -62,7 +62,11 @@ export async function auditSubjects(findings: Findings, history: History): Promi
     const draft = draftExplanation(record, subject);
     // The swarm and a port are explained by way of another subject.
     const about = draft.subject === '8080' ? 'web' : draft.subject;
-    checkLine(findings, truth, about, draft.line);
+    // The lists of docker show the swarm 50 ms later. The check of the forecast covers a change within that time.
+    const isChanging = messagesIn(draft.next).some(
+      ({ id, args }) => id === 'inTime' && micros(args[0]) < 60_000,
+    );
+    if (!isChanging) checkLine(findings, truth, about, draft.line);
     if (draft.next) checkForecast(findings, draft.next, truth.future(), viewOf(about));
     if (isDegraded(truth, subject)) findings.check('degraded', !draft.isWell, `"${subject}" is called well`);
     const advice = JSON.stringify(draft.youCan);
