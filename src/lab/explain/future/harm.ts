@@ -159,7 +159,7 @@ function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmO
   const [from] = [...before.machines].filter((machine) => !use.machines.has(machine));
   const [to] = [...use.machines].filter((machine) => !before.machines.has(machine));
   const hasMoved = report?.service === use.service && from !== undefined && to !== undefined;
-  return hasMoved ? { kind: 'data left', use, from, to } : undefined;
+  return hasMoved ? { kind: 'data left', use, from: homeOf(before, from), to } : undefined;
 }
 
 /** A global service wants fewer tasks when a change takes a node from it, so only a comparison shows its loss. */
