@@ -151,3 +151,10 @@ test('a global service with data is advised to return to a drained node, and not
     docker node update --label-add group=data worker1; sleep 60`);
   expect(why('web').replace(/\s+/g, ' ')).toContain(`You can: ${activate}`);
 });
+
+test('a pin makes a start-first service stop its old task first', async () => {
+  const why = await explainerAfter(`lab image app:2 --out-of-memory --after 2s
+    ${create} db --update-order start-first ${files} app:1; sleep 30
+    docker service update -d --image app:2 db; sleep 50`);
+  expect(why('db')).toMatch(/Keep db on worker\d, which has its data\.\s+docker .*--update-order stop-first/);
+});

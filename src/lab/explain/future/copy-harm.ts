@@ -2,7 +2,7 @@
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { clearFaults } from '../../../simulation/faults/repair.ts';
-import { edits } from '../../fixes/catalogue.ts';
+import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { fileChanges, fileKeys, updateLine } from '../../fixes/forms.ts';
 import type { DataObserver } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -86,7 +86,8 @@ function clauseOf(harm: Harm): Message | undefined {
 /** The command does not wait, because the service may converge only after the other steps. */
 function pinStep(record: RunRecord, name: string, host: string): Advice | undefined {
   const service = record.state()?.findByName('service', name);
-  const edit = edits.addConstraints(`node.hostname==${host}`);
+  // On one machine, a start-first update would give the volume a second writer.
+  const edit = allEdits(edits.addConstraints(`node.hostname==${host}`), edits.stopFirst());
   const command = service && updateLine(fileChanges(service.spec, edit), name);
   if (service === undefined || command === undefined) return undefined;
   const note = stackOf(service) !== undefined && msg('changeStackFile', '', fileKeys(service.spec, edit));
