@@ -1,5 +1,6 @@
 // Decides whether services have converged to their desired state.
 
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isDirty } from '../../simulation/manager/orchestrator/dirty.ts';
 import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
@@ -13,21 +14,43 @@ import { runsOn } from './running.ts';
  * Caches what last prevented convergence. Checking that first usually avoids a full scan after each event.
  */
 export class ConvergenceCache {
-  serviceId = '';
   /** By service. */
   readonly taskIds = new Map<string, string>();
   /** The task lists of unfinished jobs. The store returns the same array until one of the tasks changes. */
   readonly undone = new WeakMap<Service, readonly Task[]>();
 }
 
-export function areAllConverged(world: SwarmWorld, state: Reader, blocking: ConvergenceCache): boolean {
+/** The last search of a swarm for a service that has not converged. A wait and its diagnostics share it. */
+interface Scan {
+  readonly cache: ConvergenceCache;
+  laggingId: string;
+  /** When it last found none. */
+  converged?: { readonly state: Reader; readonly handled: number; readonly changes: number };
+}
+
+const scans = new WeakMap<Swarm, Scan>();
+
+export function areAllConverged(swarm: Swarm, state: Reader): boolean {
+  const { world, changes } = swarm;
+  let scan = scans.get(swarm);
+  if (scan === undefined) {
+    scan = { cache: new ConvergenceCache(), laggingId: '' };
+    scans.set(swarm, scan);
+  }
+  const { cache, converged } = scan;
+  if (converged?.state === state && converged.handled === world.handled && converged.changes === changes)
+    return true;
   const lags = (service: Service): boolean =>
-    !isConverged(world, state, service, blocking) && !isOneOff(world, service);
-  const last = state.get('service', blocking.serviceId);
+    !isConverged(world, state, service, cache) && !isOneOff(world, service);
+  const last = state.get('service', scan.laggingId);
   if (last !== undefined && lags(last)) return false;
-  // The newest service is the most likely one to lag.
-  blocking.serviceId = state.list('service').findLast(lags)?.id ?? '';
-  return blocking.serviceId === '';
+  const services = state.list('service');
+  // The service that has changed last is the most likely one to lag.
+  const newest = services.reduce((a, b) => (a && a.meta.version > b.meta.version ? a : b), services.at(0));
+  scan.laggingId = (newest && lags(newest) ? newest : services.find(lags))?.id ?? '';
+  if (scan.laggingId !== '') return false;
+  scan.converged = { state, handled: world.handled, changes };
+  return true;
 }
 
 /**

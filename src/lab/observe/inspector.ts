@@ -213,9 +213,9 @@ export class Inspector {
     noteRead(this.#source.swarm.world, ['converged']);
     const state = this.#stateIfManaged();
     if (state === undefined) return false;
-    const { world } = this.#source.swarm;
-    if (service === undefined) return areAllConverged(world, state, this.#blocking);
-    return isConverged(world, state, this.#service(service), this.#blocking);
+    const { swarm } = this.#source;
+    if (service === undefined) return areAllConverged(swarm, state);
+    return isConverged(swarm.world, state, this.#service(service), this.#blocking);
   }
 
   /**

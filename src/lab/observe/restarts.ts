@@ -165,7 +165,7 @@ function convergedTasks(
 ): readonly Task[] | undefined {
   const state = swarm.state();
   if (state === undefined) return undefined;
-  if (name === undefined) return areAllConverged(swarm.world, state, cache) ? state.list('task') : undefined;
+  if (name === undefined) return areAllConverged(swarm, state) ? state.list('task') : undefined;
   const service = state.findByName('service', name);
   return service && isConverged(swarm.world, state, service, cache)
     ? state.tasksOfService(service.id)

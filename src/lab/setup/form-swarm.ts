@@ -22,7 +22,7 @@ import { tryParseImage } from '../../simulation/model/images/image.ts';
 import { buildOf } from '../../simulation/model/images/known-images.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
-import { areAllConverged, ConvergenceCache } from '../observe/converged.ts';
+import { areAllConverged } from '../observe/converged.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
 import { placeTasks } from './place-tasks.ts';
 import { serviceProgram } from './program.ts';
@@ -53,10 +53,9 @@ function deployContent(swarm: Swarm, content: SwarmContent): void {
     swarm.setProgram(name, serviceProgram(program));
   createBindSources(swarm, content, services);
   new Fibers(swarm).drive(createContent(swarm, content, services));
-  const cache = new ConvergenceCache();
   swarm.runUntil(() => {
     const state = swarm.state();
-    return state !== undefined && areAllConverged(swarm.world, state, cache);
+    return state !== undefined && areAllConverged(swarm, state);
   }, convergenceTimeout);
 }
 

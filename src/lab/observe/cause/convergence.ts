@@ -5,6 +5,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, taskStateName } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
 import { managerShortage, unlessScheduled } from '../blockers.ts';
 import { shouldRun } from '../converged.ts';
 import type { ServiceCause } from './cause.ts';
@@ -45,12 +46,21 @@ function abandonedSlot(swarm: Swarm, name: string | undefined): string | undefin
   const { timer, writing } = reactors.dispatcher.batch;
   // Status updates from agents are still waiting to be written.
   if (timer !== undefined || writing !== undefined) return undefined;
-  for (const { id, spec } of servicesNamed(swarm, name)) {
+  // This runs after every change, and few of the services have a task that has ended.
+  const services = name === undefined ? servicesWithEndedTasks(state) : servicesNamed(swarm, name);
+  for (const { id, spec } of services) {
     if (spec.mode.kind !== 'replicated' || reactors.replicated.updates.active.has(id)) continue;
     const last = lastEndedInEmptySlot(state.tasksOfService(id), spec.mode.replicas);
     if (last !== undefined) return `${taskText(swarm, last)}, and its restart policy allows no other`;
   }
   return undefined;
+}
+
+/** In the order of their IDs. */
+function servicesWithEndedTasks(state: Reader): readonly Service[] {
+  const ids = new Set<string>();
+  for (const task of state.list('task')) if (isTerminal(task.status.state)) ids.add(task.serviceId);
+  return ids.size === 0 ? [] : state.list('service').filter(({ id }) => ids.has(id));
 }
 
 function lastEndedInEmptySlot(tasks: readonly Task[], replicas: number): Task | undefined {
