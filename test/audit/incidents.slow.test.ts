@@ -302,6 +302,14 @@ const cases: readonly Case[] = [
     says: /3s {2}web.1 waits for its old task to stop\s+10s {2}worker1 is off or not connected/,
   },
   {
+    name: 'a node that is cut off is not put down to a later cut of its manager',
+    frontEnd: 'explain at the end',
+    flags: pinned,
+    steps: ['cut worker1 at 30s for 1m', 'cut manager1 at 34s for 1m40s'],
+    checks: 'blame',
+    says: /The network cuts off worker1/,
+  },
+  {
     name: 'a read of labels is no read of a status',
     frontEnd: 'caveats',
     seed: '2',

@@ -27,10 +27,32 @@ export function lastDisruption(
   seq: number,
   kinds?: readonly Event['body']['kind'][],
 ): Disruption | undefined {
+  const isInForce = (event: Event): boolean => !isUndone(record, event, host, seq);
+  const counts = (event: Event): boolean => isInForce(event) && !repeatsCut(record, event, host, isInForce);
   return (
-    findDisruption(record, host, seq, kinds, (event) => !isUndone(record, event, host, seq)) ??
+    findDisruption(record, host, seq, kinds, counts) ??
     (kinds === undefined ? expulsion(record, host, seq) : undefined)
   );
+}
+
+/**
+ * Whether an earlier cut of `host` that is still in force includes all its links in this one. For example, isolating
+ * manager1 also separates it from worker1, which changes nothing for a worker1 that is already isolated.
+ */
+function repeatsCut(
+  record: RunRecord,
+  cut: Event,
+  host: string,
+  isInForce: (cut: Event) => boolean,
+): boolean {
+  const links = linksOf(cut.body, host);
+  if (links.length === 0) return false;
+  return record.faults.some((earlier) => {
+    if (earlier.body.kind !== 'cut' && earlier.body.kind !== 'partition') return false;
+    if (!record.isBefore(earlier.seq, cut.seq) || record.isNoOpFault(earlier)) return false;
+    const known = linksOf(earlier.body, host);
+    return known.length > links.length && links.every((link) => known.includes(link)) && isInForce(earlier);
+  });
 }
 
 /** An expelled manager may register once more before it learns of its expulsion and restarts. */
