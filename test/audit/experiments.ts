@@ -108,7 +108,7 @@ export function outagesOf(
   const isTurn = (before: Snapshot, after: Snapshot, { from, isLoop }: Period): boolean =>
     rules === 'verdict' &&
     condition !== 'quorum' &&
-    before.containers.some(({ taskId, image, isHealthy, isStopping }) => {
+    before.containers.some(({ taskId, image, isHealthy, isStopping, serves }) => {
       const next = after.containers.find((each) => each.taskId === taskId);
       // A container can also crash during its stop grace period.
       const hasCrashed = next?.phase === 'exited' && !(isStopping && stopCodes.includes(next.exitCode));
@@ -116,7 +116,8 @@ export function outagesOf(
       const hasEnded =
         condition !== 'serves' ? hasFailed : isLoop ? !next?.serves : hasFailed || next?.hangs === true;
       // A container that has run through the outage is no attempt to end it.
-      const isAttempt = condition === 'serves' || !wasHealthyAt(from, taskId);
+      // One that has hung all along has not ended it either.
+      const isAttempt = condition === 'serves' ? serves : !wasHealthyAt(from, taskId);
       return isHealthy && hasEnded && isAttempt && loopingImages.some((name) => image.startsWith(name));
     });
   return outagesIn(snapshots, (snapshot) => holds(incident, symptom, snapshot), isTurn);

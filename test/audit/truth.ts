@@ -3,6 +3,8 @@
 
 import { compileFunction } from 'node:vm';
 import { createLab } from 'swarmlab';
+import { type SwarmState, SwarmView } from '../../src/simulation/cluster/swarm-view.ts';
+import { millisecond } from '../../src/simulation/model/duration.ts';
 import { futureOf } from './checks/forecast.ts';
 import { type History, historyBegins, historyCode, requestCode } from './history.ts';
 import { machineNames } from './incident.ts';
@@ -67,6 +69,13 @@ export function truthOf(history: History) {
     reply,
     docker,
     accepts,
+    /** Whether a manager joins or leaves a Raft group before a docker command could list the nodes. */
+    isGroupChanging() {
+      const sizes = (view: SwarmState) => view.managers().map(([, { members }]) => members.size);
+      const copy = swarm.world.fork();
+      copy.runUntil(copy.now + 60 * millisecond);
+      return String(sizes(SwarmView.of(copy))) !== String(sizes(swarm));
+    },
     /** For each leader, the rows of `docker node ls`. There are two leaders after a new `swarm init`. */
     nodeLists: () => lists('node ls --format {{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}'),
     serviceLists: () => lists('service ls --format {{.Name}}|{{.Replicas}}|{{.Ports}}'),

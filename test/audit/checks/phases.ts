@@ -170,7 +170,9 @@ function checkPhases(
     const states = between(snapshots, start, start + phase.seconds + 0.001);
     start += phase.seconds;
     if (typeof test !== 'function' || phase.seconds < minSeconds || states.length === 0) continue;
-    const surroundings = { symptom, states, later: between(snapshots, start, from + seconds + 5) };
+    // An outage of requests can end with one turn of a crash loop, which goes on after it.
+    const until = from + seconds + (symptom.condition === 'responds' ? 35 : 5);
+    const surroundings = { symptom, states, later: between(snapshots, start, until) };
     const wrong = shareOf(states, (state) => !test(phase, state, surroundings));
     const what = `${phase.seconds.toFixed(1)} s until ${start.toFixed(1)}`;
     findings.check(

@@ -66,7 +66,8 @@ export async function auditSubjects(findings: Findings, history: History): Promi
     const isChanging = messagesIn(draft.next).some(
       ({ id, args }) => id === 'inTime' && micros(args[0]) < 60_000,
     );
-    if (!isChanging) checkLine(findings, truth, about, draft.line);
+    if (!isChanging && !(about === 'leader' && truth.isGroupChanging()))
+      checkLine(findings, truth, about, draft.line);
     if (draft.next) checkForecast(findings, draft.next, truth.future(), viewOf(about));
     if (isDegraded(truth, subject)) findings.check('degraded', !draft.isWell, `"${subject}" is called well`);
     const advice = JSON.stringify(draft.youCan);
