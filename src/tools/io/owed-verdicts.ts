@@ -3,7 +3,15 @@
 
 import { type EndCheck, type TestRunner, testRunner } from './test-runner.ts';
 
-const owed = new Map<OwedVerdict, string>();
+/**
+ * What outlives an `OwedVerdict`. That object must not be kept, because its captured stack refers to the functions of
+ * its callers, and through their variables to whole labs.
+ */
+interface Status {
+  isOverdue: boolean;
+}
+
+const owed = new Map<Status, string>();
 const briefRuns = new Set<Promise<unknown>>();
 let watchedFile: unknown;
 const maxProblems = 10;
@@ -11,7 +19,7 @@ const maxProblems = 10;
 const endCheck: EndCheck = {
   briefRuns,
   problem: () => {
-    for (const verdict of owed.keys()) verdict.isOverdue = true;
+    for (const status of owed.keys()) status.isOverdue = true;
     return [...new Set(owed.values())].slice(0, maxProblems).join('\n') || undefined;
   },
 };
@@ -29,8 +37,7 @@ function watchedRunner(): TestRunner {
 export class OwedVerdict {
   readonly #call: { stack?: string } = {};
   readonly #text: string;
-  /** A test file has ended without this verdict, and has failed for that reason. */
-  isOverdue = false;
+  readonly #status: Status = { isOverdue: false };
 
   /**
    * @param entry the function that the user has called. The message names the place of that call
@@ -39,16 +46,22 @@ export class OwedVerdict {
   constructor(entry: (...args: never[]) => unknown, text: string) {
     Error.captureStackTrace?.(this.#call, entry);
     this.#text = text;
+    const status = this.#status;
     // A test that has failed or was skipped may have stopped before its last line.
-    watchedRunner().onTestAbandoned(() => owed.delete(this));
+    watchedRunner().onTestAbandoned(() => owed.delete(status));
+  }
+
+  /** A test file has ended without this verdict, and has failed for that reason. */
+  get isOverdue(): boolean {
+    return this.#status.isOverdue;
   }
 
   set(isOwed: boolean): void {
-    if (!isOwed) owed.delete(this);
-    else if (!owed.has(this)) {
+    if (!isOwed) owed.delete(this.#status);
+    else if (!owed.has(this.#status)) {
       watchedRunner();
       const place = /^\s+at (?:.*? \()?(.*?)\)?$/m.exec(this.#call.stack ?? '')?.[1] ?? 'swarmlab';
-      owed.set(this, `${place}: ${this.#text}`);
+      owed.set(this.#status, `${place}: ${this.#text}`);
     }
   }
 }

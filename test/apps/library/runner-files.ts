@@ -63,6 +63,17 @@ test('labs are not kept', async () => {
   // V8's compiler may still hold one of them.
   assert(references.some((each) => each.deref() === undefined));
 });
+test('a lab is not kept by the function that has cloned it', async () => {
+  const references = [1, 2, 3].map(() => {
+    const lab = deployed();
+    const tryOut = () => lab.clone().crash('worker1');
+    tryOut();
+    return new WeakRef((lab.marker = {}));
+  });
+  await new Promise(setImmediate);
+  gc();
+  assert(references.some((each) => each.deref() === undefined));
+});
 test("fast-check's time limit", async () => {
   const predicate = holds('web.running >= 0');
   // Version 5 has a plugin for it.
