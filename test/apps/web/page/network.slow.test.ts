@@ -169,7 +169,10 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
     await press(page, en.network.send);
     await page.getByRole('menuitem', { name: /^From outside/ }).click();
     // A click is lost if the page changes under it, as it does until the command has ended.
-    await page.getByText(/by web\.\d: 1/).waitFor();
+    await page
+      .getByText(/by web\.\d: 1/)
+      .first()
+      .waitFor();
     await page.getByRole('button', { name: /Delivery/ }).click();
     await page.getByRole('heading', { level: 2, name: /^Delivery/ }).waitFor();
     await inspect(page, 'mesh', '.net-member.is-here');
