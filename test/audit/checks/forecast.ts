@@ -40,7 +40,10 @@ const hasTask = (...wanted: string[]) =>
 const startsContainer: Check = ([name, host], states) => {
   const isHealthyIn = ({ containers }: Snapshot) =>
     containers.some(
-      (each) => each.machine === host && `${each.service}.${each.slot}` === name && each.isHealthy,
+      ({ machine, service, slot, isHealthy }) =>
+        machine === host &&
+        isHealthy &&
+        [`${service}.${slot}`, `${service}.${machine}`].includes(String(name)),
     );
   return states.some(isHealthyIn) && !states.every(isHealthyIn);
 };
@@ -101,7 +104,7 @@ const forecasts: Readonly<Record<keyof typeof future, Check | Unchecked>> = {
       .flatMap(({ listedNodes }, i) => listedNodes.filter((entry) => !states[i]?.listedNodes.includes(entry)))
       .some((entry) => entry.endsWith(` ${host} ${messagesIn(state)[0]?.args[0]}`)),
   willFindNoNode: hasTask('pending'),
-  // After two forced new clusters, the polls show the tasks of only one of them.
+  // The managers may not hear of the start. After two forced new clusters, the polls show the tasks of only one of them.
   willRun: (args, states, viewOf) =>
     hasTask('running', 'failed', 'complete')(args, states, viewOf) || startsContainer(args, states, viewOf),
   willListen: inSomeState(([, host], { containers }) =>

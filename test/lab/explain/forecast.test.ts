@@ -30,6 +30,21 @@ test('a task that only waits for its predecessor to free a port is predicted to 
   expect([ifOnly, youCan]).toEqual([undefined, undefined]);
 });
 
+test.each([
+  ['lab crash manager1', '--pull 40s'],
+  ['lab crash manager1', '--healthy-after 40s'],
+  ['lab isolate worker1', '--healthy-after 40s'],
+])('a start that no manager records is predicted: `%s`, with %s', async (fault, image) => {
+  const { next } = await explainedAfter(
+    `lab cluster --managers 1 --workers 1
+    lab image slow:1 ${image}
+    docker service create -d --name web --constraint node.role==worker --health-cmd /check --health-interval 5s --health-start-period 1m slow:1
+    sleep 5; ${fault}; sleep 30`,
+    'web',
+  );
+  expect(next).toMatch(/^In [\d.]+ s, web\.1 runs on worker1\./);
+});
+
 test('slow disks that prevent every election are named, and no election is promised', async () => {
   const { line, text } = await explainedAfter(
     `lab cluster --managers 3 --workers 0

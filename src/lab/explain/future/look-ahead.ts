@@ -86,8 +86,12 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
   readonly #tasks = new Map<string, Task>();
   /** The last of `ready` and `down` that each node has had. A new leader marks all nodes unknown for a moment. */
   readonly #nodeStates = new Map<string, string>();
-  /** The container whose timer is being handled, and whether it ran before. */
-  #before: { readonly container: Container; readonly wasRunning: boolean } | undefined;
+  /** By ID, the tasks that have begun to run, as long as the managers have not recorded that. */
+  readonly #unreported = new Map<string, Milestone>();
+  /** The container whose timer is being handled, whether it ran before, and its agent's state of its task. */
+  #before:
+    | { readonly container: Container; readonly wasRunning: boolean; readonly state: TaskState | undefined }
+    | undefined;
 
   constructor(record: RunRecord, world: SwarmWorld) {
     this.#record = record;
@@ -106,24 +110,30 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
       const clause = msg(serves ? 'willListen' : 'willHang', this.#record.taskName(task), host);
       return { at, clause, host, task };
     });
-    return [...this.#milestones, ...programs].sort((a, b) => a.at - b.at);
+    return [...this.#milestones, ...this.#unreported.values(), ...programs].sort((a, b) => a.at - b.at);
   }
 
   event({ to, body }: Event): void {
     if (body.kind === 'restart' && !this.#world.isUp(body.host))
       this.#add({ clause: msg('willStartEngine', body.host), host: body.host });
     const container = body.kind === 'agent.container' ? containerOf(this.#world, to, body.taskId) : undefined;
-    this.#before = container && { container, wasRunning: container.phase === 'running' };
+    this.#before = container && {
+      container,
+      wasRunning: container.phase === 'running',
+      state: this.#taskAtAgent(to, container.taskId)?.status.state,
+    };
   }
 
-  /**
-   * The managers may never learn that a container has exited. That a task runs is their word, after its
-   * health check.
-   */
+  /** The managers may never learn that a container has exited, or that a task has begun to run. */
   handled({ to: host }: Event): void {
     if (this.#before === undefined) return;
-    const { container, wasRunning } = this.#before;
+    const { container, wasRunning, state } = this.#before;
     const { phase, key, taskId, exitCode, config } = container;
+    const own = state === TaskState.Running ? undefined : this.#taskAtAgent(host, taskId);
+    if (phase === 'running' && own?.status.state === TaskState.Running) {
+      const clause = msg('willRun', this.#record.taskName(own), host);
+      this.#unreported.set(taskId, { at: this.#world.now, clause, host, task: own });
+    }
     if (wasRunning === (phase === 'running')) return;
     if (taskId === '') {
       const clause = wasRunning
@@ -170,12 +180,19 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
     if (state === TaskState.Pending && err !== '' && before.err === '')
       this.#add({ clause: msg('willFindNoNode', name), task });
     if (state === before.state) return;
-    if (state === TaskState.Running) this.#add({ clause: msg('willRun', name, host), host, task });
-    else if (
+    if (state === TaskState.Running) {
+      this.#unreported.delete(task.id);
+      this.#add({ clause: msg('willRun', name, host), host, task });
+    } else if (
       state === TaskState.Rejected ||
       (state === TaskState.Failed && !task.status.container?.pid && before.state < TaskState.Running)
     )
       this.#add({ clause: msg('willNotStart', name, host), host, task });
+  }
+
+  #taskAtAgent(host: string, taskId: string): Task | undefined {
+    const state = this.#world.stateOf(host);
+    return state?.role === 'node' ? state.agent?.tasks.get(taskId)?.task : undefined;
   }
 
   #add(milestone: Omit<Milestone, 'at'>): void {
