@@ -90,18 +90,14 @@ function* join(
     availability: 'active',
   });
   let answer = swarm.answerTo(command);
-  const isJoined = (nodeId: string): boolean => swarm.memoryOf(name)?.identity?.nodeId === nodeId;
+  // Wait for the node's hostname in the store: the managers learn it only when the agent registers.
+  const isKnown = (): boolean =>
+    swarm.state()?.get('node', swarm.memoryOf(name)?.identity?.nodeId ?? '')?.description?.hostname === name;
   yield {
     until: () => {
       answer ??= swarm.answerTo(command);
-      // Wait for the node's hostname in the store: the managers learn it only when the agent registers.
-      const isKnown = () =>
-        swarm
-          .state()
-          ?.list('node')
-          .some((node) => node.description?.hostname === name && isJoined(node.id));
       return (
-        (answer !== undefined && ('error' in answer || !swarm.world.isUp(name) || isKnown() === true)) ||
+        (answer !== undefined && ('error' in answer || !swarm.world.isUp(name) || isKnown())) ||
         caller.interrupted()
       );
     },

@@ -104,7 +104,12 @@ export function changesBetween(before: ViewSnapshot, after: ViewSnapshot): reado
   }
 
   // A task shows the name of its node.
-  const isRenamed = nodes.some(([old, node]) => old?.description?.hostname !== node?.description?.hostname);
+  const renamed = new Set(
+    nodes.flatMap(([old, node]) =>
+      old?.description?.hostname === node?.description?.hostname ? [] : ((node ?? old)?.id ?? []),
+    ),
+  );
+  const isRenamed = renamed.size > 0;
   // A removal comes first, because a new service may have the same name.
   const services = pairs(before.services, after.services, isRenamed).sort(
     (a, b) => Number(a[1] !== undefined) - Number(b[1] !== undefined),
@@ -115,7 +120,8 @@ export function changesBetween(before: ViewSnapshot, after: ViewSnapshot): reado
     if (service !== undefined) compare(old && view, view, !equalData(old?.record.spec, service.record.spec));
     compare(ofUpdate(old?.record), ofUpdate(service?.record));
     for (const [oldTask, task] of pairs(old?.tasks ?? [], service?.tasks ?? [], isRenamed))
-      compare(ofTask(before, name, oldTask), ofTask(after, name, task));
+      if (oldTask !== task || renamed.has(task?.nodeId ?? ''))
+        compare(ofTask(before, name, oldTask), ofTask(after, name, task));
     if (service === undefined) compare(view, undefined);
   }
   return events;

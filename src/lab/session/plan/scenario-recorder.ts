@@ -149,7 +149,8 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   #lab(line: string | undefined, at = this.#world.now): void {
-    const [first = ''] = this.#world.hostNames().filter((name) => this.#world.configOf(name).role === 'node');
-    if (line !== undefined) this.#session.history?.add(at, first, line);
+    if (line === undefined) return;
+    const first = this.#world.hostNames().find((name) => this.#world.configOf(name).role === 'node') ?? '';
+    this.#session.history?.add(at, first, line);
   }
 }
