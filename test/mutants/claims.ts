@@ -70,8 +70,8 @@ const faults: readonly Omit<Mutant, 'id' | 'caughtIn'>[] = [
   {
     title: 'the forecast watches only the states of tasks',
     file: 'src/lab/explain/future/look-ahead.ts',
-    anchor: '[...this.#milestones, ...programs]',
-    replacement: '[...this.#milestones]',
+    anchor: '...this.#unreported.values(), ...programs]',
+    replacement: ']',
   },
   {
     title: 'the chain omits the command of a rollback',
