@@ -91,8 +91,10 @@ export class EndlessWaits {
     if (world.now - this.#steadySince < settlingTime || (state && isMembershipOpen(swarm, state)))
       return false;
     const names = awaited.map((each) => each?.service);
-    const others = scopesOf(swarm).filter(({ service }) => !names.includes(service.spec.name));
-    const isQuiet = world.now - this.#changedAt >= settlingTime && scopesOf(swarm).every(isUpdaterIdle);
+    const scopes = scopesOf(swarm);
+    const isAwaited = ({ service }: ServiceScope): boolean => names.includes(service.spec.name);
+    const others = scopes.filter((scope) => !isAwaited(scope));
+    const isQuiet = world.now - this.#changedAt >= settlingTime && scopes.every(isUpdaterIdle);
     // Checking all containers is slow, so do it only in these two cases.
     const needsOthers = isQuiet || [...this.#loops.values()].some(({ hopes }) => hopes.has('containers'));
     const areOthersLasting = needsOthers && this.#areLasting(others, horizon);
@@ -102,7 +104,8 @@ export class EndlessWaits {
       isReliable &&
       isQuiet &&
       this.#servers !== undefined &&
-      scopesOf(swarm).every((scope) => restlessTasks(scope, horizon).length === 0);
+      // An awaited service is the most likely to be restless, so it spares the scan of the others.
+      [...scopes.filter(isAwaited), ...others].every((scope) => restlessTasks(scope, horizon).length === 0);
     return awaited.every((each) => {
       if (each === undefined) return isAtRest;
       const service = state?.findByName('service', each.service);
