@@ -94,18 +94,17 @@ export class EndlessWaits {
     const scopes = scopesOf(swarm);
     const isAwaited = ({ service }: ServiceScope): boolean => names.includes(service.spec.name);
     const others = scopes.filter((scope) => !isAwaited(scope));
-    const isQuiet = world.now - this.#changedAt >= settlingTime && scopes.every(isUpdaterIdle);
+    const isResting = (scope: ServiceScope): boolean => restlessTasks(scope, horizon).length === 0;
+    const isQuiet =
+      world.now - this.#changedAt >= settlingTime &&
+      scopes.filter(isAwaited).every(isResting) &&
+      scopes.every(isUpdaterIdle);
     // Checking all containers is slow, so do it only in these two cases.
     const needsOthers = isQuiet || [...this.#loops.values()].some(({ hopes }) => hopes.has('containers'));
     const areOthersLasting = needsOthers && this.#areLasting(others, horizon);
     this.#isReliable ??= !isImpaired(world, world.hostNames());
     const isReliable = this.#isReliable;
-    const isAtRest =
-      isReliable &&
-      isQuiet &&
-      this.#servers !== undefined &&
-      // An awaited service is the most likely to be restless, so it spares the scan of the others.
-      [...scopes.filter(isAwaited), ...others].every((scope) => restlessTasks(scope, horizon).length === 0);
+    const isAtRest = isReliable && isQuiet && this.#servers !== undefined && others.every(isResting);
     return awaited.every((each) => {
       if (each === undefined) return isAtRest;
       const service = state?.findByName('service', each.service);
