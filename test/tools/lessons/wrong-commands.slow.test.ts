@@ -22,7 +22,7 @@ import { mixUps, slipsOf } from '../../../src/tools/lessons/slips.ts';
 import { isHarmless } from '../../../src/tools/lessons/undo.ts';
 import { feedbackText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
+import { cases, firstSeed, inBothTiers, rotated, tierItems } from '../../support/tiers.ts';
 import { falseClaimsIn } from './feedback-checks.ts';
 import { openOnPage } from './page-desk.ts';
 
@@ -56,7 +56,7 @@ function wrongCommand(lesson: Lesson, swarm: Swarm, kind: (typeof kinds)[number]
   return all.length === 0 ? undefined : fc.sample(fc.constantFrom(...all), options)[0];
 }
 
-const cases = folders.flatMap((folder) => {
+const mistakes = folders.flatMap((folder) => {
   const text = readFileSync(`docs/lessons/${folder}/en.md`, 'utf8');
   const lesson = variantOf(parseLesson('en.md', text), seed);
   // Every lesson has a first manager, and most have these workers.
@@ -67,13 +67,16 @@ const cases = folders.flatMap((folder) => {
   });
 });
 
+/** The full run takes every second one, so each lesson gets about two of the four kinds. */
+const sample = cases(mistakes, rotated(mistakes, mistakes.length / 2));
+
 afterEach(() => vi.restoreAllMocks());
 
 const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   state.commandsRun <
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
-test.each(cases)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
+test.each(sample)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
   const feedbacks = vi.spyOn(LessonPlayer.prototype, 'feedback');
   const { page, run } = await openOnPage(text, step, seed);
   const view = (): LessonView => page.view() ?? expect.unreachable();

@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
+import { inBothTiers, inFullRun, rotated, tierItems } from '../../../support/tiers.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage, onScreen } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -113,12 +113,12 @@ echo '<img src=x onerror="window.hacked=1">'
 
 type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
+const lessons = course().filter(({ isExercise }) => !isExercise);
 const plays: readonly Play[] = [
   [1, 'on a phone, in Chinese', thumb],
   ...[1, 10, 20].map((number): Play => [number, 'by keyboard alone', keyboard]),
-  ...course()
-    .filter(({ isExercise }) => !isExercise)
-    .map(({ number }): Play => [number, 'by mouse', mouse]),
+  // subjects.slow.test.ts plays every lesson, with the menu's solutions.
+  ...rotated(lessons, 12).map(({ number }): Play => [number, 'by mouse', mouse]),
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
