@@ -4,6 +4,7 @@ import type { Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { swarmOfMachine } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { scopeOf } from '../../simulation/invariants/harness/event-scope.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { SimEvent } from '../../simulation/sim/event.ts';
@@ -130,9 +131,9 @@ export class ContainerTracker {
   private constructor(swarm: Swarm) {
     this.#swarm = swarm;
     swarm.watch({
-      event: ({ to, body }) => {
+      event: ({ kind, to, body }) => {
         if (isBackgroundTraffic(body)) return;
-        this.#staleMachines.add(to);
+        if (kind === 'fault' || scopeOf(body) !== 'nothing') this.#staleMachines.add(to);
         this.#events += 1;
       },
     });

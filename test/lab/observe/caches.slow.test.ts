@@ -8,7 +8,11 @@ import { ManagerChanges } from '../../../src/lab/observe/manager-changes.ts';
 import { sharedWaitsOf } from '../../../src/lab/observe/outages/wait-watcher.ts';
 import { waitsOf } from '../../../src/lab/observe/outages/waits.ts';
 import { reconnectionUnder } from '../../../src/lab/observe/restarts.ts';
-import { isBackgroundTraffic } from '../../../src/lab/observe/running.ts';
+import {
+  ContainerTracker,
+  isBackgroundTraffic,
+  runningContainersOn,
+} from '../../../src/lab/observe/running.ts';
 import { classesOf } from '../../../src/lab/properties/placement.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { caseCount, firstSeed, inBothTiers } from '../../support/tiers.ts';
@@ -27,6 +31,12 @@ function uncached(swarm: Swarm): Swarm {
 /** Each returns a function that gives the cached answer and a new one. It is in use for one step of a history. */
 const caches: Readonly<Record<string, (swarm: Swarm) => () => readonly [unknown, unknown]>> = {
   classesOf: (swarm) => () => [classesOf(swarm, 'web'), classesOf(uncached(swarm), 'web')],
+  ContainerTracker: (swarm) => {
+    const tracker = ContainerTracker.of(swarm);
+    const read = (containersOn) =>
+      swarm.machines.map(({ name }) => containersOn(name).map(({ task, isHealthy }) => [task.id, isHealthy]));
+    return () => [read((name) => tracker.on(name)), read((name) => runningContainersOn(swarm.world, name))];
+  },
   reconnectionUnder: (swarm) => {
     const cached = reconnectionUnder(swarm, undefined);
     return () => [cached(), reconnectionUnder(swarm, undefined)()];
