@@ -184,7 +184,12 @@ function assembleLab(
   };
   const endRun = startTest(
     { workload, seed: String(seed) },
-    { invariants, hasStory: onLine !== undefined, ...(onLine && { onLine }) },
+    {
+      invariants,
+      isClone: original !== undefined,
+      hasStory: onLine !== undefined,
+      ...(onLine && { onLine }),
+    },
   );
   assert(started !== undefined, 'the runner has started the workload');
   const [session, io] = started;

@@ -46,6 +46,8 @@ export interface TestOptions
    * machine on which the workload runs. The faults then continue, and the properties are judged. Default: no.
    */
   readonly excuses?: (ownMachine: string) => boolean;
+  /** The caller replaces the world by a copy of a lab's, and has copied that lab's hidden values. Default: false. */
+  readonly isClone?: boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
   /** Called before the rest of the run. `isComplete`: the workload has run to its end without a failure. */
@@ -137,7 +139,7 @@ function* stepsOf(
   );
   // A copy of another world does not call `onStart`.
   session.onWorldReplaced(() => watchForAbandonment(session.swarm.world));
-  hideValuesIn(session);
+  hideValuesIn(session, options.isClone);
   if (Progress.display) Progress.display.session = session;
   const { keepsGoing = false } = options;
   session.properties.keepsGoing = keepsGoing;

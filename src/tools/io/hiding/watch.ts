@@ -27,16 +27,23 @@ import {
   word,
 } from './rules.ts';
 
-/** From now on, the process prints and writes none of the hidden values that this session uses. */
-export function hideValuesIn(session: Session): void {
+/**
+ * From now on, the process prints and writes none of the hidden values that this session uses.
+ * @param isClone its next world is the copy of a lab's world, whose values `separateValues` has copied
+ */
+export function hideValuesIn(session: Session, isClone = false): void {
   const finder = new ValueFinder(session);
   session.valueWatcher = finder;
+  let isPastKnown = false;
   const watchWorld = (): void => {
     session.swarm.onCommand = (command) => finder.request(command);
     // A world that was loaded or copied has had commands already.
-    hidePastValuesIn(session);
+    if (isPastKnown) addNames(session.swarm.world.hostNames());
+    else hidePastValuesIn(session);
+    isPastKnown = false;
   };
   watchWorld();
+  isPastKnown = isClone;
   session.onWorldReplaced(watchWorld);
 }
 
