@@ -33,7 +33,7 @@ const caches: Readonly<Record<string, (swarm: Swarm) => () => readonly [unknown,
   classesOf: (swarm) => () => [classesOf(swarm, 'web'), classesOf(uncached(swarm), 'web')],
   ContainerTracker: (swarm) => {
     const tracker = ContainerTracker.of(swarm);
-    const read = (containersOn) =>
+    const read = (containersOn: ContainerTracker['on']) =>
       swarm.machines.map(({ name }) => containersOn(name).map(({ task, isHealthy }) => [task.id, isHealthy]));
     return () => [read((name) => tracker.on(name)), read((name) => runningContainersOn(swarm.world, name))];
   },
