@@ -1,4 +1,4 @@
-# What `.ci/run` and `.ci/full` share: the installation, and running steps side by side.
+# What the scripts of this folder share: the installation, and running steps side by side.
 #
 # The step NAME is the function step_NAME, with `_` for `-`. It fails when any of its commands does.
 # shellcheck shell=bash
@@ -74,6 +74,17 @@ resume() {
   tree=$(export GIT_INDEX_FILE=$scratch/index && git read-tree HEAD && git add --all && git write-tree)
   passed_steps=$(git rev-parse --absolute-git-dir)/passed-steps/$tree-$(node --version)-$1
   mkdir -p "$passed_steps"
+}
+
+# Sets `first_seed` from FIRST_SEED, and skips the steps that have passed with it. The gate's seeds start at 1.
+choose_first_seed() {
+  first_seed=${FIRST_SEED:-1001}
+  if [[ ! $first_seed =~ ^[1-9][0-9]{0,8}$ ]]; then
+    echo "FIRST_SEED must be a whole number from 1 to 999999999" >&2
+    exit 2
+  fi
+  export FIRST_SEED=$first_seed
+  resume "$first_seed"
 }
 
 run_step() {

@@ -16,3 +16,10 @@ jobs:
       timeout-minutes: 150
       # Each run has other seeds and mutants: 1001, 2001 and so on.
       first-seed: ${{ github.run_number }}001
+
+  compatibility:
+    uses: ./.github/workflows/script.yml
+    with:
+      script: .ci/compatibility
+      timeout-minutes: 60
+      first-seed: ${{ github.run_number }}001

@@ -3,7 +3,7 @@
 import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
-import { afterEach } from 'vitest';
+import { afterAll, afterEach } from 'vitest';
 import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
 import { measureCpuTime } from './cpu-time.ts';
 import { recordRenderedEntries } from './rendered-entries.ts';
@@ -12,7 +12,7 @@ import { firstSeed } from './tiers.ts';
 
 measureCpuTime();
 failOnStrayOutput();
-await recordRenderedEntries();
+afterAll(await recordRenderedEntries());
 
 // Tests share a process, in which the passwords of one test would be masked in the output of the next.
 afterEach(forgetValues);

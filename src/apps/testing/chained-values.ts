@@ -107,7 +107,7 @@ export function withSmallerValues(plans: Arbitrary<TestPlan>, plan: TestPlan): I
 /**
  * Extracts the chained values from the undocumented shrink contexts of fast-check 4 and 5. fast-check has no
  * API for them, and `TestPlan.chainedValues` needs them. If the contexts change, no value is
- * shown, and the step `package-managers` of `.ci/full` fails.
+ * shown, and the step `package-managers` of `.ci/compatibility` fails.
  */
 function valuesIn(context: unknown): readonly unknown[] {
   if (!isRecord(context)) return [];
