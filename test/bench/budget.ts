@@ -1,4 +1,5 @@
-// A budget limits a ratio: to the last release, or to a reference in the same run. The speed of the machine cancels out.
+// A budget limits a size, or a ratio to the baseline (baseline.ts) or to a reference in the same run. So the speed of the
+// machine cancels out.
 
 import { readFileSync } from 'node:fs';
 
@@ -17,24 +18,24 @@ export interface BenchRow {
 
 export const isMet = ({ value, atMost }: BenchRow): boolean => value <= atMost;
 
-/** Counts and sizes have no noise, so the file has those of the last release, and tests need not build it. */
-export function inLastRelease(name: string): number {
+/** Counts have no noise, so the file has those of the baseline, and tests need not build it. */
+export function inBaseline(name: string): number {
   const figures: Readonly<Record<string, number>> = JSON.parse(
-    readFileSync('test/bench/last-release.json', 'utf8'),
+    readFileSync('test/bench/baseline-counts.json', 'utf8'),
   );
   const figure = figures[name];
-  if (figure === undefined) throw new Error(`test/bench/last-release.json lacks "${name}"`);
+  if (figure === undefined) throw new Error(`test/bench/baseline-counts.json lacks "${name}"`);
   return figure;
 }
 
-export function downloadRow(what: string, kilobytes: number): BenchRow {
-  const name = `page: ${what}`;
-  const value = kilobytes / inLastRelease(name);
+/** In kilobytes, after gzip. */
+export const downloadLimits = { 'download before the first render': 143, 'total download': 2_100 } as const;
+
+export function downloadRow(what: keyof typeof downloadLimits, kilobytes: number): BenchRow {
   return {
-    name,
+    name: `page: ${what}`,
     figure: `${kilobytes.toFixed(0)} kB`,
-    ratio: `${value.toFixed(2)} times`,
-    value,
-    atMost: 1.15,
+    value: kilobytes,
+    atMost: downloadLimits[what],
   };
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { campaignCommand } from '../../src/apps/cli/campaign/campaign.ts';
 import { assertScenario, holds, plans, tolerance } from '../../src/testing.ts';
 import { withSteps } from '../support/report-steps.ts';
-import { type BenchRow, inLastRelease } from './budget.ts';
+import { type BenchRow, inBaseline } from './budget.ts';
 import { countWork, type Work } from './count-work.ts';
 
 const property = 'web.running >= 1 within 1m';
@@ -67,11 +67,11 @@ export const failingSearch: Search = [
 
 export const countsFile = 'test/bench/counts.json';
 
-/** A change of the simulation places tasks differently, so a count may be a tenth above that of the last release. */
+/** A change of the simulation places tasks differently, so a count may be a tenth above that of the baseline. */
 export function rowsOf(search: string, { runs, events }: Work): BenchRow[] {
   return Object.entries({ runs, events }).map(([unit, value]) => {
     const name = `counts: ${unit} of ${search}`;
-    return { name, figure: String(value), value, atMost: Math.ceil((11 * inLastRelease(name)) / 10) };
+    return { name, figure: String(value), value, atMost: Math.ceil((11 * inBaseline(name)) / 10) };
   });
 }
 

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Size } from '../../sim-scenarios/large/swarm3k.ts';
-import { besideLastRelease, buildOfLastRelease } from './base-release.ts';
+import { besideBaseline, buildOfBaseline } from './baseline.ts';
 import type { BenchRow } from './budget.ts';
 import { measureCommand, type Usage, usageText } from './cli-run.ts';
 import { isSmall, sized } from './size.ts';
@@ -19,10 +19,10 @@ const tiny = { workers: 2, tasks: 70 };
 /** Most of the time is spent waiting for memory, so a heap that fits in the cache would be no reference. */
 export async function benchSwarm3k(): Promise<BenchRow[]> {
   const run = (build: string) => (isSmall ? measureWorkload(base) : measureCommand(build, ['run', swarm3k]));
-  const [before, now] = await Promise.all([run(buildOfLastRelease()), run('.')]);
+  const [before, now] = await Promise.all([run(buildOfBaseline()), run('.')]);
   return [
-    besideLastRelease('swarm3k: CPU time', usageText(now), now.cpu / before.cpu),
-    besideLastRelease('swarm3k: peak memory', usageText(now), now.memory / before.memory),
+    besideBaseline('swarm3k: CPU time', usageText(now), now.cpu / before.cpu),
+    besideBaseline('swarm3k: peak memory', usageText(now), now.memory / before.memory),
   ];
 }
 

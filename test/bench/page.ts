@@ -1,4 +1,4 @@
-// Playground benchmark: the built page in Chromium, served from this machine, beside that of the last release.
+// Playground benchmark: the built page in Chromium, served from this machine, beside that of the baseline.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from '../apps/web/page/browser.ts';
-import { besideLastRelease, buildOfLastRelease } from './base-release.ts';
+import { besideBaseline, buildOfBaseline } from './baseline.ts';
 import { type BenchRow, downloadRow } from './budget.ts';
 import { isSmall, sized } from './size.ts';
 
@@ -64,8 +64,8 @@ export async function benchPage(): Promise<BenchRow[]> {
     const rows = await downloads({ browser, build: '.' });
     for (const [what, measure] of Object.entries(measurements)) {
       const now = await measure({ browser, build: '.' });
-      const before = isSmall ? now : await measure({ browser, build: pageOfLastRelease() });
-      rows.push(besideLastRelease(`page: ${what}`, `${now.toFixed(0)} ms`, now / before, 1.5));
+      const before = isSmall ? now : await measure({ browser, build: pageOfBaseline() });
+      rows.push(besideBaseline(`page: ${what}`, `${now.toFixed(0)} ms`, now / before, 1.5));
     }
     return rows;
   } finally {
@@ -80,8 +80,8 @@ interface Site {
   readonly build: string;
 }
 
-function pageOfLastRelease(): string {
-  const cwd = buildOfLastRelease();
+function pageOfBaseline(): string {
+  const cwd = buildOfBaseline();
   if (!existsSync(join(cwd, page, 'index.html')))
     execFileSync('npm', ['run', '--silent', 'build:web'], { cwd });
   return cwd;

@@ -1,9 +1,9 @@
-// The time to commit an entry on 3, 5 and 7 nodes, beside the Raft of the last release. The machine's speed changes
+// The time to commit an entry on 3, 5 and 7 nodes, beside the Raft of the baseline. The machine's speed changes
 // from second to second, so the two take turns of about a millisecond.
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { besideLastRelease, buildOfLastRelease } from './base-release.ts';
+import { besideBaseline, buildOfBaseline } from './baseline.ts';
 import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 import type * as Pump from './raft-pump.ts';
@@ -33,14 +33,14 @@ function mediansOf(calls: readonly (() => void)[]): number[] {
 }
 
 export async function benchRaft(): Promise<BenchRow[]> {
-  const base = buildOfLastRelease();
+  const base = buildOfBaseline();
   const rows: BenchRow[] = [];
   for (const nodes of [3, 5, 7]) {
     const calls = [await pumpOf('.', nodes), await pumpOf(base, nodes), heapReference()];
     const [now = 0, before = 0, heap = 0] = mediansOf(calls);
     // Heap operations relate the time to etcd's, which was measured on another machine.
     const figure = `${(now / ENTRIES / (heap / OPERATIONS)).toFixed(0)} heap operations`;
-    rows.push(besideLastRelease(`raft: commit an entry on ${nodes} nodes`, figure, now / before));
+    rows.push(besideBaseline(`raft: commit an entry on ${nodes} nodes`, figure, now / before));
   }
   return rows;
 }

@@ -1,8 +1,8 @@
-// CPU times beside those of the last release. The two commands run side by side, so that both meet the same machine.
+// CPU times beside those of the baseline. The two commands run side by side, so that both meet the same machine.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { besideLastRelease, buildOfLastRelease, cpuTime } from './base-release.ts';
+import { besideBaseline, buildOfBaseline, cpuTime } from './baseline.ts';
 import { type BenchRow, isMet } from './budget.ts';
 import { sitesBehindTraefik, webServices } from './large-stacks.ts';
 import { isSmall, sized } from './size.ts';
@@ -10,7 +10,7 @@ import { isSmall, sized } from './size.ts';
 interface Comparison {
   /** It runs in the folder of each build. */
   readonly command: () => readonly string[];
-  /** The budget, as a share of the last release's time, if it is not the usual one. */
+  /** The budget, as a share of the baseline's time, if it is not the usual one. */
   readonly atMost?: number;
   /** Short runs vary most, so they are repeated. Default: 1. */
   readonly rounds?: number;
@@ -123,12 +123,9 @@ async function compare(name: string, { command, atMost, rounds = 1 }: Comparison
   let [before, now] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   // Noise only adds time, so the least time of each build counts, and a miss gets two more rounds.
   for (let round = 1; ; round++) {
-    const times = await Promise.all([
-      isSmall ? 1 : cpuTime(buildOfLastRelease(), words),
-      cpuTime('.', words),
-    ]);
+    const times = await Promise.all([isSmall ? 1 : cpuTime(buildOfBaseline(), words), cpuTime('.', words)]);
     [before, now] = [Math.min(before, times[0]), Math.min(now, times[1])];
-    const row = besideLastRelease(`releases: ${name}`, `${now.toFixed(1)} s`, now / before, atMost);
+    const row = besideBaseline(`releases: ${name}`, `${now.toFixed(1)} s`, now / before, atMost);
     if (isSmall || round >= (isMet(row) ? rounds : rounds + 2)) return [row];
   }
 }

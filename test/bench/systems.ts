@@ -1,6 +1,6 @@
 // How many violations a default campaign finds in generated systems that have no planted flaw.
 
-import { type BenchRow, inLastRelease } from './budget.ts';
+import { type BenchRow, inBaseline } from './budget.ts';
 import { firstViolation } from './first-violation.ts';
 import { ordinarySystem } from './ordinary-system.ts';
 import { sized } from './size.ts';
@@ -17,12 +17,12 @@ export async function benchSystems(): Promise<BenchRow[]> {
     if ((await firstViolation(script, property, seedCount)) !== undefined) violated.push(number);
   }
   process.stderr.write(`systems with a violation: ${violated.join(' ')}\n`);
-  const share = inLastRelease('systems: 60 from number 1001') / violated.length;
+  const share = inBaseline('systems: 60 from number 1001') / violated.length;
   return [
     {
       name: `systems: ${sampleSize} from number ${firstSystem}`,
       figure: `${violated.length} violate their property`,
-      ratio: `the last release finds ${share.toFixed(2)} times as many`,
+      ratio: `1.4.0 finds ${share.toFixed(2)} times as many`,
       value: share,
       atMost: 1.05,
     },

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildOfCommit } from '../bench/base-release.ts';
+import { buildOfCommit } from '../bench/baseline.ts';
 import { compareCosts } from './costs.ts';
 import { compareExamples } from './examples.ts';
 import { changedExamples, changedVerdicts, lastRelease } from './known-differences.ts';

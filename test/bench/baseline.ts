@@ -1,22 +1,24 @@
-// The last release as a reference. It does the same work as the current build at the same time, so a busy processor,
-// cache or memory slows both down alike.
+// The baseline: release 1.4.0 as a fixed reference, so that small losses cannot add up over releases.
+// It does the same work as the current build at the same time, so a busy processor, cache or memory slows both down
+// alike.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { lastRelease } from '../last-release/known-differences.ts';
 import type { BenchRow } from './budget.ts';
 import { isSmall } from './size.ts';
 
-/** @param share the current build's cost, divided by that of the last release */
-export function besideLastRelease(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
+const baselineCommit = 'd07a6720';
+
+/** @param share the current build's cost, divided by that of the baseline */
+export function besideBaseline(name: string, figure: string, share: number, atMost = 1.15): BenchRow {
   return { name, figure, ratio: `${share.toFixed(2)} times`, value: share, atMost };
 }
 
 /** Returns its folder. With `--small` that is the checkout, because a shallow clone lacks the commit. */
-export const buildOfLastRelease = (): string => (isSmall ? '.' : buildOfCommit(lastRelease));
+export const buildOfBaseline = (): string => (isSmall ? '.' : buildOfCommit(baselineCommit));
 
 /**
  * Builds a commit once, with the packages of its own lock file, and returns its folder.
