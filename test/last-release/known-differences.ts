@@ -1,9 +1,9 @@
 // The last release, and the differences from it that are intended. After a release, name its commit and empty the tables.
 
-export const lastRelease = 'd07a6720';
+export const lastRelease = '3ca51a8e';
 
 /** The removed names that its examples use, with their replacements from the list in docs/upgrading.md. */
-export const renames: Readonly<Record<string, string>> = { '.refusal(': '.rejection(' };
+export const renames: Readonly<Record<string, string>> = {};
 
 export interface KnownDifference {
   /** Matches the text of a difference, followed by its input. Do not match a seed, because FIRST_SEED moves the sample. */
@@ -13,16 +13,7 @@ export interface KnownDifference {
 }
 
 /** The input is what the new build has printed on stderr, and the plan of the workload. */
-export const changedVerdicts: readonly KnownDifference[] = [
-  // The renewals of a rotation are messages, so the events after them have other times.
-  { pattern: /swarm ca --rotate/, step: 'Bring lost nodes back, or remove them' },
-];
+export const changedVerdicts: readonly KnownDifference[] = [];
 
 /** The text starts with the page or scenario and the command. The input is what that command has printed. */
-export const changedExamples: readonly KnownDifference[] = [
-  // That page creates a database without a password, so its later commands are not reached.
-  {
-    pattern: /^docs\/guides\/explain\.md: .*exit code none, not 0/,
-    step: 'Correct the setting, as with `-e POSTGRES_PASSWORD=example`',
-  },
-];
+export const changedExamples: readonly KnownDifference[] = [];
