@@ -4,8 +4,10 @@ import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { withFact } from '../base/error-fact.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
 import { duration } from '../base/validate.ts';
 import type { Traffic } from '../observe/traffic.ts';
 import { checkPort } from '../operations/network-faults.ts';
@@ -16,7 +18,7 @@ export const load = {
   name: 'load',
   usage: 'TARGET [TARGET...]',
   short: 'Send requests to services and count the results',
-  long: `TARGET is a published port, such as worker2:8080, or an address of a proxy, such as https://shop.example. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
+  long: `TARGET is a published port, such as worker2:8080, or an address of a proxy, such as https://shop.example. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately. An outage runs from the first failed request to the end of the last, and failures that are at most 3s apart belong to one outage.`,
   arity: atLeast(1),
   flags: [
     { name: 'rate', kind: integerRange(1, 10_000), usage: 'Requests per second', defaultValue: '10' },
@@ -113,5 +115,11 @@ function report(traffic: Traffic): string {
   for (const [kind, count] of kinds) if (count > 0) lines.push(`  ${kind}: ${count}`);
   const tasks = [...traffic.byTask].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [task, count] of tasks) lines.push(`  by ${task}: ${count}`);
+  for (const { start, seconds, requests } of traffic.outages) {
+    const from = formatTime(Math.round(start * second));
+    lines.push(
+      `outage    ${seconds.toFixed(3)}s from ${from}, ${requests.failed} of ${requests.sent} requests lost`,
+    );
+  }
   return `${lines.join('\n')}\n`;
 }

@@ -6,6 +6,7 @@ import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts
 import { second } from '../../simulation/model/duration.ts';
 import { distinctBy } from '../base/groups.ts';
 import { formatTime } from '../base/time.ts';
+import { requestCountsText } from '../observe/outages/recorder.ts';
 import { findMeters, measure } from '../operations/measure.ts';
 import type { Meter } from '../properties/meter.ts';
 import type { LabCommand } from './command.ts';
@@ -42,8 +43,8 @@ export const outages = {
     }
     const rows = measurements.flatMap(({ condition, outages }) =>
       outages.map(
-        ({ start, seconds, isOver }) =>
-          `${formatTime(Math.round(start * second))}\t${seconds.toFixed(3)}\t${isOver ? 'yes' : 'no'}\t${condition}\n`,
+        ({ start, seconds, isOver, requests }) =>
+          `${formatTime(Math.round(start * second))}\t${seconds.toFixed(3)}\t${isOver ? 'yes' : 'no'}\t${condition}${requests ? `\t${requestCountsText(requests)}` : ''}\n`,
       ),
     );
     terminal.out(alignColumns(`START\tSECONDS\tOVER\tCONDITION\n${rows.join('')}`, listStyle));

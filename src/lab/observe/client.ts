@@ -8,6 +8,8 @@ import { second } from '../../simulation/model/duration.ts';
 import type { ProbeMark } from '../../simulation/model/networking/probe.ts';
 import type { Hop, HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
+import type { RecordedRequest } from './outages/recorder.ts';
+import { ContainerTracker, isBackgroundTraffic } from './running.ts';
 
 const requestTimeout = second;
 
@@ -57,21 +59,24 @@ export interface Batch {
   readonly open: Map<number, Route & { readonly hop?: Hop }>;
 }
 
+export function recordedRequest({ sentAt, failure }: Batch): RecordedRequest {
+  return { sentAt, failedAfter: failure?.time };
+}
+
 /** What a client remembers, as plain data. */
 export interface ClientState {
   /** Oldest first. */
   readonly pending: Batch[];
-  /** When it polls next. Clients that poll in step share one. */
+  /** When it polls next. Clients that poll at the same time share one. */
   alarm?: Alarm | undefined;
-  /** Of those, the one with the lowest rank goes first, also in a copy of the world. */
+  /** Of those clients, the one with the lowest rank goes first, also in a copy of the world. */
   rank?: number;
 }
 
 interface Alarm {
   readonly stream: number;
   /** Virtual time, microseconds. */
-  readonly setAt: number;
-  readonly after: number;
+  readonly at: number;
 }
 
 /** The open clients of a swarm. A note wakes only the one that has its stream. */
@@ -87,7 +92,10 @@ export class RequestClient {
   readonly #onResult: (batch: Batch) => void;
   readonly state: ClientState;
   readonly #open: OpenClients;
-  #onTime: (() => void) | undefined;
+  /** Called when its alarm is due. */
+  onAlarm: (() => void) | undefined;
+  /** Called after a fault, and after a change of any container. */
+  onChange: (() => void) | undefined;
 
   /**
    * @param onResult called when a batch has ended, in the order of sending. It may not read the swarm.
@@ -100,6 +108,7 @@ export class RequestClient {
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
     this.#open = RequestClient.#openIn(swarm);
     this.#open.all.add(this);
+    state.rank ??= swarm.world.journal.length;
     for (const { open } of state.pending)
       for (const stream of open.keys()) this.#open.byRequest.set(stream, this);
   }
@@ -111,6 +120,8 @@ export class RequestClient {
     const open: OpenClients = { all: new Set(), byRequest: new Map() };
     const { all, byRequest } = open;
     clients.set(swarm, open);
+    const tracker = ContainerTracker.of(swarm);
+    let seenVersion = -1;
     swarm.watch({
       noteKinds: ['request.hop', 'request.ended'],
       note: (_host, note) => {
@@ -126,6 +137,10 @@ export class RequestClient {
           if (body.kind === 'restart' && body.host === clientName) RequestClient.#wake([...all]);
         } else if (kind === 'timer' && body.kind === 'requests.next' && body.stream < 0)
           RequestClient.#wake([...all].filter(({ state }) => state.alarm?.stream === body.stream));
+        if (all.size === 0 || isBackgroundTraffic(body)) return;
+        const version = swarm.world.struck + tracker.versionWithStops;
+        if (version !== seenVersion) for (const client of all) client.onChange?.();
+        seenVersion = version;
       },
     });
     return open;
@@ -134,7 +149,7 @@ export class RequestClient {
   static #wake(due: RequestClient[]): void {
     due.sort((one, other) => (one.state.rank ?? 0) - (other.state.rank ?? 0));
     for (const { state } of due) state.alarm = undefined;
-    for (const client of due) client.#onTime?.();
+    for (const client of due) client.onAlarm?.();
   }
 
   close(): void {
@@ -154,30 +169,16 @@ export class RequestClient {
     this.#addBatch(new Map(), failure, failure?.ending.kind === 'silent' ? requestTimeout : 0);
   }
 
-  /** Calls `onTime` now, and then every `interval` microseconds by the clock of the external machine. */
-  poll(interval: number, onTime: () => void): void {
-    this.#onTime = () => {
-      this.#setAlarm(interval);
-      onTime();
-    };
-    // A copy has its alarm already.
-    if (this.state.alarm !== undefined) return;
-    this.state.rank = this.#swarm.world.journal.length;
-    // Faults often come a whole number of intervals later. One microsecond more lets the client see them at once.
-    this.#setAlarm(interval + 1);
-    onTime();
-  }
-
-  #setAlarm(after: number): void {
-    const { now } = this.#swarm.world;
+  /** Replaces its alarm. @param at virtual time, as far as the clock of the external machine is right */
+  setAlarm(at: number): void {
     for (const { state } of this.#open.all) {
-      if (state.alarm?.setAt !== now || state.alarm.after !== after) continue;
+      if (state.alarm?.at !== at) continue;
       this.state.alarm = state.alarm;
       return;
     }
     const stream = this.#nextStream;
-    this.#inject(clientName, { kind: 'requests.alarm', stream, after });
-    this.state.alarm = { stream, setAt: now, after };
+    this.#inject(clientName, { kind: 'requests.alarm', stream, after: at - this.#swarm.world.now });
+    this.state.alarm = { stream, at };
   }
 
   /** It is negative, because `Swarm` assigns the positive IDs. */

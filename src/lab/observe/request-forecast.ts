@@ -5,23 +5,30 @@
 import { servesPort } from '../../simulation/agent/commands/listening.ts';
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';
 import {
+  backendsOf,
   balancerOfAddress,
   balancerOfPort,
   isVirtualIp,
   probedTask,
 } from '../../simulation/agent/network/balancers.ts';
 import { membersOf } from '../../simulation/agent/network/dependencies.ts';
-import { findByAddress, hostOf, isShadowed, targetPort } from '../../simulation/agent/network/forward.ts';
+import {
+  findByAddress,
+  hostOf,
+  isShadowed,
+  networkForProbe,
+  targetPort,
+} from '../../simulation/agent/network/forward.ts';
 import { networkOfAddress, resolveName } from '../../simulation/agent/network/names.ts';
 import { fixedAddressOf } from '../../simulation/agent/network/outgoing.ts';
 import { maxCallDepth } from '../../simulation/agent/network/query-ids.ts';
 import { defaultServeTime, hangs, refusalReason } from '../../simulation/agent/network/serve.ts';
-import type { Balancer } from '../../simulation/agent/network/state.ts';
+import type { Balancer, NetworkState } from '../../simulation/agent/network/state.ts';
 import { findByHostPort } from '../../simulation/agent/ports.ts';
 import { healthyBackends } from '../../simulation/agent/proxy/health.ts';
 import { routeFor } from '../../simulation/agent/proxy/requests.ts';
 import type { AgentState } from '../../simulation/agent/state.ts';
-import { agentOf } from '../../simulation/cluster/agent-context.ts';
+import { gossipingAgentOf } from '../../simulation/cluster/agent-context.ts';
 import { espPort, gossipSyncPort, overlayPortOf, receivesEsp } from '../../simulation/cluster/ports.ts';
 import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
@@ -35,9 +42,9 @@ import { isSteady } from '../../simulation/sim/network.ts';
 
 /** Probes with equal forecasts end in the same way. */
 export type Forecast =
-  | { readonly kind: 'served' | 'refused' | 'unknown name' }
-  /** The probe is sent to a machine that is off or cut off, and times out. */
-  | { readonly kind: 'lost' }
+  | { readonly kind: 'served' | 'refused' | 'no container' | 'unknown name' }
+  /** The probe times out. It is sent to a machine that is off or cut off, or to an address that no machine has. */
+  | { readonly kind: 'lost' | 'no machine' }
   /** A proxy has no backend for the request. `hasPolled`: its last poll of the swarm did not fail. */
   | { readonly kind: 'no backend'; readonly hasPolled: boolean }
   /** A service gets no good answer from another. */
@@ -101,23 +108,19 @@ class RouteWalk {
     const hidesSender = (attachment: string | undefined): boolean =>
       isShadowed(node, { client: sender.addr, route: [from] }, attachment);
     const peekAgent = (peer: string): AgentState | undefined =>
-      agentOf(world.peek(host, peer, gossipSyncPort));
-    const container = findByHostPort(
-      { host, hosts: () => world.hostNames(), peekAgent },
-      agent,
-      port,
-      'tcp',
-      /* isLocalClient */ false,
-    );
+      gossipingAgentOf(world.peek(host, peer, gossipSyncPort));
+    const mesh = { host, hosts: () => world.hostNames(), peekAgent };
+    const container = findByHostPort(mesh, agent, port, 'tcp', /* isLocalClient */ false);
     if (container !== undefined) {
       const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
       return isHidden
         ? undefined
         : this.#serve(node, container, { ...request, port: targetPort(container, port, 'tcp') });
     }
-    if (!hasJoinedGossip(node) || hidesSender(agent.network.ingressAddress)) return undefined;
-    const balancer = balancerOfPort(agent.network, port, 'tcp');
-    return this.#balance(node, balancer, {
+    if (hidesSender(agent.network.ingressAddress)) return undefined;
+    const network = networkForProbe(mesh, agent, port, 'tcp');
+    const balancer = balancerOfPort(network, port, 'tcp');
+    return this.#balance(node, network, balancer, {
       ...request,
       port: balancer ? targetPort(balancer, port, 'tcp') : port,
     });
@@ -147,10 +150,15 @@ class RouteWalk {
     return forecast?.kind === 'served' ? forecast : undefined;
   }
 
-  #balance(node: Node, balancer: Balancer | undefined, request: Request): Forecast | undefined {
+  #balance(
+    node: Node,
+    network: NetworkState,
+    balancer: Balancer | undefined,
+    request: Request,
+  ): Forecast | undefined {
     if (balancer === undefined) return { kind: 'refused' };
-    const table = node.agent.network.tables.get(balancer.key);
-    const backend = table?.get(probedTask(table, request.probe, request.depth) ?? '');
+    const table = backendsOf(network, balancer);
+    const backend = table.get(probedTask(table, request.probe, request.depth) ?? '');
     return backend && this.#forward(node, backend.host, balancer.networkId, backend.address, request);
   }
 
@@ -169,7 +177,7 @@ class RouteWalk {
       if (!isOpen || !this.#roundTrip(from.host, host)) return undefined;
     }
     const container = findByAddress(node.agent, networkId, address)?.container;
-    return container && this.#serve(node, container, request);
+    return container ? this.#serve(node, container, request) : { kind: 'no container' };
   }
 
   #serve(node: Node, container: Container, request: Request): Forecast | undefined {
@@ -210,7 +218,7 @@ class RouteWalk {
     const backend = probedAmong(backends, request.probe, request.depth);
     if (backend === undefined) return { kind: 'no backend', hasPolled: proxy.proxy?.failures === 0 };
     const forecast = this.#call(node, proxy, backend.to, { ...request, port: backend.port });
-    const mayRetry = attempts > 1 && forecast?.kind !== 'served';
+    const mayRetry = attempts > 1 && forecast?.kind !== 'served' && !timesOut(forecast);
     return mayRetry ? undefined : callResult(proxy, backend.service, forecast);
   }
 
@@ -223,7 +231,7 @@ class RouteWalk {
       const forecast = this.#call(node, container, name, { ...request, port });
       if (forecast === undefined) return undefined;
       if (forecast.kind === 'served') missing -= 1;
-      else if (failure.kind !== 'lost') failure = forecast;
+      else if (!timesOut(failure)) failure = forecast;
     }
     return missing > 0 ? failure : { kind: 'served' };
   }
@@ -232,17 +240,24 @@ class RouteWalk {
   #call(node: Node, container: Container, to: string, request: Request): Forecast | undefined {
     const { agent } = node;
     const task = agent.tasks.get(container.taskId)?.task;
-    if (task === undefined || !hasJoinedGossip(node)) return undefined;
+    if (task === undefined) return undefined;
     const fixed = fixedAddressOf(container, to);
     const found = fixed === undefined ? resolveName(agent, task, to) : undefined;
     const address = fixed ?? probedAmong(found?.addresses ?? [], request.probe, request.depth);
     if (address === undefined) return { kind: 'unknown name' };
     const networkId = found?.networkId ?? networkOfAddress(agent, task, address);
-    if (networkId === undefined) return undefined;
+    if (networkId === undefined)
+      return this.#world.addresses.hostBehind(address) === undefined ? { kind: 'no machine' } : undefined;
     if (isVirtualIp(agent.network, networkId, address))
-      return this.#balance(node, balancerOfAddress(agent.network, networkId, address), request);
+      return this.#balance(
+        node,
+        agent.network,
+        balancerOfAddress(agent.network, networkId, address),
+        request,
+      );
     const host = hostOf(agent, networkId, address);
-    return host === undefined ? undefined : this.#forward(node, host, networkId, address, request);
+    if (host !== undefined) return this.#forward(node, host, networkId, address, request);
+    return findByAddress(agent, networkId, address) === undefined ? { kind: 'no machine' } : undefined;
   }
 
   /** Undefined unless the machine is a swarm node that is up, and is neither frozen nor shutting down. */
@@ -281,12 +296,12 @@ class RouteWalk {
   }
 }
 
-/** Whether the node has joined the gossip cluster. If not, a request makes it join, and has to wait. */
-function hasJoinedGossip({ host, agent: { network } }: Node): boolean {
-  return network.members.has(host) && network.introduction === undefined;
+function timesOut(forecast: Forecast | undefined): boolean {
+  if (forecast?.kind === 'call fails') return timesOut(forecast.cause);
+  return forecast?.kind === 'lost' || forecast?.kind === 'no machine';
 }
 
 function callResult(caller: Container, to: string, cause: Forecast | undefined): Forecast | undefined {
-  if (cause === undefined || cause.kind === 'served' || cause.kind === 'lost') return cause;
+  if (cause === undefined || cause.kind === 'served') return cause;
   return { kind: 'call fails', from: ownerOf(caller), to, cause };
 }

@@ -81,7 +81,10 @@ function publishedPorts(service: string, swarm: Swarm): readonly PortConfig[] {
 
 /** The services that a request passes, in that order. It may be called while an event is handled. */
 export function servicesOnPath(path: RequestPath, swarm: Swarm): readonly string[] {
-  const entrance = entranceOf(path, swarm);
+  return servicesBehind(entranceOf(path, swarm), swarm);
+}
+
+export function servicesBehind(entrance: Entrance | undefined, swarm: Swarm): readonly string[] {
   if (entrance === undefined) return [];
   const { entry, helpers = [], authServices = [], service } = entrance;
   return [...new Set([entry, ...helpers, ...withNeeds(swarm, [...authServices, service])])];

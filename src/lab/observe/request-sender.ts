@@ -93,6 +93,7 @@ export class RequestSender {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
         this.#onLine(from ?? clientName, traffic.summary());
       },
+      () => this.#swarm.world.now,
     );
     this.#onLine(from ?? clientName, `sends a request to ${to} every ${interval / millisecond} ms`);
     const stream = { target: origin.target, every: interval, timeout: limit, keepAlive };

@@ -3,6 +3,7 @@
 import type { RequestOutcome, RequestsNote } from '../../simulation/cluster/traffic/requests.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { parseWebAddress } from '../../simulation/model/networking/web-address.ts';
+import { OutageRecorder, observedEnd, type RecordedRequest, type RequestCounts } from './outages/recorder.ts';
 
 /** The result of a request. */
 export interface Reply {
@@ -20,6 +21,14 @@ export interface Reply {
 
 export type EndedRequest = Pick<Extract<RequestsNote, { readonly kind: 'request.ended' }>, 'ending' | 'time'>;
 
+/** From a failed request to the end of the last one. Failures that are at most 3 s apart belong to one outage. */
+export interface RequestOutage {
+  /** Virtual time in seconds, as `lab.seconds` gives it. */
+  readonly start: number;
+  readonly seconds: number;
+  readonly requests: RequestCounts;
+}
+
 export const defaultPort = 80;
 
 /** A stream of requests, with counts of their results so far. */
@@ -30,6 +39,10 @@ export class Traffic {
   readonly #wait: () => void;
   readonly #byTask = new Map<string, number>();
   readonly #byNode = new Map<string, number>();
+  readonly #now: () => number;
+  readonly #recorder = new OutageRecorder();
+  /** By ID, in the order of sending. A request that has ended waits here for the earlier ones. */
+  readonly #unrecorded = new Map<number, RecordedRequest & { readonly hasEnded: boolean }>();
   #isSending = true;
   #sent = 0;
   #answered = 0;
@@ -44,8 +57,10 @@ export class Traffic {
    * @param halt stops sending
    * @param inFlight whether any request is unfinished
    * @param wait runs the world until all requests have finished
+   * @param now gives the virtual time
    */
-  constructor(to: string, halt: () => void, inFlight: () => boolean, wait: () => void) {
+  constructor(to: string, halt: () => void, inFlight: () => boolean, wait: () => void, now: () => number) {
+    this.#now = now;
     this.#to = to;
     this.#halt = halt;
     this.#inFlight = inFlight;
@@ -106,6 +121,15 @@ export class Traffic {
     return this.#slowest;
   }
 
+  /** The outages so far, oldest first. */
+  get outages(): readonly RequestOutage[] {
+    return this.#recorder.outages.flatMap((outage) => {
+      const { from, requests } = outage;
+      const seconds = (observedEnd(outage, from) - from) / second;
+      return requests === undefined ? [] : { start: from / second, seconds, requests };
+    });
+  }
+
   /** Stops sending, and waits for the requests in flight to finish. */
   stop(): this {
     this.halt();
@@ -133,9 +157,11 @@ export class Traffic {
   hear(note: RequestsNote): void {
     if (note.kind === 'request.sent') {
       this.#sent += 1;
+      this.#unrecorded.set(note.id, { sentAt: this.#now(), failedAfter: undefined, hasEnded: false });
       return;
     }
     const { task, node, error, time } = replyOf(note, this.#to);
+    this.#record(note.id, error === '' ? undefined : note.time);
     if (error === '') {
       this.#answered += 1;
       this.#slowest = Math.max(this.#slowest, time);
@@ -158,6 +184,16 @@ export class Traffic {
         break;
       case 'unknown':
         this.#unresolved += 1;
+    }
+  }
+
+  #record(id: number, failedAfter: number | undefined): void {
+    const { sentAt = this.#now() } = this.#unrecorded.get(id) ?? {};
+    this.#unrecorded.set(id, { sentAt, failedAfter, hasEnded: true });
+    for (const [oldest, request] of this.#unrecorded) {
+      if (!request.hasEnded) return;
+      this.#unrecorded.delete(oldest);
+      this.#recorder.recordRequest(request);
     }
   }
 

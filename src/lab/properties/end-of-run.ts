@@ -79,16 +79,6 @@ export class EndOfRun {
     return end && { ...end, time: end.time - time, events: end.events - events };
   }
 
-  /** Call it after `run`. Simulates until the last command has taken effect, and each outage is over or given up. */
-  follow(measured: readonly StatedProperty[]): Steps {
-    return this.#simulateUntilEach(measured, ({ monitor }) => {
-      const { condition } = monitor.result;
-      // Failed requests count until they have left the window.
-      const horizon = outageHorizon + (condition?.kind === 'success' ? condition.window : 0);
-      return this.#isDone(monitor) || this.#effects.withoutProgressFor >= horizon;
-    });
-  }
-
   #active(operator?: Operator): readonly Monitor[] {
     return this.#stated.flatMap(({ monitor, property }) =>
       monitor.isActive && (operator ?? property.operator) === property.operator ? monitor : [],
@@ -98,17 +88,10 @@ export class EndOfRun {
   /** Simulates, without repairs, until the last command has taken effect and each property is met or out of time. */
   #awaitEffects(onDone: (monitor: Monitor) => void): Steps {
     return this.#simulateUntilEach(this.#active(), (monitor) => {
-      const isDone = this.#isDone(monitor);
+      const isDone = isFollowedEnough(monitor, this.#effects);
       if (isDone) onDone(monitor);
       return isDone;
     });
-  }
-
-  #isDone(monitor: Monitor): boolean {
-    const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
-    const isCurrent = monitor.probe.measurement?.isCurrent() ?? true;
-    const hasTakenEffect = isEndless || (this.#effects.isReached() && isCurrent);
-    return !monitor.isActive || (hasTakenEffect && isDecided(monitor));
   }
 
   /** The repair would miss an engine that is still stopping, which would then stay down. */
@@ -185,6 +168,32 @@ export class EndOfRun {
   }
 }
 
+/** Whether the last command has taken effect, and the monitor has no outage to follow. */
+function isFollowedEnough(monitor: Monitor, effects: Quiescence): boolean {
+  const isEndless = effects.withoutProgressFor >= effectHorizon;
+  const isCurrent = monitor.probe.measurement?.isCurrent() ?? true;
+  const hasTakenEffect = isEndless || (effects.isReached() && isCurrent);
+  return !monitor.isActive || (hasTakenEffect && isDecided(monitor));
+}
+
+/**
+ * Call it after the last command, and then call the returned function once per virtual second. It stops each
+ * measurement when the command has taken effect, and its outage is over or given up. That moment depends on no other
+ * measurement or property.
+ */
+export function measurementEnder(monitors: readonly Monitor[], host: PropertyHost): () => void {
+  const effects = new Quiescence(host.swarm, host.swarm.world.now - quietPeriod);
+  return () => {
+    effects.isReached();
+    for (const monitor of monitors.filter(({ isActive }) => isActive)) {
+      const { condition } = monitor.result;
+      // Failed requests count until they have left the window.
+      const horizon = outageHorizon + (condition?.kind === 'success' ? condition.window : 0);
+      if (isFollowedEnough(monitor, effects) || effects.withoutProgressFor >= horizon) monitor.stop();
+    }
+  };
+}
+
 function repairCaveat(property: string): PropertyCaveat {
   return {
     id: 'fault-repaired',
@@ -197,7 +206,9 @@ function repairCaveat(property: string): PropertyCaveat {
 export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): void {
   const { operator, service } = monitor.result;
   if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
-  if (monitor.metSince === undefined || !subjects.isRemoved(service)) return;
+  if (!subjects.isRemoved(service)) return;
+  monitor.endRecoveredOutage();
+  if (monitor.metSince === undefined) return;
   const incomplete = monitor.probe.measurement?.incomplete();
   if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
   if (subjects.hasLeftItsStack(service))

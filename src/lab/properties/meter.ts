@@ -4,7 +4,7 @@
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { createWaitLog, type Phase, phasesOf } from '../observe/outages/phases.ts';
-import { type Outage, OutageRecorder } from '../observe/outages/recorder.ts';
+import { type Outage, OutageRecorder, observedEnd, type RequestCounts } from '../observe/outages/recorder.ts';
 import { WaitWatcher } from '../observe/outages/wait-watcher.ts';
 import { conditionOf, type Property, serviceOf } from './conditions/condition.ts';
 import { createProbe } from './conditions/probes.ts';
@@ -22,6 +22,10 @@ export interface MeasuredOutage {
   /** Its length. Unless it is over, that is only the time for which it has been observed. */
   readonly seconds: number;
   readonly isOver: boolean;
+  /** Set if a violated property has stopped the run during the outage, so that its end is unknown. */
+  readonly isCutShort?: true;
+  /** Only for `responds`: how many requests failed, of those from its first failure to its last. */
+  readonly requests?: RequestCounts;
   /** What its time was spent on. Only the longest outage of a measurement has them. */
   readonly phases?: readonly Phase[];
 }
@@ -89,7 +93,10 @@ export class Meter {
     const { swarm } = this.#host;
     const { state, result } = monitor;
     const watcher = new WaitWatcher(swarm, () => currentWaits(monitor, this.#host));
-    if (monitor.metSince === undefined) state.waits ??= createWaitLog();
+    if (monitor.metSince === undefined && state.waits === undefined) {
+      state.waits = createWaitLog();
+      watcher.read(state.waits);
+    }
     swarm.watch({
       handled: (event) => state.waits && monitor.isActive && watcher.handled(state.waits, event),
     });
@@ -97,14 +104,17 @@ export class Meter {
       const { outage, metSince, waits = createWaitLog() } = state;
       watcher.read(waits);
       state.waits = metSince === undefined ? waits : undefined;
-      if (metSince === undefined) return;
-      if (outage === undefined) {
+      if (metSince === undefined) {
+        // A request is known to have failed only at its end, so the first waits have begun earlier.
+        for (const span of waits.spans) span.from = outage?.from ?? span.from;
+      } else if (outage === undefined) {
         if (!state.isStatedLate) result.firstTrueAfter = metSince - statedAt;
       } else if (outage.phases === undefined) {
         const longest = result.outages.findLast(({ phases, cutAt }) => phases && cutAt === undefined);
-        if (longest?.to !== undefined && longest.to - longest.from >= metSince - outage.from) return;
+        const end = observedEnd(outage, metSince);
+        if (longest?.to !== undefined && longest.to - longest.from >= end - outage.from) return;
         delete longest?.phases;
-        outage.phases = phasesOf(waits, outage.from, metSince, true);
+        outage.phases = phasesOf(waits, outage.from, end, true);
       }
     };
   }
@@ -137,16 +147,23 @@ export class Meter {
 
   /** An outage that is in progress will not count as over, because the rest of it cannot be observed. */
   cutOutage(): void {
-    const { state, now } = this.stated.monitor;
-    const { outage } = state;
-    if (outage === undefined || (outage.to ?? outage.cutAt) !== undefined) return;
-    outage.cutAt = now;
+    const { monitor } = this.stated;
+    monitor.endRecoveredOutage();
+    const { outage } = monitor.state;
+    if (outage === undefined || !monitor.isActive || (outage.to ?? outage.cutAt) !== undefined) return;
+    outage.cutAt = observedEnd(outage, monitor.now);
     outage.phases = this.#phasesSoFar(outage);
   }
 
-  #phasesSoFar({ from }: Outage): readonly Phase[] {
+  /** The time up to which it has observed the run. */
+  get #observedUntil(): number {
     const { state, now } = this.stated.monitor;
-    return phasesOf(state.waits ?? createWaitLog(), from, now, false);
+    return state.stoppedAt ?? now;
+  }
+
+  #phasesSoFar(outage: Outage): readonly Phase[] {
+    const { waits = createWaitLog() } = this.stated.monitor.state;
+    return phasesOf(waits, outage.from, observedEnd(outage, this.#observedUntil), false);
   }
 
   /** Why it has no values, such as a service that has never existed. */
@@ -158,7 +175,8 @@ export class Meter {
   /** @throws ScenarioFailure if it has a `problem`, because no values could be mistaken for no outage */
   read(): Measurement {
     const { problem, stated } = this;
-    const { result, state, now } = stated.monitor;
+    const { result, state, isActive } = stated.monitor;
+    const now = this.#observedUntil;
     if (problem !== undefined) throw new ScenarioFailure(notMeasuredText(result.text, problem));
     const isUnknownYet = !state.wasEvaluated && now === stated.statedAt;
     const isStarting = !state.wasMet && state.outage === undefined && !isUnknownYet;
@@ -168,12 +186,15 @@ export class Meter {
     const longest = lengths.reduce((most, length) => Math.max(most, length), 0);
     // In the result of a run, an outage that did not end is the longest.
     const main = all.findLast((outage) => !isOver(outage)) ?? all[lengths.indexOf(longest)];
+    const isStopped = isActive && this.#host.properties.endsRun;
     return {
       condition: result.text,
       outages: all.map((outage, i) => ({
         start: outage.from / second,
         seconds: (lengths[i] ?? 0) / second,
         isOver: isOver(outage),
+        ...(isStopped && (outage.to ?? outage.cutAt) === undefined && { isCutShort: true }),
+        ...(outage.requests && { requests: outage.requests }),
         ...(outage === main && { phases: outage.phases ?? this.#phasesSoFar(outage) }),
       })),
       longest: longest / second,

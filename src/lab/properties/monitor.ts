@@ -6,7 +6,13 @@
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
 import type { WaitLog } from '../observe/outages/phases.ts';
-import { type Outage, OutageRecorder } from '../observe/outages/recorder.ts';
+import {
+  type Outage,
+  OutageRecorder,
+  observedEnd,
+  type RecordedRequest,
+  requestCountsText,
+} from '../observe/outages/recorder.ts';
 import { quietPeriod } from '../observe/quiescence.ts';
 import { restsOnBootTime } from './assumed-boots.ts';
 import { isOnlyUpperBound } from './bounds.ts';
@@ -30,6 +36,8 @@ export class InvalidCondition extends Error {}
 export interface MonitorState {
   /** When evaluation started; undefined before that and after a verdict. */
   startedAt?: number | undefined;
+  /** When evaluation ended. */
+  stoppedAt?: number;
   /** When the property last became met; undefined while it is not. */
   metSince?: number | undefined;
   /** The current or latest outage. It is one of the result's. */
@@ -230,10 +238,10 @@ export class Monitor {
   stop(): void {
     this.noteHiddenOutages();
     this.state.startedAt = undefined;
+    this.state.stoppedAt ??= this.now;
     this.#updateDeadline();
     const { measurement, assumes } = this.probe;
     measurement?.stop();
-    if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
     const assumption = assumes?.();
     if (assumption !== undefined) this.result.assumes = assumption;
     if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
@@ -250,7 +258,46 @@ export class Monitor {
    * has passed.
    */
   sample(): void {
-    if (!this.#isUnchanged() && this.isActive) this.#evaluate();
+    if (this.#isUnchanged()) return;
+    const requests = this.probe.measurement?.ended?.splice(0) ?? [];
+    for (const request of requests) if (this.isActive) this.#recordRequest(request);
+    // While requests fail, or may fail again, only later requests can make the property met.
+    const isFailing =
+      this.#mayFailAgain || (this.state.wasEvaluated && requests.at(-1)?.failedAfter !== undefined);
+    if (this.isActive && (!isFailing || this.#isOverLimit())) this.#evaluate();
+  }
+
+  get #mayFailAgain(): boolean {
+    return this.#recorder.open?.lastFailure !== undefined;
+  }
+
+  #recordRequest(request: RecordedRequest): void {
+    const { state } = this;
+    const isInStartup = !state.wasMet && state.outage === undefined;
+    if (isInStartup && !state.isStatedLate) return;
+    if (this.#recorder.isOverAt(request.sentAt)) this.#setMet(true);
+    if (request.failedAfter !== undefined) {
+      state.wasEvaluated ||= this.probe.unavailable?.() === undefined;
+      if (isInStartup) this.#beginOutage(request.sentAt);
+      else this.#setMet(false, request.sentAt);
+    }
+    this.#recorder.recordRequest(request);
+  }
+
+  /**
+   * Ends an outage of requests whose latest request has succeeded. Call it if no more requests can show whether the
+   * failures are over.
+   */
+  endRecoveredOutage(): void {
+    if (this.isActive && this.#mayFailAgain && isTrue(this.probe)) this.#setMet(true);
+  }
+
+  /** An outage of requests exceeds its limit only with a further failure, or if no request can be sent. */
+  #isOverLimit(): boolean {
+    const { now, deadline } = this;
+    const { open } = this.#recorder;
+    if (now <= deadline || open === undefined) return false;
+    return observedEnd(open, now) > deadline || this.probe.unavailable?.() !== undefined;
   }
 
   /** Whether evaluation can be skipped: no input has changed, no fault has come, no deadline has passed. */
@@ -269,8 +316,7 @@ export class Monitor {
       // Allow one evaluation past the deadline: a probe that was waiting for the start-up could not be read
       // while the fault was applied.
       const isFirstEvaluation = this.state.isStartupOver && !this.state.wasEvaluated;
-      if (this.#world.now > this.deadline && !(isFirstEvaluation && isTrue(this.probe)))
-        this.#violate(this.deadline);
+      if (this.#isOverLimit() && !(isFirstEvaluation && isTrue(this.probe))) this.#violate(this.deadline);
       else {
         const whyUnavailable = this.probe.unavailable?.();
         const isAvailable = whyUnavailable === undefined;
@@ -332,7 +378,8 @@ export class Monitor {
     this.#updateDeadline();
   }
 
-  #setMet(isMet: boolean): void {
+  /** @param at when an outage has begun. A request is known to have failed only at its end */
+  #setMet(isMet: boolean, at = this.now): void {
     const metSince = this.state.metSince;
     if (isMet === (metSince !== undefined)) return; // No change.
     const { now } = this.#world;
@@ -351,26 +398,26 @@ export class Monitor {
       if (now > this.deadline) this.#extendLimit();
       if (now > this.deadline)
         this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
-    } else this.#relapse(metSince);
+    } else this.#relapse(metSince, at);
     this.onTurn();
   }
 
-  #record(isMet: boolean): void {
+  #record(isMet: boolean, at = this.now): void {
     if (!isMet) makeRoomForOutage(this.result);
-    this.#recorder.record(isMet, this.now);
+    this.#recorder.record(isMet, at);
   }
 
   /**
    * Handles a property that becomes unmet again. If it was met for less than `quietPeriod` and a new
    * container has just crashed, the recovery does not count and the previous outage continues.
    */
-  #relapse(metSince: number): void {
+  #relapse(metSince: number, at: number): void {
     const { now } = this.#world;
     const { outage } = this.state;
     const wasBrief = outage !== undefined && now - metSince < quietPeriod;
     this.state.crashing = wasBrief ? this.#history?.justCrashed(outage.from) : undefined;
     if (this.state.crashing === undefined) {
-      this.#beginOutage();
+      this.#beginOutage(at);
       return;
     }
     delete outage?.to;
@@ -378,17 +425,17 @@ export class Monitor {
     if (now > this.deadline) this.#violate(now);
   }
 
-  #beginOutage(): void {
-    const { now } = this.#world;
-    this.#record(false);
+  #beginOutage(at = this.now): void {
+    this.#record(false, at);
     this.state.extendedLimit = undefined;
     this.#updateDeadline();
-    if (this.deadline === now) this.#violate(now); // The limit is 0.
+    if (this.deadline === at) this.#violate(at); // The limit is 0.
   }
 
   #found(): string {
     const found = this.result.operator === 'never' ? this.probe.found() : whyFalse(this.probe);
-    const { crashing } = this.state;
+    const { crashing, outage } = this.state;
+    if (outage?.requests !== undefined) return `${requestCountsText(outage.requests)}: ${found}`;
     return crashing === undefined ? found : `${found}; ${crashing} crashes soon after each start`;
   }
 

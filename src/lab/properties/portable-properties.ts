@@ -5,7 +5,6 @@ import { copyPlain } from '../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import type { AssertionLogState } from './assertion-log.ts';
 import { conditionOf } from './conditions/condition.ts';
-import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
 import type { SubjectsState } from './conditions/subjects.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
@@ -20,7 +19,6 @@ export interface SavedProperties {
   readonly stated: readonly SavedMonitor[];
   readonly measured: readonly SavedMonitor[];
   readonly held: readonly string[];
-  readonly clients: SavedClients;
   readonly subjects: SubjectsState;
   readonly assertions: AssertionLogState;
 }
@@ -44,14 +42,12 @@ export class PortableProperties extends Properties {
 
   /** It is no copy, and leaves out the properties whose condition is a function. */
   get #state(): SavedProperties {
-    const { swarm, subjects } = this.host;
     return {
       results: [...this.allResults],
       stated: this.stated.flatMap(savedMonitor),
       measured: this.measured.flatMap(savedMonitor),
       held: this.held,
-      clients: clientStates(swarm),
-      subjects: subjects.state,
+      subjects: this.host.subjects.state,
       assertions: this.assertions.save(),
     };
   }
@@ -79,10 +75,9 @@ export class PortableProperties extends Properties {
     this.#resume(copyPlain(saved));
   }
 
-  #resume({ results, stated, measured, held, clients, subjects, assertions }: SavedProperties): void {
+  #resume({ results, stated, measured, held, subjects, assertions }: SavedProperties): void {
     this.assertions.state = assertions;
     this.host.subjects.state = subjects;
-    restoreClients(this.host.swarm, clients);
     this.held.push(...held);
     const isMonitored = this.isMonitored ?? (() => true);
     for (const result of results) if (isMonitored(result.text)) this.allResults.add(result);
@@ -99,6 +94,7 @@ export class PortableProperties extends Properties {
     this.wakeups = undefined;
     for (const each of previous) {
       const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
+      monitor.endRecoveredOutage();
       monitor.noteHiddenOutages();
       // A property that is stated right before the world is replaced is meant for the new one.
       if (isPersistent || statedAt === monitor.now) {

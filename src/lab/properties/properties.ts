@@ -25,6 +25,7 @@ import {
   EndOfRun,
   endIfTornDown,
   isDecided,
+  measurementEnder,
   positionOf,
   type RunPosition,
   type Steps,
@@ -77,6 +78,8 @@ export class Properties {
   protected readonly abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
+  /** Set after the last command, and called once per virtual second. */
+  #endMeasurements: (() => void) | undefined;
   /** Tracks which properties are exposed: a fault has hit a machine that they depend on. */
   readonly exposures: Exposures;
   readonly assertions: AssertionLog;
@@ -397,13 +400,17 @@ export class Properties {
    */
   finish(options: FinishOptions = {}): void {
     const { fibers, swarm } = this.host;
-    const endOfRun = new EndOfRun(this.stated, this.host);
-    for (const _ of this.#conclude(endOfRun, options)) fibers.step(Number.POSITIVE_INFINITY);
+    const measured = this.#meters.flatMap(({ problem, stated }) =>
+      problem === undefined ? stated.monitor : [],
+    );
+    if (measured.length > 0) this.#endMeasurements = measurementEnder(measured, this.host);
+    for (const _ of this.#conclude(options)) fibers.step(Number.POSITIVE_INFINITY);
     if (this.#meters.length === 0) return;
     // The outcome of the run leaves out the time that only the measurements need.
     this.#end ??= positionOf(swarm.world);
-    const measurable = this.#meters.flatMap(({ problem, stated }) => (problem === undefined ? stated : []));
-    for (const _ of endOfRun.follow(measurable)) fibers.step(Number.POSITIVE_INFINITY);
+    if (!this.endsRun) this.endTornDown();
+    while (!this.endsRun && measured.some(({ isActive }) => isActive)) fibers.step(Number.POSITIVE_INFINITY);
+    this.#endMeasurements = undefined;
   }
 
   /**
@@ -412,7 +419,7 @@ export class Properties {
    */
   *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
     const { world } = this.host.swarm;
-    for (const _ of this.#conclude(new EndOfRun(this.stated, this.host), options)) {
+    for (const _ of this.#conclude(options)) {
       yield* sleepUntil(world.now + second, isInterrupted);
       if (isInterrupted()) return;
     }
@@ -422,13 +429,13 @@ export class Properties {
     this.#end = undefined;
   }
 
-  *#conclude(endOfRun: EndOfRun, { sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
+  *#conclude({ sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
     this.wakeups?.sample();
     if (this.endsRun) return;
     this.exposures.finish();
     for (const failure of this.abandoned.values()) this.#fail(failure);
     for (const each of this.stated) if (each.unknownSubject() !== undefined) this.close(each);
-    const end = this.isEmpty ? undefined : yield* endOfRun.run(skipsRepair);
+    const end = this.isEmpty ? undefined : yield* new EndOfRun(this.stated, this.host).run(skipsRepair);
     if (this.endsRun) return;
     for (const each of this.stated) {
       const { probe, hasEvidence } = each.monitor;
@@ -477,6 +484,7 @@ export class Properties {
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
       this.startups.check(this.stated);
+      this.#endMeasurements?.();
       this.onTick(this.stated);
     }
   }

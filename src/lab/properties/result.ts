@@ -135,8 +135,6 @@ export interface PropertyResult {
    * `eventually`: from the final repair until it was true for good. `sometimes`: none.
    */
   readonly outages: Outage[];
-  /** Only for `responds`: when some requests failed, although others may have succeeded in between. */
-  disruptions?: readonly Outage[];
 }
 
 const maxOutages = 100;

@@ -85,7 +85,7 @@ export class ServiceHistory {
   /** The service of a container that has started since a virtual time, and has just crashed. */
   justCrashed(since: number): string | undefined {
     const { condition } = this.#result;
-    // Requests have their own rule for failures that keep coming back (conditions/failure-series.ts).
+    // Requests have their own rule for failures that keep coming back (observe/outages/recorder.ts).
     if (condition !== undefined && isAboutRequests(condition)) return undefined;
     const isFresh = ({ startedAgo, endedAgo }: Crash): boolean =>
       endedAgo <= reportTime && startedAgo <= this.#swarm.world.now - since;

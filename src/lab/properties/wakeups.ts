@@ -77,10 +77,12 @@ export class Wakeups {
   /** Wakes up no later than the monitor's deadline, or than its probe asks for. */
   #setAlarm({ isActive, deadline, probe }: Monitor): void {
     if (!isActive) return;
-    const alarm = Math.min(deadline, probe.inputs?.sleepsUntil ?? deadline);
-    // A probe that cannot be read, as while no manager runs, has not renewed its alarm. So an expired one is ignored.
-    const next = alarm < this.#world.now ? deadline : alarm;
-    this.#sleepsUntil = Math.min(this.#sleepsUntil, next);
+    // A probe that cannot be read, as while no manager runs, has not renewed its alarm. An outage of requests stays open
+    // after its deadline, until the next requests decide it. So a time that has passed is ignored.
+    const { now } = this.#world;
+    const alarm = probe.inputs?.sleepsUntil ?? deadline;
+    if (deadline >= now) this.#sleepsUntil = Math.min(this.#sleepsUntil, deadline);
+    if (alarm >= now) this.#sleepsUntil = Math.min(this.#sleepsUntil, alarm);
   }
 }
 

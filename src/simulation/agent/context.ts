@@ -152,6 +152,8 @@ export interface AgentContext {
   cancel(timerId: number): void;
   /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
+  /** As `random`, for a probe. It moves no stream on. */
+  randomNow(name: string, bound: number): number;
   /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
   race(race: Race, subject: string): boolean;
   /** The node's current description: hardware, engine and labels. */

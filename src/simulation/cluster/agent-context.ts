@@ -53,8 +53,9 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
   return extended(timer, { life });
 }
 
-export function agentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
-  return state?.role === 'node' ? state.agent : undefined;
+/** Undefined if the daemon was killed, because its records then grow stale. */
+export function gossipingAgentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
+  return state?.role === 'node' && state.shutdown?.signal !== 'KILL' ? state.agent : undefined;
 }
 
 /** Receives the swarm's record of this node from the agent's session. */
@@ -106,6 +107,10 @@ export class HostAgentContext implements AgentContext {
 
   random(stream: string, bound: number): number {
     return this.#context.random(stream, bound);
+  }
+
+  randomNow(name: string, bound: number): number {
+    return this.#context.randomNow(name, bound);
   }
 
   race(race: Race, subject: string): boolean {
@@ -190,7 +195,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   peekAgent(host: string): AgentState | undefined {
-    return agentOf(this.#context.peek(host, gossipSyncPort));
+    return gossipingAgentOf(this.#context.peek(host, gossipSyncPort));
   }
 
   hostAt(address: string): string | undefined {

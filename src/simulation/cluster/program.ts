@@ -93,6 +93,8 @@ export const swarmProgram: Program<SwarmTypes> = {
   outerPortOf,
   packetOf,
   // This runs for every message, and reading a property is faster than `in`.
+  // A watcher adds the client sooner than the workload would, and that must make no difference.
+  inheritsLinks: ({ role }) => role === 'client',
   isProbe: ({ probe }: { readonly kind: string; readonly probe?: unknown }) => probe !== undefined,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
@@ -170,6 +172,7 @@ function mutedContext(
     later: (delay, body) => context.later(delay, body),
     cancel: (timerId) => context.cancel(timerId),
     random: (stream, bound) => context.random(stream, bound),
+    randomNow: (name, bound) => context.randomNow(name, bound),
     race: (race, subject) => context.race(race, subject),
     append: (file, record) => context.append(file, record),
     replace: (file, records) => context.replace(file, records),

@@ -270,11 +270,12 @@ export class Swarm extends NodeCommands {
 
   /** A machine outside the swarm that sends requests. */
   addClient(name: string): void {
-    this.#apply({ kind: 'add', host: name, config: { role: 'client', addr: this.#outsideAddress() } });
+    this.#apply({ kind: 'add', host: name, config: { role: 'client', addr: this.#outsideAddress(1) } });
   }
 
   addLoadBalancer(name: string, config: Omit<LoadBalancerConfig, 'role' | 'addr'>): void {
-    const given = { role: 'load-balancer', addr: this.#outsideAddress(), ...config } as const;
+    // The first address is left for the client, which a watcher may add earlier than the workload would.
+    const given = { role: 'load-balancer', addr: this.#outsideAddress(2), ...config } as const;
     this.#apply({ kind: 'add', host: name, config: this.amendBalancer?.(given) ?? given });
   }
 
@@ -285,8 +286,11 @@ export class Swarm extends NodeCommands {
     return addressOf(number);
   }
 
-  #outsideAddress(): string {
-    return outsideAddressOf(this.world.hostNames().length - this.shapes.length);
+  /** The first free address outside the swarm, from this number on. */
+  #outsideAddress(first: number): string {
+    let number = first;
+    while (this.world.addresses.isKnown(outsideAddressOf(number))) number += 1;
+    return outsideAddressOf(number);
   }
 
   /** Replaces files on the disk of a machine whose engine is stopped. */

@@ -55,6 +55,8 @@ export interface Context<T extends WorldTypes> {
   cancel(timerId: number): void;
   /** A random number from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
+  /** As `random`, for a probe. The number depends only on the seed, the name and the time, and moves no stream on. */
+  randomNow(name: string, bound: number): number;
   /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
   race(race: Race, subject: string): boolean;
   /** Adds a record to a file. It survives a crash only once a later sync has ended. */
@@ -147,6 +149,8 @@ export interface Program<T extends WorldTypes> {
   packetOf?(body: T['body']): number;
   /** Whether a message only serves an observer. It then has no effect on the fate of other messages. */
   isProbe?(body: T['body']): boolean;
+  /** Whether a new host is treated as if it had always been there, by the faults that affect all links of another. */
+  inheritsLinks?(config: T['config']): boolean;
 }
 
 /** The operations of a world that back a context. */
@@ -162,6 +166,7 @@ export interface WorldOperations<T extends WorldTypes> {
   exit(host: string, exit: Exit): void;
   sync(host: Host<T>, cause: number, body: T['body']): void;
   random(stream: string, bound: number, cause: number): number;
+  randomNow(name: string, bound: number): number;
   race(race: Race, subject: string, cause: number): boolean;
   note(host: string, note: T['note'], cause: number): void;
   mix(value: number): void;
@@ -254,6 +259,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   random(stream: string, bound: number): number {
     return this.#world.random(stream, bound, this.#cause);
+  }
+
+  randomNow(name: string, bound: number): number {
+    return this.#world.randomNow(name, bound);
   }
 
   race(race: Race, subject: string): boolean {

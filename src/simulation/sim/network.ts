@@ -60,15 +60,16 @@ export class Link {
   }
 
   /**
-   * The same link with streams of its own, on which a message holds up no other. While it is steady, it draws
-   * nothing.
+   * The same link for probes, on which a message holds up no other, and its fate depends only on its time. While the
+   * link is steady, it draws nothing.
    */
   get forProbes(): Link {
     this.#forProbes ??= new Link(this.state, this.#streams, true);
     return this.#forProbes;
   }
 
-  #draw(purpose: StreamPurpose, bound: number): number {
+  #draw(purpose: StreamPurpose, bound: number, now: number): number {
+    if (this.#isForProbes) return this.#streams.drawAt(this.#streamName(purpose), now, bound);
     switch (purpose) {
       case 'latency':
         this.#latency ??= this.#stream(purpose);
@@ -86,33 +87,36 @@ export class Link {
   }
 
   #stream(purpose: StreamPurpose): Stream {
-    const prefix = this.#isForProbes ? 'probe-' : '';
-    return this.#streams.stream(`${prefix}${purpose}/${this.state.from}/${this.state.to}`);
+    return this.#streams.stream(this.#streamName(purpose));
   }
 
-  #happens(ratio: Ratio, purpose: StreamPurpose): boolean {
+  #streamName(purpose: StreamPurpose): string {
+    return `${purpose}/${this.state.from}/${this.state.to}`;
+  }
+
+  #happens(ratio: Ratio, purpose: StreamPurpose, now: number): boolean {
     if (ratio.num === 0) return false;
-    return this.#draw(purpose, ratio.den) < ratio.num;
+    return this.#draw(purpose, ratio.den, now) < ratio.num;
   }
 
   /** The arrival time of a message that is sent now; undefined if it is lost. */
   arrival(now: number): number | undefined {
-    if (this.state.cut || this.#happens(this.state.settings.loss, 'loss')) return undefined;
+    if (this.state.cut || this.#happens(this.state.settings.loss, 'loss', now)) return undefined;
     return this.#arrival(now);
   }
 
   /** The time at which the second copy of a message arrives; undefined if there is none. */
   duplicate(now: number): number | undefined {
-    return this.#happens(this.state.settings.duplicate, 'duplicate') ? this.#arrival(now) : undefined;
+    return this.#happens(this.state.settings.duplicate, 'duplicate', now) ? this.#arrival(now) : undefined;
   }
 
   #arrival(now: number): number {
     const { settings } = this.state;
     let at = now + settings.latency;
     if (this.#isForProbes && isSteady(settings)) return at + Math.floor(settings.jitter / 2);
-    if (settings.jitter > 0) at += this.#draw('latency', settings.jitter + 1);
-    if (this.#happens(settings.reorder, 'reorder'))
-      return at + this.#draw('reorder', 4 * settings.latency + 1);
+    if (settings.jitter > 0) at += this.#draw('latency', settings.jitter + 1, now);
+    if (this.#happens(settings.reorder, 'reorder', now))
+      return at + this.#draw('reorder', 4 * settings.latency + 1, now);
     if (this.#isForProbes) return at;
     if (at < this.state.lastArrival) at = this.state.lastArrival;
     else this.state.lastArrival = at;
@@ -156,6 +160,30 @@ export class Network {
     if (state.cut) return;
     state.cut = true;
     state.cuts += 1;
+  }
+
+  /** Gives a new host the cut or the settings that another host has on all its links, as after its isolation. */
+  inherit(added: string, hosts: readonly string[]): void {
+    for (const host of hosts) {
+      const others = hosts.filter((other) => other !== host);
+      this.#copyShared(host, added, others, (other) => this.#links.get(host)?.get(other)?.state);
+      this.#copyShared(added, host, others, (other) => this.#links.get(other)?.get(host)?.state);
+    }
+  }
+
+  /** @param stateWith undefined for a link that was never used, and so has no fault */
+  #copyShared(
+    from: string,
+    to: string,
+    others: readonly string[],
+    stateWith: (other: string) => LinkState | undefined,
+  ): void {
+    const settings = stateWith(others[0] ?? '')?.settings;
+    if (settings === undefined) return;
+    const text = JSON.stringify(settings);
+    if (others.every((other) => stateWith(other)?.cut)) this.cut(from, to);
+    if (others.every((other) => JSON.stringify(stateWith(other)?.settings) === text))
+      this.link(from, to).state.settings = settings;
   }
 
   restore(from: string, to: string): void {

@@ -105,6 +105,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     later,
     sync,
     random,
+    randomNow: (name, bound) => streams.drawAt(name, world.now, bound),
     race,
     addresses: addressBook(program, hosts),
     hosts: () => [...hosts.keys()],

@@ -91,6 +91,15 @@ export class Streams {
     return created;
   }
 
+  /**
+   * A number in [0, bound) that depends only on the seed, the name and the time. Nothing is kept, so a watcher that
+   * draws it changes no number of another.
+   */
+  drawAt(name: string, time: number, bound: number): number {
+    const { x } = hashedState(JSON.stringify([this.#seed, name, time]));
+    return Math.floor(((x >>> 0) / two32) * bound);
+  }
+
   get seed(): string {
     return this.#seed;
   }

@@ -112,7 +112,7 @@ export class WorldView<T extends WorldTypes> {
   /** The state of `host`, if it is up and `from` could ask for it at `port` now. */
   peek(from: string, host: string, port: string): T['state'] | undefined {
     if (!this.hasHost(host) || this.isCut(from, host) || this.isCut(host, from)) return undefined;
-    return this.isClosed(host, port, from) ? undefined : this.stateOf(host);
+    return this.isPaused(host) || this.isClosed(host, port, from) ? undefined : this.stateOf(host);
   }
 
   firewallOf(host: string): Firewall {

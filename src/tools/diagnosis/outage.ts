@@ -8,6 +8,7 @@ import { causeKeyOf, isLasting, longestCause, type Reading } from '../../lab/obs
 import { type DataIncident, distinctIncidents, incidentsOf } from '../../lab/observe/data/incidents.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { type OutagePhases, type Phase, phasesOf } from '../../lab/observe/outages/phases.ts';
+import type { RequestCounts } from '../../lab/observe/outages/recorder.ts';
 import { quietPeriod } from '../../lab/observe/quiescence.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -29,6 +30,8 @@ export interface OutageLength {
   /** If it is not over: for how long it was followed, before any repair. */
   readonly seconds: number;
   readonly isOver: boolean;
+  /** Only for `responds`: how many requests failed in those seconds. */
+  readonly requests?: RequestCounts;
   /** It is over, and has ended while all its faults were in force. */
   readonly needsNoRepair?: true;
   /** It is over, but a task of the service has started without its data. */
@@ -45,7 +48,7 @@ export interface OutageLength {
   /** What `seconds` was spent on, in order. */
   readonly phases?: readonly Phase[];
   /** The outage of the run itself, if its schedule repairs a fault during the outage. */
-  readonly withRepairs?: OutagePhases & Pick<OutageLength, 'isEndless'>;
+  readonly withRepairs?: OutagePhases & Pick<OutageLength, 'isEndless' | 'requests'>;
 }
 
 export interface WholeOutage {
@@ -147,8 +150,14 @@ interface Followed {
 }
 
 function withOwnRun(unrepaired: WholeOutage, { outage, readings }: Followed): WholeOutage {
-  const { seconds, isOver, isEndless, phases = [] } = outage.length;
-  const withRepairs = { seconds, isOver, ...(isEndless && { isEndless }), phases };
+  const { seconds, isOver, isEndless, requests, phases = [] } = outage.length;
+  const withRepairs = {
+    seconds,
+    isOver,
+    ...(isEndless && { isEndless }),
+    ...(requests && { requests }),
+    phases,
+  };
   // What lasts without a repair says the most, provided that this run has come so far.
   const { cause } = unrepaired;
   const alike = readings.filter((each) => each && cause && isSameCause(each, cause));
@@ -179,7 +188,7 @@ async function describe(
 ): Promise<WholeOutage | undefined> {
   if (followed === undefined) return undefined;
   const { outage, session, readings, waits, repair, isEndless } = followed;
-  const { from, to } = outage;
+  const { from, to, requests } = outage;
   const { swarm } = session;
   const world = repair?.worldBefore ?? swarm.world;
   if (to !== undefined && to < deadline) return undefined;
@@ -200,6 +209,7 @@ async function describe(
       length: {
         seconds,
         isOver: true,
+        ...(requests && { requests }),
         ...(needsNoRepair && { needsNoRepair }),
         ...(endsWithoutData && { endsWithoutData }),
         phases,

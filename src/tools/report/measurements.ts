@@ -3,6 +3,7 @@
 import { formatTime, timeText } from '../../lab/base/time.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
 import { phaseLines } from '../../lab/explain/phase-text.ts';
+import { requestCountsText } from '../../lab/observe/outages/recorder.ts';
 import type { MeasuredOutage } from '../../lab/properties/meter.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { binsOf } from '../sweep/distribution.ts';
@@ -11,6 +12,7 @@ import { type MeasurementSummary, observedSeconds, type SeedMeasurement } from '
 import { atMost } from './report.ts';
 
 export const didNotEnd = 'did not end';
+const cutShort = 'cut short by the violation';
 
 const maxOutages = 10;
 const maxSeeds = 5;
@@ -34,8 +36,13 @@ export function measurementLines(summary: MeasurementSummary): readonly string[]
 
 function longestPhaseLines({ seeds, longestSeed }: MeasurementSummary): readonly string[] {
   const outages = seeds.find(({ seed }) => seed === longestSeed)?.outages ?? [];
-  const { seconds = 0, phases = [], isOver = true } = outages.find((each) => each.phases !== undefined) ?? {};
-  const lines = phaseLines({ seconds: Math.round(seconds), phases, isEndless: !isOver }).map(
+  const {
+    seconds = 0,
+    phases = [],
+    isOver = true,
+    isCutShort,
+  } = outages.find((each) => each.phases !== undefined) ?? {};
+  const lines = phaseLines({ seconds: Math.round(seconds), phases, isEndless: !isOver && !isCutShort }).map(
     (line) => `  ${line}`,
   );
   return lines.length === 0 || (seeds.length === 1 && outages.length === 1)
@@ -67,16 +74,20 @@ function openText(seconds: number): string {
   return `${didNotEnd} (at least ${secondsText(seconds)})`;
 }
 
+function outageLine({ start, seconds, isOver, isCutShort, requests }: MeasuredOutage): string {
+  const open = isCutShort ? `${cutShort} after ${secondsText(seconds)}` : openText(seconds);
+  const counts = requests ? ` (${requestCountsText(requests)})` : '';
+  return `at ${formatTime(Math.round(start * second))}: ${isOver ? secondsText(seconds) : open}${counts}`;
+}
+
 function outageLines({ outages, longest, total, wasTrue }: SeedMeasurement): readonly string[] {
   if (outages.length === 0) return [wasTrue ? 'no outage' : 'never true'];
-  const line = ({ start, seconds, isOver }: MeasuredOutage): string =>
-    `at ${formatTime(Math.round(start * second))}: ${isOver ? secondsText(seconds) : openText(seconds)}`;
   const hasSum = outages.length > 1 && Number.isFinite(longest);
   const sum = hasSum ? `, longest ${secondsText(longest)}, total ${secondsText(total)}` : '';
   const open = outages.length > maxOutages && !hasSum ? `, of which the longest ${didNotEnd}` : '';
   return [
     wasTrue ? `${count(outages.length, 'outage')}${sum}${open}` : 'never true',
-    ...atMost(maxOutages, outages.map(line)),
+    ...atMost(maxOutages, outages.map(outageLine)),
   ];
 }
 
@@ -89,7 +100,9 @@ function percentileLines(summary: MeasurementSummary): readonly string[] {
       maxSeeds,
     )})`;
   const neverTrue = seeds.filter(({ wasTrue }) => !wasTrue);
+  const stopped = seeds.filter(({ outages }) => outages.some(({ isCutShort }) => isCutShort));
   const remarks = [
+    ...(stopped.length > 0 ? [`${cutShort} in ${named(stopped)}, so it may last longer`] : []),
     ...(neverTrue.length > 0 ? [`never true in ${named(neverTrue)}`] : []),
     ...notMeasured.slice(0, 1).map(({ problem }) => `not measured in ${named(notMeasured)}: ${problem}`),
   ];

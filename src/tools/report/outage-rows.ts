@@ -10,6 +10,7 @@ import { phaseLines, secondsText } from '../../lab/explain/phase-text.ts';
 import { distinctIncidents, incidentsOf } from '../../lab/observe/data/incidents.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { shortOutage } from '../../lab/observe/outages/phases.ts';
+import { requestCountsText } from '../../lab/observe/outages/recorder.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Odds, RunFailure, Situation } from '../diagnosis/diagnose.ts';
 import type { OutageLength, WholeOutage } from '../diagnosis/outage.ts';
@@ -77,7 +78,7 @@ export function oddsRows({ odds }: RunFailure): readonly Row[] {
 function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: WholeOutage): string {
   if (!own.isOver) return notEndedText(own);
   const { seconds, isOver, repair, endsWithoutData } = outage.length;
-  const length = secondsText(own.seconds);
+  const length = lengthText(own);
   if (isOver && Math.abs(seconds - own.seconds) * second < shortOutage)
     return length + endingText(outage.length);
   if (isOver)
@@ -88,6 +89,10 @@ function repairedText(own: NonNullable<OutageLength['withRepairs']>, outage: Who
     : `${length}; without a repair, it lasts until ${awaitedText(outage)}`;
 }
 
+function lengthText({ seconds, requests }: Pick<OutageLength, 'seconds' | 'requests'>): string {
+  return requests ? `${secondsText(seconds)} (${requestCountsText(requests)})` : secondsText(seconds);
+}
+
 function endingText({ needsNoRepair, endsWithoutData }: OutageLength): string {
   if (endsWithoutData) return ', and the service returns without its data';
   return needsNoRepair ? ', and it needs no repair' : '';
@@ -95,7 +100,7 @@ function endingText({ needsNoRepair, endsWithoutData }: OutageLength): string {
 
 function outageText(outage: WholeOutage): string {
   const { seconds, isOver, isEndless, repair } = outage.length;
-  if (isOver) return secondsText(seconds) + endingText(outage.length);
+  if (isOver) return lengthText(outage.length) + endingText(outage.length);
   if (repair === undefined)
     return isEndless ? 'it does not end by itself' : `${soFarText(seconds)}, and not over by then`;
   if (repair.seconds === undefined) return notEndedText(outage.length);

@@ -50,10 +50,8 @@ interface AcceptedFinding {
 export interface RequestStats {
   readonly sent: number;
   readonly lost: number;
-  /** Lost requests divided by the request rate, so that it does not depend on the load. */
-  readonly lostSeconds: number;
-  /** The longest time without a successful request. */
-  readonly silence: number;
+  /** The longest outage of requests in seconds, rounded up to the time between two requests. */
+  readonly outage: number;
 }
 
 /** A note in the report, such as the cost of running a single replica. It does not fail the check. */

@@ -6,7 +6,10 @@ import type { Reading } from '../run/measuring.ts';
 import { percentilesOf } from './distribution.ts';
 import type { Gap } from './gaps.ts';
 
-/** The outages of a condition with one seed. If one of them did not end, `longest` and `total` are `Infinity`. */
+/**
+ * The outages of a condition with one seed. If one of them did not end, `longest` and `total` are `Infinity`.
+ * An outage that was cut short counts with its length so far.
+ */
 export interface SeedMeasurement extends Omit<Measurement, 'condition'> {
   readonly seed: string;
 }
@@ -75,7 +78,7 @@ function seedMeasurement({
   condition: _,
   ...values
 }: Measurement & { readonly seed: string }): SeedMeasurement {
-  if (values.outages.every(({ isOver }) => isOver)) return values;
+  if (values.outages.every(({ isOver, isCutShort }) => isOver || isCutShort)) return values;
   return { ...values, longest: Number.POSITIVE_INFINITY, total: Number.POSITIVE_INFINITY };
 }
 

@@ -2,7 +2,6 @@
 // for the workload (the user's script or scenario). Times are in microseconds of virtual time.
 
 import { distinctBy } from '../../lab/base/groups.ts';
-import type { Outage } from '../../lab/observe/outages/recorder.ts';
 import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Exposure, Obligation, PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
@@ -241,24 +240,8 @@ function propertyVerdict(text: string, results: readonly PropertyResult[], check
 /** The lengths of the outages that ended after a time. */
 function outagesAfter(time: number, results: readonly PropertyResult[]): readonly number[] {
   return results
-    .flatMap(({ outages, disruptions = [] }) =>
-      mergeOverlapping(
-        [...outages, ...disruptions],
-        outages.find(({ to }) => to === undefined),
-      ),
-    )
+    .flatMap(({ outages }) => outages)
     .flatMap(({ from, to = from }) => (to > from && to > time ? to - from : []));
-}
-
-/** Merges overlapping outages. `open` has not ended, so it is dropped, with any outage that overlaps it. */
-function mergeOverlapping(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
-  const all: Outage[] = [];
-  for (const { from, to = from } of outages.toSorted((one, other) => one.from - other.from)) {
-    const last = all.at(-1);
-    if (last?.to !== undefined && from < last.to) last.to = Math.max(last.to, to);
-    else all.push({ from, to });
-  }
-  return all.filter(({ from, to = from }) => open === undefined || to < open.from);
 }
 
 /** Checks the outcome that another process has sent. */

@@ -136,8 +136,9 @@ describe('a true property holds', () => {
       `${create} --replicas 6 nginx; sleep 5; lab crash manager1`,
     ],
     [
+      // No peer confirms its suspicions, so it sends requests to the other machines for another 24 s (R-N3).
       'a worker is cut off from the swarm, but not from the client',
-      'web responds',
+      'web responds within 35s',
       `${create} --replicas 6 nginx; sleep 5; lab partition worker1 manager1,manager2,manager3,worker2,worker3; sleep 120`,
     ],
     [

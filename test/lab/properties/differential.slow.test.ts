@@ -2,12 +2,19 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sendEveryRequest } from '../../../src/lab/observe/service-client.ts';
 import type { Condition, Operator } from '../../../src/lab/properties/conditions/condition.ts';
-import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
-import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
+import {
+  machines,
+  naiveVerdict,
+  naiveVerdictOfRequests,
+  record,
+  type Snapshot,
+  type Timeline,
+} from './naive.ts';
 import { type Line, runLines } from './run.ts';
 
 /** Undefined where the condition cannot be evaluated. */
@@ -92,10 +99,6 @@ function withoutStartup(values: readonly (boolean | undefined)[], { states }: Ti
   return values.map((value, i) => (start >= 0 && i >= start ? value : undefined));
 }
 
-function countRelapses({ states }: Timeline): number {
-  return (states.at(-1)?.replies ?? []).filter((isGood, i, all) => !isGood && all[i - 1]).length;
-}
-
 /** Random plans seldom end while a health check is still starting. */
 const whileStarting = {
   seed: '1',
@@ -142,29 +145,28 @@ test.each(Object.entries(conditions))(
         // Times are compared exactly, and a repeated result comes a few milliseconds before a real one.
         const onSession = ({ swarm }: Session) => sendEveryRequest(swarm);
         const setup = { managers: 3, workers: 1, seed, until: `${time}.2s`, onSession };
-        const sendsRequests = kind === 'responds' || kind === 'success';
+        const steady = kind === 'responds' || kind === 'success' ? ({ pace: 'steady' } as const) : {};
         const tail = isCrashLoop ? 345 : 200;
-        const unrepaired = await record(lines, setup, { sendsRequests, repairs: false, tail });
+        const unrepaired = await record(lines, setup, { ...steady, repairs: false, tail });
         // `all settled` is about the state after the repair.
         const operators: Operator[] = kind === 'all settled' ? [] : ['always', 'never', 'sometimes'];
         // In a crash loop, a condition that stays true is watched for 15 minutes, which only takes time here.
         if (!isCrashLoop || /^(?:converged|all converged|tasks)$/.test(kind)) operators.push('eventually');
         for (const operator of operators) {
+          const isByRequests = kind === 'responds' && /^(?:always|eventually)$/.test(operator);
+          const sending = isByRequests ? ({ pace: 'outages' } as const) : steady;
+          const repairs = operator === 'eventually';
           const timeline =
-            operator === 'eventually'
-              ? await record(lines, setup, { sendsRequests, repairs: true, tail })
-              : unrepaired;
+            repairs || isByRequests ? await record(lines, setup, { ...sending, repairs, tail }) : unrepaired;
           const text = `${operator} ${condition}${operator === 'sometimes' ? '' : ` within ${within}s`}`;
           const all = timeline.states.map((state) => meaning(state, operator));
           const skipsStartup = /^(?:running|tasks)$/.test(kind) && /^(?:never|sometimes)$/.test(operator);
-          const expected = naiveVerdict(
-            operator,
-            within,
-            skipsStartup ? withoutStartup(all, timeline) : all,
-            timeline,
-            { needsContainers: needingContainers[operator]?.test(condition) },
-          );
-          // The evaluator knows only a necessary condition of `all settled`, and of a `responds` that keeps failing.
+          const expected = isByRequests
+            ? naiveVerdictOfRequests(operator, within, timeline)
+            : naiveVerdict(operator, within, skipsStartup ? withoutStartup(all, timeline) : all, timeline, {
+                needsContainers: needingContainers[operator]?.test(condition),
+              });
+          // The evaluator knows only a necessary condition of `all settled`.
           if (kind === 'all settled' && expected === 'held') {
             expect(
               (await runLines([['0s', 'lab property all settled'], ...lines], setup)).properties.failures,
@@ -173,7 +175,6 @@ test.each(Object.entries(conditions))(
           }
           const [failure] = (await runLines([['0s', `lab property '${text}'`], ...lines], setup)).properties
             .failures;
-          if (kind === 'responds' && countRelapses(timeline) > 4 && failure !== undefined) continue;
           // The evaluator excuses every start-up. A fault ends that, which test/tools/sweep/evidence.slow.test.ts covers.
           const started =
             operator === 'never'
@@ -248,7 +249,7 @@ test(
           ['30s', 'lab repair'],
         ];
         const setup = { managers: 3, workers: 1, seed, until: '150s' };
-        const recorded = await record(lines, setup, { sendsRequests: false, repairs: false, tail: 0 });
+        const recorded = await record(lines, setup, { repairs: false, tail: 0 });
         const start = statedAt * second;
         // An outage that is open at the end of the trace is left out.
         const states = recorded.states

@@ -1,8 +1,8 @@
 // A naive evaluator of properties. It shares no code with the probes and monitors: it runs a plan without properties,
 // records the state after every event, and reads the verdict off the whole timeline.
 
+import { type Pace, ServiceClient, sendEveryRequest } from '../../../src/lab/observe/service-client.ts';
 import type { Operator } from '../../../src/lab/properties/conditions/condition.ts';
-import { listenToRequests } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { clearFaults } from '../../../src/simulation/faults/repair.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
@@ -78,31 +78,37 @@ function snapshot(swarm: Swarm, replies: readonly boolean[], homes: Map<number, 
 export type Snapshot = ReturnType<typeof snapshot>;
 
 export interface Recording {
-  readonly sendsRequests: boolean;
+  /** Undefined if no requests are sent. */
+  readonly pace?: Pace;
   readonly repairs: boolean;
   /** How long the run goes on after its last line, in seconds. */
   readonly tail: number;
 }
 
 /** `end` is the index of the state after the last line. */
-export async function record(
-  lines: readonly Line[],
-  setup: Setup,
-  { sendsRequests, repairs, tail }: Recording,
-) {
+export async function record(lines: readonly Line[], setup: Setup, { pace, repairs, tail }: Recording) {
   const states: Snapshot[] = [];
   const homes = new Map<number, string>();
   let replies: readonly boolean[] = [];
+  const requests = new Map<number, { sentAt: number; failedAt?: number; hasSucceeded?: true }>();
   const { swarm } = await runLines(lines, {
     ...setup,
     onSession: ({ swarm }) => {
       // Only the source of the requests is shared. Their outcomes come from the world.
-      if (sendsRequests)
-        listenToRequests(swarm, { service: 'web' }, { interval: second, width: 1, sends: 'all' }, () => {});
+      sendEveryRequest(swarm);
+      if (pace !== undefined) new ServiceClient(swarm, { service: 'web' }, pace, () => {});
       states.push(snapshot(swarm, replies, homes));
       swarm.watch({
         note: (_host, note) => {
-          if (note.kind === 'request.ended') replies = [...replies, note.ending.kind === 'response'];
+          if (note.kind === 'request.sent') requests.set(note.id, { sentAt: swarm.world.now });
+          if (note.kind !== 'request.ended') return;
+          const isGood = note.ending.kind === 'response';
+          const { sentAt = 0 } = requests.get(note.id) ?? {};
+          requests.set(
+            note.id,
+            isGood ? { sentAt, hasSucceeded: true } : { sentAt, failedAt: sentAt + note.time },
+          );
+          replies = [...replies, isGood];
         },
         handled: () => void states.push(snapshot(swarm, replies, homes)),
       });
@@ -111,7 +117,7 @@ export async function record(
   if (repairs) clearFaults(swarm);
   const end = states.push(snapshot(swarm, replies, homes)) - 1;
   swarm.advance(tail * second);
-  return { states, end };
+  return { states, end, requests: [...requests.values()] };
 }
 export type Timeline = Awaited<ReturnType<typeof record>>;
 
@@ -123,7 +129,7 @@ export function naiveVerdict(
   operator: Operator,
   within: number,
   values: readonly (boolean | undefined)[],
-  { states, end }: Timeline,
+  { states, end }: Pick<Timeline, 'states' | 'end'>,
   { needsContainers = false, hasRunBefore = false } = {},
 ): string {
   const timeOf = (index: number) => states[index]?.at ?? Number.POSITIVE_INFINITY;
@@ -149,4 +155,29 @@ export function naiveVerdict(
   }
   // Without a manager at the end, the records cannot show that the condition is false.
   return operator === 'never' && values.at(-1) === undefined ? 'failed' : 'held';
+}
+
+/** The verdict of `always` or `eventually` for `responds`, which goes by the requests and not by the states. */
+export function naiveVerdictOfRequests(
+  operator: Operator,
+  within: number,
+  { states, end, requests }: Timeline,
+): string {
+  const limit = within * second;
+  const firstSuccess = requests.find(({ hasSucceeded }) => hasSucceeded)?.sentAt;
+  if (firstSuccess === undefined) return 'failed';
+  const failures = requests.flatMap(({ sentAt, failedAt }) =>
+    failedAt === undefined ? [] : { sentAt, failedAt },
+  );
+  if (operator === 'eventually')
+    return failures.every(({ failedAt }) => failedAt <= (states[end]?.at ?? 0) + limit) ? 'held' : 'failed';
+  let outage = { from: 0, to: Number.NEGATIVE_INFINITY };
+  for (const { sentAt, failedAt } of failures.filter(({ sentAt }) => sentAt >= firstSuccess + second)) {
+    outage = {
+      from: sentAt - outage.to > 3 * second ? sentAt : outage.from,
+      to: Math.max(outage.to, failedAt),
+    };
+    if (outage.to > outage.from + limit) return `violated at ${outage.from + limit}`;
+  }
+  return 'held';
 }

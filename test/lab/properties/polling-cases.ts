@@ -1,7 +1,12 @@
 // Generated projects with faults, on which skipping requests is compared with sending all of them.
 
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import fc from 'fast-check';
+import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
+import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { proxy } from '../../tools/sweep/hunt/system.ts';
 
 export interface PollingCase {
@@ -11,7 +16,7 @@ export interface PollingCase {
   readonly script: string;
 }
 
-const machines = ['manager2', 'manager3', 'worker1', 'worker2'];
+export const machines = ['manager2', 'manager3', 'worker1', 'worker2'];
 
 /** Each gives the commands that begin and end it. */
 const faults: readonly ((one: string, other: string, service: string) => readonly [string, string])[] = [
@@ -38,7 +43,7 @@ const seconds = fc.oneof(
   fc.integer({ min: 500, max: 45_000 }).map((time) => time / 1_000),
 );
 
-const round = fc
+export const round = fc
   .record({
     fault: fc.constantFrom(...faults),
     targets: fc.shuffledSubarray(machines, { minLength: 2, maxLength: 2 }),
@@ -51,7 +56,7 @@ const round = fc
     return [`sleep ${before}`, begin, `sleep ${length}`, end];
   });
 
-const system = fc.record({
+export const system = fc.record({
   front: fc.constantFrom('mesh', 'host mode', 'proxy to tasks', 'proxy to the virtual IP'),
   retries: fc.constantFrom(undefined, undefined, undefined, 'none', 'same', 'next'),
   webs: fc.integer({ min: 1, max: 3 }),
@@ -63,7 +68,7 @@ const system = fc.record({
 });
 type System = typeof system extends fc.Arbitrary<infer T> ? T : never;
 
-function filesOf(system: System): PollingCase['files'] {
+export function filesOf(system: System): PollingCase['files'] {
   const { front, webs, apis, endpointMode, isDatabasePinned } = system;
   const labels = [
     'traefik.enable=true',
@@ -127,3 +132,12 @@ export const pollingCases: fc.Arbitrary<PollingCase> = fc
     ];
     return { seed: String(seed), files: filesOf(system), script: lines.join('\n') };
   });
+
+export function subjectOf({ files, script }: PollingCase, properties: readonly string[] = []) {
+  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries({ ...files, 'faults.sh': script }))
+    writeFileSync(join(folder, name), text);
+  const source = readSource(join(folder, 'faults.sh'), { project: folder });
+  return { ...openSource(source.spec, source.files, false).subject(properties), keepsGoing: true };
+}

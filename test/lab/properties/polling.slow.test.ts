@@ -1,31 +1,18 @@
 // Conditions skip the requests whose result is known. The reference is the same run with every request sent.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Outage } from '../../../src/lab/observe/outages/recorder.ts';
-import { sendEveryRequest, setForecaster } from '../../../src/lab/properties/conditions/service-client.ts';
+import { sendEveryRequest, setForecaster } from '../../../src/lab/observe/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
-import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { caseCount, firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
-import { type PollingCase, pollingCases } from './polling-cases.ts';
+import { type PollingCase, pollingCases, subjectOf } from './polling-cases.ts';
 
 const seed = firstSeed;
 const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: caseCount(4, 25) });
-
-function subjectOf({ files, script }: PollingCase) {
-  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [name, text] of Object.entries({ ...files, 'faults.sh': script }))
-    writeFileSync(join(folder, name), text);
-  const source = readSource(join(folder, 'faults.sh'), { project: folder });
-  return { ...openSource(source.spec, source.files, false).subject([]), keepsGoing: true };
-}
 
 async function observe(given: PollingCase, prepare: (swarm: Swarm) => void) {
   const blamed = new Map<string, string | undefined>();
@@ -86,10 +73,9 @@ function expectSame(actual: Observation, reference: Observation): void {
       .toSorted((a, b) => (a.text < b.text ? -1 : 1));
   expect(judged(actual)).toEqual(judged(reference));
   const interval = second + requestTime;
-  for (const [i, { text, outages, disruptions = [] }] of reference.results.entries()) {
+  for (const [i, { text, outages }] of reference.results.entries()) {
     if (ties.includes(text)) continue;
     expectClose(actual.results[i]?.outages ?? [], outages, interval, text);
-    expectClose(actual.results[i]?.disruptions ?? [], disruptions, interval, `the disruptions of ${text}`);
   }
 }
 
@@ -110,7 +96,7 @@ test('the comparison fails if one successful request is trusted until the next f
     seed: '1',
     files: { 'app.yml': app, 'swarmlab.yml': '{ stacks: { app: app.yml }, managers: 1, workers: 2 }' },
     script:
-      "lab property 'app_web.success >= 90% over 30s'; sleep 5; lab partition worker1 worker2; sleep 30",
+      "lab property 'app_web.success >= 90% over 30s'; sleep 6; lab partition worker1 worker2; sleep 30",
   };
   const reference = await observe(given, sendEveryRequest);
   expectSame(await observe(given, () => {}), reference);

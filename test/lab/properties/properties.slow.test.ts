@@ -282,7 +282,9 @@ describe('responds', () => {
       ['30s', 'docker service scale -d web=0'],
       ['50s', 'docker service scale -d web=3'],
     ];
-    expect(await verdict('web responds', lines)).toMatch(/^at 00:4\d\.\d+: .* is violated: curl: \(7\)/);
+    expect(await verdict('web responds', lines)).toMatch(
+      /^at 00:4\d\.\d+: .* is violated: 101 of 101 requests failed: curl: \(7\)/,
+    );
     expect(await verdict('web responds within 30s', lines)).toBe('held');
   });
 

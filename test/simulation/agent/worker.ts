@@ -176,6 +176,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     race: () => false,
     hasDevice: () => false,
     peekAgent: () => undefined,
+    randomNow: () => 0,
     removeVolume: () => undefined,
     now: () => now,
     later: (delay, timer) => later(delay, () => worker.event(timer), true),

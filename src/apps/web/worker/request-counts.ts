@@ -1,8 +1,8 @@
 // Counts the outcomes of requests, so that two branches can be compared at any time.
 
 import { isFailedRequest } from '../../../lab/observe/client.ts';
+import { onRepeatedResult } from '../../../lab/observe/service-client.ts';
 import type { RequestSample } from '../../../lab/observe/view-model/update-view.ts';
-import { onRepeatedResult } from '../../../lab/properties/conditions/service-client.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';

@@ -2,7 +2,7 @@
 // Property monitors, `lab wait` and `lab expect` use probes. Most optional methods supply text for reports.
 
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
-import type { Outage } from '../../observe/outages/recorder.ts';
+import type { RecordedRequest } from '../../observe/outages/recorder.ts';
 import type { PropertyCaveat } from '../result.ts';
 import type { Operator } from './condition.ts';
 import type { DataState } from './keeps-data.ts';
@@ -88,8 +88,8 @@ interface Measurement {
   readonly incomplete: () => string | undefined;
   /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */
   readonly isCurrent: () => boolean;
-  /** The periods in which requests failed, even if the condition stayed true. The probe appends to it. */
-  readonly disruptions?: readonly Outage[];
+  /** Only if the outages of the condition are those of its requests. The probe appends them, and the monitor takes them. */
+  readonly ended?: RecordedRequest[];
   readonly stop: () => void;
 }
 

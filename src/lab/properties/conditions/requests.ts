@@ -4,22 +4,25 @@ import { clientName } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
-import type { Batch, RequestFailure } from '../../observe/client.ts';
+import { type Batch, type RequestFailure, recordedRequest } from '../../observe/client.ts';
 import { brokenService, hopText } from '../../observe/hops.ts';
+import type { RecordedRequest } from '../../observe/outages/recorder.ts';
 import { quietPeriod } from '../../observe/quiescence.ts';
-import { entranceOf, type RequestPath } from '../../observe/request-routes.ts';
+import { type Entrance, entranceOf, type RequestPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
+import {
+  createServiceClientState,
+  fastInterval,
+  type Pace,
+  ServiceClient,
+  type ServiceClientState,
+  type Spread,
+} from '../../observe/service-client.ts';
 import { errorText } from '../../observe/traffic.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, errorBudgetOf } from './condition.ts';
-import { Disruptions, type DisruptionsState } from './disruptions.ts';
-import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
 import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
-import { listenToRequests, type Pace, type Spread } from './service-client.ts';
-
-/** A command has not watched the run, so it tries up to this many machines at once. */
-const commandWidth = 20;
 
 /** The time in which gossip tells every machine of a new container. */
 const gossipTime = second;
@@ -29,6 +32,9 @@ const idealBalancer =
 
 /** What both probes remember of their requests. */
 interface RequestsState {
+  readonly client: ServiceClientState;
+  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
+  countsFrom: number | undefined;
   last?: Batch;
   /** Of the last failure. */
   error: string;
@@ -38,14 +44,25 @@ interface RequestsState {
   unknown?: string | undefined;
 }
 
-function whyUnknown(path: RequestPath, swarm: Swarm): string | undefined {
-  const entrance = path.presumesRoute ? undefined : entranceOf(path, swarm);
-  if (entrance?.unknown === undefined) return undefined;
+function whyUnknown(path: RequestPath, entrance: Entrance | undefined): string | undefined {
+  if (path.presumesRoute || entrance?.unknown === undefined) return undefined;
   return `the route is unknown behind ${entrance.entry}: ${entrance.unknown}; to test the known part, end the condition with "if routed"`;
 }
 
-function remember(state: RequestsState, batch: Batch, spread: Spread): void {
+function createState(path: RequestPath, swarm: Swarm, hasStarted: boolean): RequestsState {
+  return {
+    client: createServiceClientState(),
+    countsFrom: hasStarted ? swarm.world.now : undefined,
+    error: 'none has ended yet',
+    wasIdeal: false,
+    unknown: whyUnknown(path, entranceOf(path, swarm)),
+  };
+}
+
+function remember(state: RequestsState, path: RequestPath, batch: Batch, spread: Spread): void {
   state.last = batch;
+  state.unknown = whyUnknown(path, state.client.entrance);
+  if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
   if (batch.failure !== undefined)
     [state.error, state.hop] = [failureText(batch.failure, spread), batch.failure.hop];
   // A load balancer may be added after the property.
@@ -80,82 +97,66 @@ function hasServed(path: RequestPath, swarm: Swarm): boolean {
 
 export interface RespondsState extends RequestsState {
   readonly kind: 'responds';
-  readonly series: FailureSeriesState;
-  readonly disruptions: DisruptionsState | undefined;
+  /** The requests that its monitor has yet to record. */
+  readonly ended: RecordedRequest[];
   /**
    * The number of faults so far, if the service was up when the probe began. A fault on the next line overtakes the
    * first request, and the outage that it causes must not pass for a start-up.
    */
-  readonly upAt: number | undefined;
+  upAt?: number;
   /** How many more requests it takes until every machine has had one since the last fault. */
   untried: number;
 }
 
+/** The condition is true while the latest request has succeeded. Its monitor finds the outages in all requests. */
 export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, saved?: RespondsState): Probe {
   const { service } = path;
-  const series = new FailureSeries(saved?.series);
-  const disruptions = use === 'always' ? new Disruptions(swarm, path, saved?.disruptions) : undefined;
+  const hasOutages = use === 'always' || use === 'eventually';
   const state: RespondsState = saved ?? {
     kind: 'responds',
-    series: series.state,
-    disruptions: disruptions?.state,
-    upAt: use === 'always' && hasServed(path, swarm) ? swarm.world.struck : undefined,
-    error: '',
-    wasIdeal: false,
+    ...createState(path, swarm, use !== 'always' || hasServed(path, swarm)),
+    ended: [],
     untried: 0,
-    unknown: whyUnknown(path, swarm),
   };
-  const pace: Pace = { interval: second, width: use === 'command' ? commandWidth : 1, sends: 'changes' };
+  const pace: Pace = hasOutages ? 'outages' : use === 'command' ? 'all machines' : 'steady';
   const source = { version: 0 };
-  const inputs = inputsOf(source);
-  const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
+  const onResult = (batch: Batch, spread: Spread): void => {
+    // Right after the first response, some machines do not know the service yet.
+    if (batch.failure !== undefined && batch.sentAt < (state.countsFrom ?? 0)) return;
     source.version += 1;
     state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
-    remember(state, batch, spread);
-    state.unknown = whyUnknown(path, swarm);
-    series.add(batch, spread);
-    disruptions?.add(batch);
-  });
-  const holds = () => state.last?.failure === undefined && (use === 'never' || !series.isPersistent);
+    remember(state, path, batch, spread);
+    if (hasOutages) state.ended.push(recordedRequest(batch));
+  };
+  const isUp = saved === undefined && use === 'always' && state.countsFrom !== undefined;
+  const client = new ServiceClient(swarm, path, pace, onResult, state.client);
+  // The first client adds a machine to the world, which counts as a fault.
+  if (isUp) state.upAt = swarm.world.struck;
+  const holds = () => state.last?.failure === undefined;
   const incomplete = () => (state.last === undefined ? 'no request has ended yet' : undefined);
   return {
     state,
-    inputs,
+    inputs: inputsOf(source),
     unavailable: () =>
       whyClientIsSilent(swarm) ??
       state.unknown ??
       (state.upAt !== undefined && swarm.world.struck !== state.upAt ? undefined : incomplete()),
-    holds: () => {
-      disruptions?.update();
-      inputs.sleepsUntil = disruptions?.state.watchesUntil ?? Number.POSITIVE_INFINITY;
-      return holds();
-    },
+    holds,
     ...commonProbe(state, path, swarm),
     truePart: () => (state.last?.hasSuccess ? `${service} responded through some machines` : undefined),
-    found: () => {
-      if (holds()) return `${service} responds`;
-      return series.isPersistent ? `${series.summary}: ${state.error}` : state.error;
-    },
+    found: () => (holds() ? `${service} responds` : state.error),
+    blocker: () => state.error,
     measurement: {
       incomplete: () => (whyClientIsSilent(swarm) === undefined ? incomplete() : undefined),
-      isCurrent: () =>
-        state.last?.struck === swarm.world.struck && state.untried <= 0 && !(holds() && series.isOpen),
-      ...(disruptions && { disruptions: disruptions.state.list }),
-      stop: () => {
-        stop();
-        disruptions?.stop();
-      },
+      isCurrent: () => state.last?.struck === swarm.world.struck && state.untried <= 0,
+      ended: state.ended,
+      stop: () => client.close(),
     },
   };
 }
 
-/** For an error budget below a second. One request per second would miss most of the losses of a rolling update. */
-const losslessInterval = 100 * millisecond;
-
 export interface SuccessState extends RequestsState {
   readonly kind: 'success';
-  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
-  countsFrom: number | undefined;
   count: number;
   /** The positions of the failed requests of the window, oldest first. */
   readonly failed: number[];
@@ -169,38 +170,38 @@ export function successProbe(
   saved?: SuccessState,
 ): Probe {
   const { comparison, share, window } = condition;
+  // One request per second would miss most of the losses of a rolling update.
   const isLossless = errorBudgetOf(condition) < second;
-  const interval = isLossless ? losslessInterval : second;
-  const size = Math.ceil(window / interval);
+  const size = Math.ceil(window / (isLossless ? fastInterval : second));
   const state: SuccessState = saved ?? {
     kind: 'success',
-    countsFrom: use === 'command' || hasServed(condition, swarm) ? swarm.world.now : undefined,
+    ...createState(condition, swarm, use === 'command' || hasServed(condition, swarm)),
     count: 0,
     failed: [],
-    error: 'none has ended yet',
-    unknown: whyUnknown(condition, swarm),
-    wasIdeal: false,
   };
   const { failed } = state;
   const source = { version: 0 };
-  const inputs = inputsOf(source);
-  const pace: Pace = { interval, width: 1, sends: isLossless ? 'all' : 'changes' };
-  const stop = listenToRequests(swarm, condition, pace, (batch, spread) => {
+  const onResult = (batch: Batch, spread: Spread): void => {
     source.version += 1;
-    remember(state, batch, spread);
-    state.unknown = whyUnknown(condition, swarm);
-    if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
-    else state.lastFailed = batch;
+    remember(state, condition, batch, spread);
+    if (batch.failure !== undefined) state.lastFailed = batch;
     if (state.countsFrom === undefined || batch.sentAt < state.countsFrom) return;
     state.count += 1;
     if (batch.failure !== undefined) failed.push(state.count);
     if (failed[0] === state.count - size) failed.shift();
-  });
+  };
+  const client = new ServiceClient(
+    swarm,
+    condition,
+    isLossless ? 'lossless' : 'steady',
+    onResult,
+    state.client,
+  );
   // Until the first window is full, `always` holds if the rest of it may still make the condition true.
   const compare = use === 'always' ? isPossible : isCertain;
   return {
     state,
-    inputs,
+    inputs: inputsOf(source),
     unavailable: () =>
       whyClientIsSilent(swarm) ??
       state.unknown ??
@@ -231,7 +232,7 @@ export function successProbe(
       isCurrent: () =>
         state.last?.struck === swarm.world.struck &&
         (state.lastFailed === undefined || state.last.sentAt - state.lastFailed.sentAt >= quietPeriod),
-      stop,
+      stop: () => client.close(),
     },
   };
 }

@@ -18,9 +18,17 @@ import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { findByHostPort } from '../ports.ts';
 import type { AgentState } from '../state.ts';
-import { balancerOfAddress, balancerOfPort, nextTask, probedTask, tableInUse } from './balancers.ts';
+import {
+  backendsOf,
+  balancerOfAddress,
+  balancerOfPort,
+  nextTask,
+  probedTask,
+  tableInUse,
+} from './balancers.ts';
 import { trackEsp } from './encryption.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
+import { type MeshContext, sharesManager } from './mesh-ports.ts';
 import type { StopReason } from './path-note.ts';
 import { depthOf } from './query-ids.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
@@ -76,12 +84,17 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
     noteStop(context, waiting, 'unknown connection');
     return;
   }
-  const chosen = known ?? choose(network, waiting);
+  const routing =
+    probe && waiting.to === 'port'
+      ? networkForProbe(context, state, waiting.port, waiting.protocol)
+      : network;
+  const chosen = known ?? choose(routing, waiting);
   if (chosen === undefined) {
     const draining =
-      waiting.to === 'port' ? balancerOfPort(network, waiting.port, waiting.protocol) : undefined;
+      waiting.to === 'port' ? balancerOfPort(routing, waiting.port, waiting.protocol) : undefined;
     if (draining !== undefined || waiting.to === 'service') noteStop(context, waiting, 'no task');
-    if (draining !== undefined && !takeIcmpToken(context, draining, client)) return;
+    // A probe takes no token, because the workload's client has the same address.
+    if (draining !== undefined && probe === undefined && !takeIcmpToken(context, draining, client)) return;
     sendAnswer(context, { id, route, probe, overlay: false }, { kind: 'refused' });
     return;
   }
@@ -177,11 +190,36 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
       : balancerOfAddress(network, waiting.networkId, waiting.virtualIp);
   if (balancer === undefined) return undefined;
   const { id, probe } = waiting;
-  const taskId = probe
-    ? probedTask(tableInUse(network, balancer), probe, depthOf(id))
-    : nextTask(network, balancer);
-  const backend = taskId === undefined ? undefined : network.tables.get(balancer.key)?.get(taskId);
+  const table = probe ? backendsOf(network, balancer) : tableInUse(network, balancer);
+  const taskId = probe ? probedTask(table, probe, depthOf(id)) : nextTask(network, balancer);
+  const backend = taskId === undefined ? undefined : table.get(taskId);
   return taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
+}
+
+/**
+ * The state by which a node routes a probe to a published port. A node that has not joined the gossip would know what
+ * the members know. If none is in reach, a manager may still have their records.
+ */
+export function networkForProbe(
+  context: MeshContext,
+  state: AgentState,
+  port: number,
+  protocol: Protocol,
+): NetworkState {
+  if (hasJoined(context.host, state.network) || state.sessionId === '') return state.network;
+  let ofManager: NetworkState | undefined;
+  for (const host of context.hosts()) {
+    const peer = context.peekAgent(host);
+    if (peer === undefined || !balancerOfPort(peer.network, port, protocol) || !sharesManager(state, peer))
+      continue;
+    if (hasJoined(host, peer.network)) return peer.network;
+    ofManager ??= peer.network;
+  }
+  return ofManager ?? state.network;
+}
+
+function hasJoined(host: string, { members, introduction }: NetworkState): boolean {
+  return members.has(host) && introduction === undefined;
 }
 
 /** The port of a container behind a published one. */

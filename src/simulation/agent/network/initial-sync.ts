@@ -4,6 +4,8 @@
 //   1. The node announces itself to the managers, and waits for their endpoints.
 //   2. Without an answer after 100 ms, it asks other machines instead (`recall`).
 //   3. With the first answer, or after 1 s, it routes the waiting requests with what it knows.
+//
+// A probe must not change the run, so it starts no sync. It is routed with what a peer knows (`networkForProbe`).
 
 import { millisecond, second } from '../../model/duration.ts';
 import type { AgentContext } from '../context.ts';
@@ -21,8 +23,8 @@ const maxRecalled = largeSwarm;
 /** Sends a request to a service, at once or after the initial sync. */
 export function sendToService(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { network } = state;
-  if (!network.members.has(context.host)) beginInitialSync(context, state);
-  if (network.introduction === undefined) balance(context, state, waiting);
+  if (waiting.probe === undefined && !network.members.has(context.host)) beginInitialSync(context, state);
+  if (waiting.probe !== undefined || network.introduction === undefined) balance(context, state, waiting);
   else network.introduction.waiting.push(waiting);
 }
 

@@ -53,6 +53,8 @@ function informedPeers(context: MeshContext, state: AgentState): readonly AgentS
 }
 
 /** Node IDs differ between swarms, also on the same machine. */
-function sharesManager(one: AgentState, other: AgentState): boolean {
-  return [...one.remotes].some(([host, { peer }]) => other.remotes.get(host)?.peer.nodeId === peer.nodeId);
+export function sharesManager(one: AgentState, other: AgentState): boolean {
+  for (const [host, { peer }] of one.remotes)
+    if (other.remotes.get(host)?.peer.nodeId === peer.nodeId) return true;
+  return false;
 }

@@ -7,6 +7,7 @@ import { isLoopback } from '../../model/networking/ip.ts';
 import { type Answer, defaultMtu, serverPing, vxlanOverhead } from '../../model/networking/traffic.ts';
 import { taskName } from '../../model/task-name.ts';
 import { assert } from '../../sim/assert.ts';
+import type { Ratio } from '../../sim/fault.ts';
 import { closedPortOf, runsSimulatedCommand } from '../commands/listening.ts';
 import { type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -201,12 +202,7 @@ function respond(
   const container = state.containers.get(serving.taskId);
   assert(container?.phase === 'running', 'only a container that runs answers');
   const { fails, time = defaultServeTime } = container.behaviour.serves ?? {};
-  const stream = serving.probe === undefined ? 'serve' : 'probe-serve';
-  const failed =
-    errorStatus !== undefined ||
-    (fails !== undefined &&
-      fails.num > 0 &&
-      context.random(`${stream}/${context.host}`, fails.den) < fails.num);
+  const failed = errorStatus !== undefined || (fails !== undefined && failsByChance(context, serving, fails));
   const task = state.tasks.get(serving.taskId)?.task;
   const response = {
     kind: 'response',
@@ -229,6 +225,12 @@ function respond(
       ? response
       : handleHttp(context, state, container, http, response),
   );
+}
+
+function failsByChance(context: AgentContext, { probe }: Serving, { num, den }: Ratio): boolean {
+  if (num === 0) return false;
+  const name = `serve/${context.host}`;
+  return (probe ? context.randomNow(`${name}/${probe.serial}`, den) : context.random(name, den)) < num;
 }
 
 function nameWithoutTask(container: Container): string {

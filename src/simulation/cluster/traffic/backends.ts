@@ -58,7 +58,7 @@ export function nextBackend(
       fallback = 'avoided';
       if (now - backend.failure.triedAt <= failTimeout) continue;
       // This request tests whether it has recovered. Until that is known, it gets no other.
-      backend.failure = { ...backend.failure, triedAt: now };
+      if (probe === undefined) backend.failure = { ...backend.failure, triedAt: now };
     }
     if (probe === undefined) memory.turn = index;
     return index;

@@ -266,7 +266,7 @@ function answered(
     applyCheckResult(config, memory, backend, outcome?.kind === 'response' && outcome.status < 400);
   } else if (outcome?.kind === 'response') {
     const now = context.now();
-    recordSuccess(memory, backend);
+    if (pending.probe === undefined) recordSuccess(memory, backend);
     // Excludes the balancer's own TCP handshake with the backend from the processing time.
     const handshake = Math.max(0, now - sentAt - outcome.took);
     const took = Math.max(0, now - passed.takenAt - handshake);
@@ -295,7 +295,7 @@ function retry(
       context.later(decision.pause, { kind: 'balancer.retry', backend, passed });
       return;
     case 'next':
-      avoidBackend(memory, backend, context.now());
+      if (passed.request.probe === undefined) avoidBackend(memory, backend, context.now());
       dispatch(context, config, memory, passed, failure);
       return;
     case 'give-up':

@@ -5,7 +5,7 @@ import { isFailedRequest } from '../../../lab/observe/client.ts';
 import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { majorityOf, reachableFrom } from '../../../lab/observe/raft/groups.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
-import { sendEveryRequest } from '../../../lab/properties/conditions/service-client.ts';
+import { sendEveryRequest } from '../../../lab/observe/service-client.ts';
 import { endOf, type ScheduledFault } from '../../../lab/session/faults/schedule.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';

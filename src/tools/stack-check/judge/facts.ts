@@ -28,10 +28,11 @@ export function factsOf(
   const violated = where(({ verdict }) => verdict === 'violated');
   const waiting = where(({ waitsForMachine, verdict }) => waitsForMachine === true && verdict === 'held');
   const together = where(
-    ({ group, verdict, requests }) =>
+    ({ group, verdict, requests, downtime = 0 }) =>
       (group === 'rebooted' || group === 'machine lost') &&
       verdict === 'held' &&
-      (requests?.silence ?? 0) > noticeableSilence,
+      requests !== undefined &&
+      downtime > noticeableSilence,
   );
   const down = where(
     ({ group, verdict, staysSilent }) => group === 'bad image' && verdict === 'held' && staysSilent === true,
@@ -95,7 +96,7 @@ function singleReplica(
         (cell) =>
           cell.group === group && !cell.waitsForMachine && services.some(({ name }) => name === cell.service),
       )
-      .flatMap(({ requests, downtime }) => requests?.silence ?? downtime ?? []);
+      .flatMap(({ requests, downtime }) => requests?.outage ?? downtime ?? []);
     return (
       times.length > 0 && Math.max(...times) > 0 && msg('outageIn', Math.max(...times), group === 'new image')
     );

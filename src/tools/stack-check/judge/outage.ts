@@ -12,18 +12,18 @@ import { restartTime } from '../../project/services/timing.ts';
 import { badImageLifetime } from '../trials/trials.ts';
 import type { ServiceTrial } from './violation.ts';
 
-/** What any update may lose, in seconds of requests. */
+/** The outage of requests that any update may have, in seconds. */
 const maxUpdateLoss = 2;
 /** The seconds that swarm adds to a restart: it removes the old task from the network, and probes the new one. */
 const swarmDelay = 10;
 /** The seconds that swarm may take to notice a lost machine, elect a leader and schedule a replacement. */
 export const replacementTime = 120;
 
-/** The seconds of failed requests or, for a cluster, without a quorum. Undefined if neither is observed. */
+/** The seconds of the longest outage of requests or, for a cluster, without a quorum. Undefined if neither is observed. */
 export function outageOf({ service: { role, replicas, probe }, seen }: ServiceTrial): number | undefined {
-  if (role !== 'quorum member') return seen.requests?.lostSeconds;
+  if (role !== 'quorum member') return seen.requests?.outage;
   // The clients of a cluster know all of its members.
-  const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.lostSeconds;
+  const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.outage;
   return replicas > 2 ? Math.max(seen.downtime, lostRequests ?? 0) : lostRequests;
 }
 

@@ -83,7 +83,7 @@ function outage(subject: ServiceTrial): Violation | undefined {
     name: 'update-loses',
     concern: 'change',
     ...reason,
-    ...(outageSeconds === requests?.lostSeconds
+    ...(outageSeconds === requests?.outage
       ? { breaks: msg('updateLosesRequests', name, outageSeconds), measured: requests }
       : { breaks: msg('downInUpdate', name, service.role === 'quorum member', outageSeconds) }),
   };
@@ -155,8 +155,7 @@ function badUpdate(subject: ServiceTrial): Judgement {
   const isRolledBack = update.startsWith('rollback');
   // Without a health check, a replica in a crash loop gets its share of the requests each time it starts.
   const keepsFailing = !isRolledBack && seen.backAfter === undefined && !hasHealthCheck(service);
-  const losesRequests =
-    requests !== undefined && (keepsFailing || requests.lostSeconds > outageLimit(subject));
+  const losesRequests = requests !== undefined && (keepsFailing || requests.outage > outageLimit(subject));
   if (!isDown && !losesRequests) return undefined;
   return {
     name: 'bad-image-spreads',
@@ -164,7 +163,7 @@ function badUpdate(subject: ServiceTrial): Judgement {
     breaks: isDown
       ? msg('badImageTakesDown', service.name)
       : isRolledBack
-        ? msg('losesUntilRolledBack', service.name, requests?.lostSeconds ?? 0)
+        ? msg('losesUntilRolledBack', service.name, requests?.outage ?? 0)
         : msg('losesToBadImage', service.name),
     ...whySpreads(service),
     ...(requests && { measured: requests }),

@@ -1,14 +1,11 @@
 // Sends the requests of `ADDRESS responds` during a trial, and records when and where they fail.
 
 import { hasPolledSince } from '../../../lab/observe/addresses.ts';
-import { type Batch, RequestClient } from '../../../lab/observe/client.ts';
+import { recordedRequest } from '../../../lab/observe/client.ts';
 import { brokenService } from '../../../lab/observe/hops.ts';
-import {
-  type Entrance,
-  entranceOf,
-  type RequestPath,
-  routesOf,
-} from '../../../lab/observe/request-routes.ts';
+import { type Outage, OutageRecorder, observedEnd } from '../../../lab/observe/outages/recorder.ts';
+import { type Entrance, entranceOf } from '../../../lab/observe/request-routes.ts';
+import { ServiceClient } from '../../../lab/observe/service-client.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
@@ -19,7 +16,7 @@ import { PollObserver } from './time-bounds.ts';
 
 /** Times are in seconds. */
 export interface AddressObservation extends ProjectAddress {
-  /** From the first failed request to the last, with the proxy's poll at the worst moment. */
+  /** The longest outage of its requests, with the proxy's poll at the worst moment. */
   readonly failsFor: number;
   /** The same, for those that a proxy sent to a task that had stopped. */
   readonly staleFor: number;
@@ -30,85 +27,71 @@ export interface AddressObservation extends ProjectAddress {
   readonly staysDown: boolean;
 }
 
-interface Failure {
-  readonly at: number;
-  readonly hop: Hop | undefined;
-}
-
-const interval = second;
-/** Failures that are no further apart belong to one outage. */
-const maxGap = 4 * second;
-
 export class AddressObserver {
   readonly #swarm: Swarm;
   readonly #address: ProjectAddress;
-  readonly #path: RequestPath;
   readonly #entrance: Entrance | undefined;
-  readonly #client: RequestClient;
   readonly #polls: PollObserver;
-  readonly #failures: Failure[] = [];
+  readonly #failures = new OutageRecorder();
+  readonly #staleFailures = new OutageRecorder();
+  /** Where the last failed request of each outage broke. */
+  readonly #lastHops = new Map<Outage | undefined, Hop | undefined>();
   /** When a service on the route was last unstable. */
   #disturbedAt = Number.NEGATIVE_INFINITY;
-  #sentAt = Number.NEGATIVE_INFINITY;
-  #sent = 0;
 
   constructor(swarm: Swarm, address: ProjectAddress, services: readonly StackService[]) {
     const { address: text, route, port } = address;
+    const path = isWebAddress(text) ? { service: text } : { service: route[0]?.fullName ?? '', port };
     this.#swarm = swarm;
     this.#address = address;
-    this.#path = isWebAddress(text) ? { service: text } : { service: route[0]?.fullName ?? '', port };
-    this.#entrance = entranceOf(this.#path, swarm);
+    this.#entrance = entranceOf(path, swarm);
     const stops = services.filter(({ name }) => route.some((stop) => stop.name === name));
     this.#polls = new PollObserver(swarm, stops, address.service);
-    this.#client = new RequestClient(swarm, ({ sentAt, failure }: Batch) => {
-      if (failure !== undefined) this.#failures.push({ at: sentAt, hop: failure.hop });
+    new ServiceClient(swarm, path, 'outages', (batch) => {
+      const { failure } = batch;
+      const isStale = failure?.hop?.problem === 'stale address';
+      for (const recorder of isStale ? [this.#failures, this.#staleFailures] : [this.#failures]) {
+        recorder.recordRequest(recordedRequest(batch));
+        if (failure !== undefined) this.#lastHops.set(recorder.open, failure.hop);
+      }
     });
   }
 
-  /** After its first request, it sends more only while something on the route has changed. */
   sample(isStable: (service: string) => boolean): void {
-    const { now } = this.#swarm.world;
-    if (!this.#address.route.every(({ name }) => isStable(name))) this.#disturbedAt = now;
-    // A proxy's health check can end the failures between two requests a second apart.
-    const isDue = this.#polls.check !== undefined || now - this.#sentAt >= interval;
-    if (!isDue || (this.#sent > 0 && this.isHealthy)) return;
-    this.#polls.sample();
-    const { routes } = routesOf(this.#path, this.#entrance, this.#swarm);
-    const turn = this.#sent++ % routes.length;
-    this.#sentAt = now;
-    this.#client.send(routes.slice(turn, turn + 1));
-  }
-
-  get #isFailing(): boolean {
-    return this.#swarm.world.now - (this.#failures.at(-1)?.at ?? Number.NEGATIVE_INFINITY) <= maxGap;
+    if (!this.#address.route.every(({ name }) => isStable(name))) this.#disturbedAt = this.#swarm.world.now;
+    if (!this.isHealthy) this.#polls.sample();
   }
 
   /** Whether requests succeed, and its proxy knows of the last change. */
   get isHealthy(): boolean {
     const swarm = this.#swarm;
     return (
-      !this.#isFailing &&
+      this.#failures.open === undefined &&
       this.#disturbedAt < swarm.world.now &&
       hasPolledSince(swarm, this.#entrance?.entry ?? '', this.#disturbedAt)
     );
   }
 
   get observed(): AddressObservation {
-    const last = this.#failures.at(-1);
-    const staleFor = this.#spanOf(this.#failures.filter(({ hop }) => hop?.problem === 'stale address'));
+    const last = this.#failures.outages.at(-1);
+    const lastHop = this.#lastHops.get(last);
+    const staleFor = this.#longest(this.#staleFailures);
     return {
       ...this.#address,
-      lastHop: last?.hop,
-      failsFor: Math.max(staleFor, this.#spanOf(this.#failures)),
+      lastHop,
+      failsFor: Math.max(staleFor, this.#longest(this.#failures)),
       staleFor,
-      hop: last && brokenService(last.hop, this.#entrance, this.#swarm),
-      staysDown: this.#isFailing,
+      hop: last && brokenService(lastHop, this.#entrance, this.#swarm),
+      staysDown: this.#failures.open !== undefined,
     };
   }
 
-  #spanOf(failures: readonly Failure[]): number {
-    const [first, last] = [failures[0], failures.at(-1)];
-    if (first === undefined || last === undefined) return 0;
-    return (this.#polls.latestEnd(first.at, last.at, last.hop?.problem) - first.at + interval) / second;
+  /** In whole seconds. */
+  #longest({ outages }: OutageRecorder): number {
+    const lengths = outages.map((outage) => {
+      const end = observedEnd(outage, this.#swarm.world.now);
+      return this.#polls.latestEnd(outage.from, end, this.#lastHops.get(outage)?.problem) - outage.from;
+    });
+    return Math.ceil(Math.max(0, ...lengths) / second);
   }
 }

@@ -1,6 +1,12 @@
 // Simulated clients that send requests to a service, and count the failures.
 
-import { type Batch, publishedRoute, RequestClient, type Route } from '../../../lab/observe/client.ts';
+import {
+  type Batch,
+  publishedRoute,
+  RequestClient,
+  type Route,
+  recordedRequest,
+} from '../../../lab/observe/client.ts';
 import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -26,7 +32,7 @@ export class Clients {
   #lost = 0;
   /** Whether the latest counted request failed. */
   isFailing = false;
-  readonly #silences = new OutageRecorder();
+  readonly #outages = new OutageRecorder();
   /** When the service was last unstable, or a request failed. */
   #disturbedAt: number;
   #sentAt = 0;
@@ -48,7 +54,6 @@ export class Clients {
    */
   send(spared: readonly string[], isStable: boolean): void {
     const { now } = this.#swarm.world;
-    this.#silences.record(!this.isFailing, now);
     if (!isStable) this.#disturbedAt = now;
     if (now - this.#disturbedAt > idleInterval && now - this.#sentAt < idleInterval) return;
     this.#sentAt = now;
@@ -59,9 +64,10 @@ export class Clients {
     this.#client.send(route === undefined ? [] : [{ ...route, target: { ...route.target, ...ping } }]);
   }
 
-  #count({ failure }: Batch): void {
+  #count(batch: Batch): void {
+    this.#outages.recordRequest(recordedRequest(batch));
     this.#sent += 1;
-    this.isFailing = failure !== undefined;
+    this.isFailing = batch.failure !== undefined;
     if (!this.isFailing) return;
     this.#lost += 1;
     this.#disturbedAt = this.#swarm.world.now;
@@ -97,11 +103,8 @@ export class Clients {
   }
 
   get measured(): RequestStats {
-    return {
-      sent: this.#sent,
-      lost: this.#lost,
-      lostSeconds: (this.#lost * sampleInterval) / second,
-      silence: this.#silences.seconds(this.#swarm.world.now).longest,
-    };
+    const longest = Math.max(0, ...this.#outages.lengths(this.#swarm.world.now));
+    const outage = (Math.ceil(longest / sampleInterval) * sampleInterval) / second;
+    return { sent: this.#sent, lost: this.#lost, outage };
   }
 }

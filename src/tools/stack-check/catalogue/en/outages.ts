@@ -64,7 +64,7 @@ export const outages = {
   noRoomBeside: (error: string) => `start-first needs room for a new task beside the old one: ${error}`,
   notScheduled: (error: string) => `the new task cannot be scheduled: ${error}`,
   updateLosesRequests: (name: string, time: number) =>
-    `${name} loses ${seconds(time)} of requests during an update`,
+    `${name} loses requests for ${seconds(time)} during an update`,
   downInUpdate: (name: string, isCluster: boolean, time: number) =>
     `${name} ${isCluster ? 'has no quorum' : 'is down'} for ${seconds(time)} during an update`,
   stopBeforeResponse: () => 'old replicas stop before the new ones respond',
@@ -78,7 +78,7 @@ export const outages = {
   healthyAtOnce: () => 'each new container counts as healthy as soon as it starts',
   badImageTakesDown: (name: string) => `a bad image takes ${name} down until you roll back`,
   losesUntilRolledBack: (name: string, time: number) =>
-    `${name} loses ${seconds(time)} of requests before a bad image is rolled back`,
+    `${name} loses requests for ${seconds(time)} before a bad image is rolled back`,
   losesToBadImage: (name: string) => `${name} loses requests to a bad image until you roll back`,
   updateContinues: () => 'the update continues although the new tasks fail',
 
@@ -98,7 +98,7 @@ export const outages = {
     `its restart policy gives up after ${attempts === 1 ? 'one attempt' : `${attempts} attempts`}`,
   awaitsHealthCheck: (interval: string) => `its new task waits ${interval} for a health check`,
   notReplaced: () => 'its tasks are not replaced in time',
-  losesRequests: (name: string, time: number) => `${name} loses ${seconds(time)} of requests`,
+  losesRequests: (name: string, time: number) => `${name} loses requests for ${seconds(time)}`,
   replacedLate: () => 'its replicas are replaced too late',
   propertyViolated: (property: string) => `the property "${property}" is violated`,
   quorumLost: () => 'the managers lose their quorum, so no failed task is replaced',
