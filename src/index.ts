@@ -42,11 +42,12 @@ export type {
 } from './lab/observe/events/lab-event.ts';
 export type { OutagePhases, Phase, PhaseKind } from './lab/observe/outages/phases.ts';
 export type { RequestCounts } from './lab/observe/outages/recorder.ts';
+export type { RequestOutage } from './lab/observe/outages/stream-outages.ts';
 export type { LogEntryView } from './lab/observe/raft/log.ts';
 export type { RaftStateView } from './lab/observe/raft/raft-state.ts';
 export type { RequestOptions, TrafficOptions } from './lab/observe/request-sender.ts';
 export type { StoryKind, StoryLine } from './lab/observe/story/story.ts';
-export type { Reply, RequestOutage, Traffic } from './lab/observe/traffic.ts';
+export type { Reply, Traffic } from './lab/observe/traffic.ts';
 export type { RaftMessageViewModel as RaftMessageView } from './lab/observe/view-model/view-model.ts';
 export type { ContainerView, NodeView, TaskView } from './lab/observe/views.ts';
 export type { Volume } from './lab/observe/volume.ts';

@@ -50,6 +50,7 @@ export function localize(draft: Draft, catalogue: Catalogue): Explanation {
     line: text(line),
     chain: chain.map(link),
     ...(draft.outage && { outage: draft.outage }),
+    ...(draft.requestOutage && { requestOutage: draft.requestOutage }),
     ...(draft.data && { data: text(draft.data) }),
     ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),

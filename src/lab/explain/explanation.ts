@@ -6,6 +6,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import { distinctBy } from '../base/groups.ts';
 import { quoted } from '../base/shell-words.ts';
 import type { OutagePhases } from '../observe/outages/phases.ts';
+import type { RequestOutage } from '../observe/outages/stream-outages.ts';
 
 /**
  * A cause from outside the swarm. A chain starts at a `command`, a `fault` or the behaviour of an `image`.
@@ -115,6 +116,8 @@ export interface Explanation<Text = string> {
   readonly chain: readonly ExplanationLink<Text>[];
   /** For a service: its current or last outage, a time in which no task served. Absent if it was shorter than 3 s. */
   readonly outage?: OutagePhases;
+  /** For a failed request of `lab load` or `lab.traffic`: the outage of that stream. */
+  readonly requestOutage?: RequestOutage;
   /** Tasks that started without their data, data that is gone, and volumes with two writers. */
   readonly data?: Text;
   /** Active faults on the chain's machines that the chain does not mention. Absent if there are none. */

@@ -15,7 +15,8 @@ export function explanationText(explanation: Explanation): string {
 
 /** Like `explanationText`, with the labels of `catalogue`. */
 export function localizedText(explanation: Explanation, catalogue: Catalogue): string {
-  const { line, chain, outage, faults, since, nodes, rule, next, ifOnly, youCan, others } = explanation;
+  const { line, chain, outage, requestOutage, faults, since, nodes, rule, next, ifOnly, youCan, others } =
+    explanation;
   const note = (label: (text: string) => string, text: string | undefined) =>
     text === undefined ? [] : [label(text)];
   return [
@@ -23,6 +24,9 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     ...note((text) => text, explanation.waits),
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
     ...(outage === undefined ? [] : outageText(outage, catalogue)),
+    ...(requestOutage
+      ? [catalogue.requestOutageLine(secondsText(requestOutage.seconds), requestOutage.requests)]
+      : []),
     ...note((rows) => `\n${rows}\n`, explanation.picture),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
     ...(faults === undefined ? [] : faultsText(faults, catalogue)),

@@ -3,7 +3,7 @@
 import type { RequestOutcome, RequestsNote } from '../../simulation/cluster/traffic/requests.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { parseWebAddress } from '../../simulation/model/networking/web-address.ts';
-import { OutageRecorder, observedEnd, type RecordedRequest, type RequestCounts } from './outages/recorder.ts';
+import { type RequestOutage, StreamOutages } from './outages/stream-outages.ts';
 
 /** The result of a request. */
 export interface Reply {
@@ -21,14 +21,6 @@ export interface Reply {
 
 export type EndedRequest = Pick<Extract<RequestsNote, { readonly kind: 'request.ended' }>, 'ending' | 'time'>;
 
-/** From a failed request to the end of the last one. Failures that are at most 3 s apart belong to one outage. */
-export interface RequestOutage {
-  /** Virtual time in seconds, as `lab.seconds` gives it. */
-  readonly start: number;
-  readonly seconds: number;
-  readonly requests: RequestCounts;
-}
-
 export const defaultPort = 80;
 
 /** A stream of requests, with counts of their results so far. */
@@ -40,9 +32,7 @@ export class Traffic {
   readonly #byTask = new Map<string, number>();
   readonly #byNode = new Map<string, number>();
   readonly #now: () => number;
-  readonly #recorder = new OutageRecorder();
-  /** By ID, in the order of sending. A request that has ended waits here for the earlier ones. */
-  readonly #unrecorded = new Map<number, RecordedRequest & { readonly hasEnded: boolean }>();
+  readonly #outages = new StreamOutages();
   #isSending = true;
   #sent = 0;
   #answered = 0;
@@ -123,11 +113,7 @@ export class Traffic {
 
   /** The outages so far, oldest first. */
   get outages(): readonly RequestOutage[] {
-    return this.#recorder.outages.flatMap((outage) => {
-      const { from, requests } = outage;
-      const seconds = (observedEnd(outage, from) - from) / second;
-      return requests === undefined ? [] : { start: from / second, seconds, requests };
-    });
+    return this.#outages.all;
   }
 
   /** Stops sending, and waits for the requests in flight to finish. */
@@ -155,13 +141,12 @@ export class Traffic {
 
   /** Counts a request that was sent or has finished. */
   hear(note: RequestsNote): void {
+    this.#outages.add(note, this.#now());
     if (note.kind === 'request.sent') {
       this.#sent += 1;
-      this.#unrecorded.set(note.id, { sentAt: this.#now(), failedAfter: undefined, hasEnded: false });
       return;
     }
     const { task, node, error, time } = replyOf(note, this.#to);
-    this.#record(note.id, error === '' ? undefined : note.time);
     if (error === '') {
       this.#answered += 1;
       this.#slowest = Math.max(this.#slowest, time);
@@ -184,16 +169,6 @@ export class Traffic {
         break;
       case 'unknown':
         this.#unresolved += 1;
-    }
-  }
-
-  #record(id: number, failedAfter: number | undefined): void {
-    const { sentAt = this.#now() } = this.#unrecorded.get(id) ?? {};
-    this.#unrecorded.set(id, { sentAt, failedAfter, hasEnded: true });
-    for (const [oldest, request] of this.#unrecorded) {
-      if (!request.hasEnded) return;
-      this.#unrecorded.delete(oldest);
-      this.#recorder.recordRequest(request);
     }
   }
 

@@ -7,6 +7,7 @@ import {
   type Target,
 } from '../../../simulation/cluster/traffic/requests.ts';
 import { mainSession } from '../../../simulation/container/system.ts';
+import { type RequestOutage, StreamOutages } from '../../observe/outages/stream-outages.ts';
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -72,6 +73,21 @@ export function requestsOf(record: RunRecord): readonly Request[] {
       },
     ];
   });
+}
+
+/** The outage of the stream that has sent a request. Undefined for a single request, and if none has failed. */
+export function outageOfStream({ notes }: RunRecord, { ended }: Request): RequestOutage | undefined {
+  if (ended.note.kind !== 'request.ended') return undefined;
+  const { stream } = ended.note;
+  const outages = new StreamOutages();
+  let sent = 0;
+  for (const { note, host, at } of notes) {
+    if (note.kind !== 'request.sent' && note.kind !== 'request.ended') continue;
+    if (note.stream !== stream || host !== ended.host) continue;
+    outages.add(note, at);
+    if (note.kind === 'request.sent') sent += 1;
+  }
+  return sent > 1 ? outages.all.at(-1) : undefined;
 }
 
 type ConnectionNote = Extract<Note['note'], { readonly kind: 'container.connection' }>;

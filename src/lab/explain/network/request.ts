@@ -32,7 +32,7 @@ import { Incident } from './incident.ts';
 import { isSuccess, sendTestRequests } from './network-faults.ts';
 import { pastCausesOf } from './past-causes.ts';
 import { publication, publisherOf } from './ports.ts';
-import { type Request, requestsOf } from './recorded-requests.ts';
+import { outageOfStream, type Request, requestsOf } from './recorded-requests.ts';
 import { explainHostMode, explainRefusal } from './refusal.ts';
 
 /** A connection to a virtual IP expires after this long without a packet (R-N7). */
@@ -43,7 +43,9 @@ export function explainRequest(record: RunRecord): Draft | undefined {
   const requests = requestsOf(record);
   const request = requests.findLast((each) => hasFailed(record, each)) ?? requests.at(-1);
   if (request === undefined) return undefined;
-  return explainIdle(record, request) ?? explainOutcome(record, request);
+  const draft = explainIdle(record, request) ?? explainOutcome(record, request);
+  const requestOutage = hasFailed(record, request) ? outageOfStream(record, request) : undefined;
+  return { ...draft, ...(requestOutage && { requestOutage }) };
 }
 
 /** Whether a request failed. A 404 counts as a failure only if it comes from a proxy without a route. */

@@ -103,7 +103,6 @@ send_request() {
       fi
     done
   done
-  if [[ ${routes[$key]-} != "${#usable[@]}" ]]; then routes[$key]=${#usable[@]}; excuse_failures "$key"; fi
   ((${#usable[@]} > 0)) || usable=("${hosts[@]}")
   turns[$key]=$((${turns[$key]-0} + 1)) host=${usable[${turns[$key]} % ${#usable[@]}]}
   start_probe "response $key" yes probe_port "$1" "$2" "$host" "$port"

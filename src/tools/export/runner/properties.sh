@@ -86,15 +86,18 @@ evaluate() {
 
 # follow_outage TEXT IS_MET TIME
 follow_outage() {
-  local length
+  local length began ended
   if [[ $2 == 1 ]]; then
     was_met[$1]=1
     [[ -n ${since[$1]-} ]] || return 0
-    length=$(($3 - ${since[$1]})) since[$1]=''
+    last_outage[$1]="${since[$1]} $3" length=$(($3 - ${since[$1]})) since[$1]=''
     if ((length > ${longest[$1]})); then longest[$1]=$length; fi
     if ((length > 0)); then say "$1: met again after $(seconds "$length")"; fi
   elif [[ -z ${since[$1]-} && -n ${was_met[$1]-} ]]; then
-    since[$1]=$3
+    read -r began ended <<<"${last_outage[$1]-}"
+    # Failed requests that are at most 3 s apart belong to one outage. The first success came a second after the last.
+    if [[ ${operator[$1]} == always && ${condition[$1]} == responds\ * && -n $ended ]] && (($3 - ended < 2500)); then since[$1]=$began
+    else since[$1]=$3; fi
     say "$1: not met"
   fi
 }

@@ -86,30 +86,11 @@ on_services() {
   done
 }
 
-# Failed requests form a series, which 30 successes in a row end. A service keeps failing, and so does not respond,
-# once failures have come back four times and for 30 seconds.
 on_response() {
-  local key="$1 $2" sent failed streak relapses recovered_at persists
+  local key="$1 $2"
   busy[response $key]='' seen_at[response $key]=$3 is_dirty=1
-  if [[ -n ${4-} || -n ${responding[$key]-} ]] && [[ -z ${4-} || -n ${series[$key]-} ]]; then
-    read -r sent failed streak relapses recovered_at persists <<<"${series[$key]:-0 0 0 0 0 0}"
-    if [[ -n ${4-} ]]; then streak=$((streak + 1)) recovered_at=$((recovered_at ? recovered_at : at))
-    else
-      failed=$((failed + 1)) relapses=$((relapses + (streak > 0))) streak=0
-      persists=$((persists || (relapses >= 4 && at - recovered_at >= 30000)))
-    fi
-    series[$key]="$((sent + 1)) $failed $streak $relapses $recovered_at $persists"
-    if ((streak >= 30)); then series[$key]=''; fi
-  fi
-  if [[ -n ${4-} && ${series[$key]-} != *' 1' ]]; then responding[$key]=yes
+  if [[ -n ${4-} ]]; then responding[$key]=yes
   elif [[ -n ${responding[$key]-} ]]; then responding[$key]=no; fi
-}
-
-# Each machine that is lost or returns may cost some requests.
-excuse_failures() {
-  local sent failed persists
-  read -r sent failed _ _ _ persists <<<"${series[$1]:-0 0 0 0 0 0}"
-  if [[ $persists == 0 ]] && ((failed * 2 <= sent)); then series[$1]=''; fi
 }
 
 # The log has the end of an injection or a repair: ID, its exit status, and the call.

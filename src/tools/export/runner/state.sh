@@ -33,7 +33,7 @@ swarm_file='' workload_text=''
 # What the probes have seen: by host, by service, by service and port, and by probe.
 declare -A containers=() containers_at=() stream=() is_off=() sees=() node_state=() is_manager=()
 declare -A desired=() tasks=() update=() ports=() update_round=() update_start=() update_step=() update_step_at=() changing=()
-declare -A responding=() series=() routes=() turns=()
+declare -A responding=() turns=()
 declare -A busy=() asked_at=() seen_at=()
 leader='' has_view='' is_dirty='' changed_at=0
 
@@ -45,7 +45,7 @@ jobs_started=0 has_faults='' began_at='' acted_at=0 repaired_at=0
 
 # The run, and its results.
 declare -a differences=() problems=() omitted=() unchecked=()
-declare -A state=() since=() longest=() was_met=() waiters=()
+declare -A state=() since=() last_outage=() longest=() was_met=() waiters=()
 dir='' now=0 started_at=0 lines_read=0 is_waiting='' workload_job='' workload_status='' failed_expectation=''
 
 ## Declarations

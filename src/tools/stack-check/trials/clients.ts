@@ -7,7 +7,7 @@ import {
   type Route,
   recordedRequest,
 } from '../../../lab/observe/client.ts';
-import { OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
+import { maxFailureGap, OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -18,6 +18,7 @@ import type { RequestStats } from '../result.ts';
 
 /** A service that has been stable for this long gets only one request in this time, until that changes. */
 const idleInterval = 5 * second;
+const maxRequestsPerSample = 20;
 /** Between containers, this port reaches a program wherever it listens. */
 const defaultPort = 80;
 
@@ -57,7 +58,15 @@ export class Clients {
     if (!isStable) this.#disturbedAt = now;
     if (now - this.#disturbedAt > idleInterval && now - this.#sentAt < idleInterval) return;
     this.#sentAt = now;
-    const route = this.#route(spared);
+    // The failures of one replica must follow each other closely enough to count as one outage.
+    const count = Math.min(
+      Math.ceil((this.#service.replicas * sampleInterval) / maxFailureGap),
+      maxRequestsPerSample,
+    );
+    for (let i = 0; i < Math.max(count, 1); i++) this.#sendTo(this.#route(spared));
+  }
+
+  #sendTo(route: Route | undefined): void {
     this.#turn += 1;
     // The outage of a service that it needs is judged there, and at their addresses.
     const ping = this.#service.routing?.needs.length ? { http: { ...serverPing } } : {};

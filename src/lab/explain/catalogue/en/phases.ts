@@ -1,6 +1,7 @@
 // English messages for the phases of an outage.
 
 import type { Phase, PhaseKind } from '../../../observe/outages/phases.ts';
+import type { RequestCounts } from '../../../observe/outages/recorder.ts';
 
 function clauses({ task = '', awaited = '', state, isClean }: Phase): Readonly<Record<PhaseKind, string>> {
   return {
@@ -47,6 +48,8 @@ export const phases = {
     `${clauses(phase)[phase.kind]}${flag && ` (${flag}${phase.isOldValue ? ', which the old task keeps' : ''})`}`,
   otherSlot: (wait: string) => `in another slot, ${wait}`,
   otherPhases: () => 'other steps',
+  requestOutageLine: (length: string, { failed, sent }: RequestCounts) =>
+    `Outage of these requests: ${length}, in which ${failed} of ${sent} failed.`,
   outageLine: (length: string, isOver: boolean) =>
     isOver ? `Last outage, ${length}:` : `Ongoing outage, ${length}:`,
 };

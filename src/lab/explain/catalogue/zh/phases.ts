@@ -46,5 +46,7 @@ export const phases: typeof english = {
     `${clauses(phase)[phase.kind]}${flag && `（${flag}${phase.isOldValue ? '，旧任务沿用这个值' : ''}）`}`,
   otherSlot: (wait) => zh`在另一个槽位，${wait}`,
   otherPhases: () => '其他步骤',
+  requestOutageLine: (length, { failed, sent }) =>
+    zh`这些请求中断了 ${length}，${sent} 个中有 ${failed} 个失败。`,
   outageLine: (length, isOver) => (isOver ? zh`上一次中断，${length}：` : zh`中断至今，${length}：`),
 };
