@@ -3,8 +3,9 @@
 import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
+import type { DataFate } from '../observe/data/disks.ts';
 import type { DataIncident } from '../observe/data/incidents.ts';
-import type { DataAccess, DataFate } from '../observe/data/observer.ts';
+import type { DataAccess } from '../observe/data/observer.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { list } from './phrases.ts';
 

@@ -32,7 +32,9 @@ export class BindSource {
     const onDisk = volumeEntries(this.#swarm.world, this.#host, this.#path);
     if (onDisk === undefined) return;
     const byShell = changes(this.#inShell, this.#readShell());
-    for (const [key, value] of byShell) {
+    // Deletions come last, so that a folder whose only file is renamed is never empty.
+    const ordered = [...byShell].sort(([, a], [, b]) => Number(a === undefined) - Number(b === undefined));
+    for (const [key, value] of ordered) {
       const content = value === undefined ? {} : { value };
       this.#swarm.postCommand(this.#host, { kind: 'node.write', volume: this.#path, key, ...content });
     }

@@ -72,6 +72,7 @@ function readTree(files: FileSystem, top: string, path: string): readonly Copied
   requireCopyable(files, place);
   const entry = files.find(place);
   if (entry === undefined) return [];
+  if (entry.kind === 'folder') files.note('read folder', place);
   const names = entry.kind === 'folder' ? files.list(place) : [];
   const below = names.flatMap((name) => readTree(files, top, path === '' ? name : `${path}/${name}`));
   return [{ ...entry, path }, ...below];
@@ -85,6 +86,7 @@ function readOnlyError(files: FileSystem, path: string): string | undefined {
 
 function extract(files: FileSystem, top: string, entry: CopiedEntry, replacesKind: boolean): void {
   const path = absolute(entry.path, top);
+  if (entry.kind === 'folder') files.note('write folder', path);
   if (path === top) return;
   const existing = files.findKnown(path);
   if (existing !== undefined && existing.kind !== entry.kind) {

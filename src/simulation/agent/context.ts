@@ -21,7 +21,7 @@ import type { CommandNote } from './commands/state.ts';
 import type { Layer } from './container.ts';
 import type { ContainerRecord } from './container-record.ts';
 import type { LocalImage } from './local-images.ts';
-import type { MountFiles } from './mounts.ts';
+import type { FilesNote, MountFiles } from './mounts.ts';
 import type { LocalNetwork } from './network/local-network.ts';
 import type { PathNote } from './network/path-note.ts';
 import type { AgentState, RemoteLeader } from './state.ts';
@@ -108,6 +108,7 @@ export type ContainerMoment =
 /** What an agent reports to watchers. */
 export type AgentNote =
   | CommandNote
+  | FilesNote
   | PathNote
   /** A client's request has come one step further. */
   | { readonly kind: 'request.hop'; readonly stream: number; readonly id: number; readonly hop: Hop }

@@ -1,6 +1,7 @@
 // Container mounts: validates them as the engine does, creates volumes on first use, and opens their
 // files. A tmpfs mount is private to its container.
 
+import type { FileAction } from '../container/files.ts';
 import { sha256 } from '../model/encoding/sha256.ts';
 import type { Labels, Mount } from '../model/spec.ts';
 import {
@@ -21,6 +22,17 @@ export interface MountFiles {
   write(key: string, value: string): void;
   /** Deleting a file that does not exist has no effect. */
   delete(key: string): void;
+}
+
+/** A container has used a file or folder of a volume or bind mount. A removal is noted before it happens. */
+export interface FilesNote {
+  readonly kind: 'container.files';
+  readonly action: FileAction;
+  readonly source: string;
+  /** The path in the source. */
+  readonly key: string;
+  /** Empty unless the container's own program acts, and belongs to a task. */
+  readonly taskId: string;
 }
 
 /** Volumes hold only files, so an empty folder is kept as a file of this name. */
@@ -151,6 +163,7 @@ export function mountVolumes(
     if (backingOf(settings).kind !== 'tmpfs') continue;
     users ??= [...containers];
     if (isMounted(source, users)) continue;
+    context.note({ kind: 'container.files', action: 'remove', source, key: '', taskId: '' });
     const files = context.openFiles(source);
     for (const key of files.list()) files.delete(key);
   }

@@ -98,6 +98,7 @@ function isChange(note: SwarmTypes['note']): boolean {
     case 'request.hop':
     case 'request.ended':
     case 'container.connection':
+    case 'container.files':
     case 'container.refused':
     case 'raft.refused':
     case 'raft.discarded':

@@ -13,6 +13,9 @@ export interface Store {
   delete(key: string): void;
 }
 
+/** `remove files` spares the folders below. `read folder` and `write folder` are the two halves of a recursive copy. */
+export type FileAction = 'write' | 'remove' | 'remove files' | 'read folder' | 'write folder';
+
 export interface Mount {
   readonly target: string;
   readonly store: Store;
@@ -21,6 +24,8 @@ export interface Mount {
   readonly isPublic: boolean;
   /** Whether the store has all of its files. A program that is not simulated may have written others. */
   readonly isComplete: boolean;
+  /** Only informs observers. */
+  readonly onUse?: (action: FileAction, key: string) => void;
 }
 
 export interface Attributes {
@@ -80,6 +85,8 @@ const publicFolder = /^\/(?:tmp|var\/tmp|dev\/shm)(?:\/|$)/;
 export class FileSystem {
   readonly layout: Layout;
   readonly #root: Mount;
+  /** The folders in which a shell has expanded `*`. It decides only what observers are told. */
+  readonly listedWhole = new Set<string>();
 
   constructor(layout: Layout) {
     this.layout = layout;
@@ -137,6 +144,12 @@ export class FileSystem {
     if (path === '/dev/null') return;
     const [store, key] = this.#change(path, user);
     store.set(key, text);
+    this.note('write', path);
+  }
+
+  note(action: FileAction, path: string): void {
+    const [{ onUse }, key] = this.#locate(path);
+    onUse?.(action, key);
   }
 
   setAttributes(path: string, { mode, uid, gid }: Attributes): void {
@@ -157,6 +170,7 @@ export class FileSystem {
     if (mounted.some((other) => isWithin(other, path))) throw new FileError('Device or resource busy');
     if (imageFolders(image).includes(path)) throw new NotSimulated(`the removal of the image's ${path}`);
     const [store, key] = this.#change(path, user);
+    this.note('remove', path);
     for (const other of [...store.keys()]) if (isWithin(other, key)) store.delete(other);
     for (const other of [...attributes.keys()]) if (isWithin(other, path)) attributes.delete(other);
     // The folder stays, although no key may imply it any more.

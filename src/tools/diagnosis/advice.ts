@@ -1,6 +1,7 @@
 // What a report says in place of a tested fix.
 
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
+import type { DataFate } from '../../lab/observe/data/disks.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
@@ -9,6 +10,11 @@ import { workloadSucceeds } from '../run/check-test.ts';
 import type { Rejected } from './attempts.ts';
 
 const replicate = 'a program that replicates its data';
+
+const destructions: Partial<Record<DataFate, string>> = {
+  'disk erased': 'disk is erased',
+  'lost in a crash': 'machine crashes before its slow disk has stored it',
+};
 
 /** Says why a service has no fix: it has lost its data, or the judge has rejected the candidates to protect that data. */
 export function dataObstacle(
@@ -35,14 +41,16 @@ export function dataObstacle(
 
 function lossObstacle(name: string, rejections: readonly Rejected[], { world }: Swarm): string {
   const data = DataObserver.of(world);
-  const { home } = data.history.losses.find((each) => each.home.service === name) ?? {};
+  const home = data.lostHomeOf(name);
   const fate = home && data.fateOf(home);
   const { breaks } = rejections.find((each) => each.breaks !== undefined) ?? {};
   if (home !== undefined && fate === 'ends with its container')
     return `${name} keeps ${home.path} in no named volume. Mount one there, and use shared storage or pin ${name} to one machine.`;
+  if (fate === 'emptied')
+    return `No setting of ${name} keeps data that is deleted. Restore it from a backup.`;
   const obstacle =
-    home !== undefined && fate !== 'kept'
-      ? `No setting of ${name} keeps data whose ${fate === 'disk erased' ? 'disk is erased' : 'volume is removed'}`
+    fate !== undefined && fate !== 'kept'
+      ? `No setting of ${name} keeps data whose ${destructions[fate] ?? 'volume is removed'}`
       : breaks !== undefined
         ? `A pin to one machine keeps the data of ${name}, but then ${breaks === workloadSucceeds ? 'the workload' : JSON.stringify(breaks)} fails`
         : (home?.replicas ?? 1) > 1

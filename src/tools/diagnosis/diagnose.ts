@@ -176,7 +176,7 @@ function asksForData(found: RunFailure): boolean {
 }
 
 function hasLostData({ world }: Swarm, service: string): boolean {
-  return DataObserver.of(world).history.losses.some(({ home }) => home.service === service);
+  return DataObserver.of(world).lostHomeOf(service) !== undefined;
 }
 
 /** The words with which the failed property, check or command names its subject. */

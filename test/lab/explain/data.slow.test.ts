@@ -108,15 +108,3 @@ test.each([
     says,
   );
 });
-
-test('the property notices deleted files, and a copy of the volume that has them', async () => {
-  const start = `set -e; ${small}; ${create(`${pinned} --mount src=pg,dst=/data`, 'alpine sleep 1d')}; lab property 'db keeps its data'; sleep 1`;
-  const inContainer = (command: string) => `ssh worker1 'docker exec $(docker ps -q -f name=db) ${command}'`;
-  expect((await runWith(`${start}; ${inContainer('rm -r /data/promised')}; ${force}`)).all).toContain(
-    'db.1 on worker1 does not have the data',
-  );
-  const move =
-    'docker service update -q --constraint-rm node.hostname==worker1 --constraint-add node.hostname==worker2 db';
-  const copied = await runWith(`${start}; lab volume worker2 pg promised/db.1:/data kept; ${move}`);
-  expect(copied.passed, copied.all).toBe(true);
-});

@@ -2,9 +2,10 @@
 
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { isGone } from '../../observe/data/disks.ts';
+import type { DataLoss } from '../../observe/data/homes.ts';
 import { type DataIncident, incidentsOf, isWorthKeeping } from '../../observe/data/incidents.ts';
-import { needsOwnFiles } from '../../observe/data/mounts.ts';
-import { type DataAccess, type DataLoss, isGone } from '../../observe/data/observer.ts';
+import type { DataAccess } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { fateClause, incidentSentences } from '../data-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
@@ -72,7 +73,7 @@ function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Mes
 /** The incident that keeps a service with all its tasks from being simply converged. */
 export function dataSurprise(record: RunRecord, { id, spec }: Service): Surprise | undefined {
   for (const incident of incidentsOf(record.data)) {
-    const { task, source, slot, machine, service } = incident.access;
+    const { task, source, slot, machine, service, needsOwnFiles } = incident.access;
     if (service !== spec.name) continue;
     if (incident.kind === 'loss') return { clause: msg('hasLostData'), links: [] };
     if (incident.kind === 'gone') return { clause: msg('hasGoneData'), links: [] };
@@ -89,7 +90,7 @@ export function dataSurprise(record: RunRecord, { id, spec }: Service): Surprise
       const link = linkAt(started, 'agent', msg('startsOnSharedMount', machine, slot, source));
       return { clause: msg('sharedMount', source), links: [link] };
     }
-    if (needsOwnFiles(task))
+    if (needsOwnFiles)
       return {
         clause: msg(incident.kind === 'writers' ? 'hasTwoWriters' : 'hasSeparateCopies', source),
         links: [],

@@ -9,7 +9,7 @@ import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { diskContent } from '../../../simulation/sim/disk.ts';
 import { formatTime } from '../../base/time.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
-import { isGone } from '../../observe/data/observer.ts';
+import { isGone } from '../../observe/data/disks.ts';
 import { type RunningContainer, runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import { fateClause } from '../data-text.ts';

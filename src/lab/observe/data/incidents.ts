@@ -2,15 +2,9 @@
 
 import { distinctBy, groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { needsOwnFiles } from './mounts.ts';
-import {
-  type DataAccess,
-  type DataFate,
-  type DataLoss,
-  type DataObserver,
-  isGone,
-  type Writers,
-} from './observer.ts';
+import { type DataFate, isGone } from './disks.ts';
+import type { DataLoss } from './homes.ts';
+import type { DataAccess, DataObserver, Writers } from './observer.ts';
 
 /** `access` is one of the accesses involved. `at` is when it began, or for `gone` when the data was first used. */
 export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
@@ -31,10 +25,10 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
       const { home, at } = loss;
       return { kind: 'loss', access: home, at, loss, fate: observer.fateOf(home) };
     });
+  const missed = new Set(losses.map(({ home }) => home));
   const gone = homes.flatMap((home): DataIncident | [] => {
     const fate = observer.fateOf(home);
-    const isMissed = losses.some((each) => each.home === home);
-    return isGone(fate) && observer.isNeeded(home) && !isMissed
+    return isGone(fate) && observer.isNeeded(home) && !missed.has(home)
       ? { kind: 'gone', access: home, at: home.at, fate }
       : [];
   });
@@ -84,10 +78,13 @@ export function isWorthKeeping({ isEssential, source, mount }: DataAccess): bool
 
 /** Different programs share files by design, and so do replicas on a file server, unless they are a database. */
 function areRivals(writers: Writers): boolean {
-  return writers.some((one, i) =>
-    writers.slice(0, i).some((other) => {
-      if (needsOwnFiles(one.task) && needsOwnFiles(other.task)) return true;
-      return one.isShared ? one.slot === other.slot : one.service === other.service;
-    }),
-  );
+  const [slots, services] = [new Set<string>(), new Set<string>()];
+  let databases = 0;
+  for (const { isShared, slot, service, needsOwnFiles } of writers) {
+    if (needsOwnFiles) databases += 1;
+    if (databases > 1 || (isShared ? slots.has(slot) : services.has(service))) return true;
+    slots.add(slot);
+    services.add(service);
+  }
+  return false;
 }

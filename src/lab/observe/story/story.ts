@@ -213,6 +213,7 @@ export class Story implements Watcher<SwarmTypes> {
       case 'container.command-ended':
       case 'container.connection':
       case 'container.refused':
+      case 'container.files':
       case 'image':
       case 'pruned':
       case 'request.sent':

@@ -5,31 +5,25 @@ import type { ServiceMode } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
+import type { DataLack, Homes, HomesHistory } from '../../observe/data/homes.ts';
 import { describedData } from '../../observe/data/mounts.ts';
-import {
-  type DataAccess,
-  type DataHistory,
-  type DataLoss,
-  DataObserver,
-} from '../../observe/data/observer.ts';
+import { type DataAccess, DataObserver } from '../../observe/data/observer.ts';
 import { awaitedMachines } from '../../observe/harm.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { ContainerTracker, runsOn } from '../../observe/running.ts';
-import { lostMarkers, type Markers } from './data-markers.ts';
 import { inputsOf, type Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
 
 export interface DataState {
   readonly kind: 'data';
-  readonly history: DataHistory;
-  readonly markers: Markers;
+  readonly history: HomesHistory;
   /** For a clustered program, the tasks that hold a copy of the data that is kept outside mounts. */
   readonly holders: Set<string>;
   readonly mode: ServiceMode | undefined;
 }
 
 /** A container that runs without the data of `home`, or has ended with it. */
-type Lack = Pick<DataLoss, 'home' | 'task' | 'machine'>;
+type Lack = Pick<DataLack, 'home' | 'task' | 'machine'>;
 
 export interface DataProbe extends Probe {
   readonly losses: () => readonly Lack[];
@@ -47,26 +41,30 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
 
 /** For a property, which is about the data that the service has from now on. */
 export function dataPropertyProbe(service: string, swarm: Swarm, saved?: DataState): Probe {
-  const covers = (name: string): boolean => name === service;
-  const observer = new DataObserver(swarm.world, { covers, history: saved?.history });
-  return dataProbe(service, swarm, observer, saved ?? { markers: new Map() });
+  const observer = DataObserver.of(swarm.world);
+  return dataProbe(service, swarm, observer, observer.homesFromNow(service, saved?.history), saved);
 }
 
-/** @param saved with `markers`, it also notices files that are deleted from a volume, unless a program describes the data */
 export function dataProbe(
   service: string,
   swarm: Swarm,
   observer: DataObserver,
+  known: Homes = observer.homes,
   saved: Partial<DataState> = {},
 ): DataProbe {
   const { world } = swarm;
   const tracker = ContainerTracker.of(swarm);
-  const { markers, holders = new Set<string>() } = saved;
+  const { holders = new Set<string>() } = saved;
   let { mode } = saved;
+  const changes = {
+    get version(): number {
+      return tracker.version + observer.version;
+    },
+  };
   let version = -1;
   let current: readonly Lack[] = [];
   const isDescribed = (): boolean => describedData(world, service).length > 0;
-  const homes = (): readonly DataAccess[] => observer.homesOf(service);
+  const homes = (): readonly DataAccess[] => known.of(service);
 
   /** If a service has essential data, ignore its other files that are in no volume, such as a cache. */
   const matters = ({ home }: Lack): boolean =>
@@ -98,7 +96,7 @@ export function dataProbe(
       )
       .map((home) => ({ home, task: home.task, machine: home.machine }));
 
-  const describedLosses = (all: readonly DataLoss[]): readonly Lack[] => {
+  const describedLosses = (all: readonly DataLack[]): readonly Lack[] => {
     const { peers = [] } = servicePrograms(world).get(service) ?? {};
     // The replicas of a described program are taken to be interchangeable.
     const lacks = all.filter(({ finds }) => finds !== 'data of another replica');
@@ -110,14 +108,11 @@ export function dataProbe(
   };
 
   const losses = (): readonly Lack[] => {
-    if (version === tracker.version + world.struck) return current;
-    version = tracker.version + world.struck;
+    if (version === changes.version + world.struck) return current;
+    version = changes.version + world.struck;
     mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
-    const running = tracker.list(service);
-    const all = running.flatMap(({ task }) => observer.lossesOf(task));
-    current = isDescribed()
-      ? describedLosses(all)
-      : [...all, ...(markers ? lostMarkers(markers, running, observer, swarm) : [])].filter(matters);
+    const all = known.mayLack ? tracker.list(service).flatMap(({ task }) => known.lacksOf(task)) : [];
+    current = isDescribed() ? describedLosses(all) : all.filter(matters);
     return current;
   };
 
@@ -125,17 +120,16 @@ export function dataProbe(
   const unread = (): readonly DataAccess[] => {
     const state = swarm.state();
     const wanted = state === undefined ? mode : state.findByName('service', service)?.spec.mode;
-    const running = tracker.list(service);
+    const running = new Set(tracker.list(service).map(({ task }) => task.id));
     return homes().flatMap((home) => {
-      const last = observer.history.accesses.findLast(({ slot }) => slot === home.slot) ?? home;
-      const { task, machine } = last;
-      if (running.some((each) => each.task.id === task.id) || !matters({ home, task, machine })) return [];
+      const { task, machine } = known.lastOf(home.slot) ?? home;
+      if (running.has(task.id) || !matters({ home, task, machine })) return [];
       const isAway = !world.isUp(machine) || world.isPaused(machine);
       if (!isAway && state?.get('task', task.id)?.status.state === TaskState.Complete) return [];
       const isMissed =
         wanted?.kind === 'replicated'
-          ? running.length < wanted.replicas
-          : wanted?.kind === 'global' && (isAway || running.length === 0);
+          ? running.size < wanted.replicas
+          : wanted?.kind === 'global' && (isAway || running.size === 0);
       return isMissed ? { ...home, machine } : [];
     });
   };
@@ -143,9 +137,9 @@ export function dataProbe(
   losses();
   return {
     get state(): DataState {
-      return { kind: 'data', history: observer.history, markers: markers ?? new Map(), holders, mode };
+      return { kind: 'data', history: known.history, holders, mode };
     },
-    inputs: inputsOf(tracker),
+    inputs: inputsOf(changes),
     losses,
     unavailable: () =>
       losses().length > 0 || homes().some(isTestable)

@@ -69,7 +69,7 @@ export function createProbe(
 function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
   if (use === 'command') return dataHistoryProbe(service, swarm);
   const probe = dataPropertyProbe(service, swarm, saved?.kind === 'data' ? saved : undefined);
-  // The markers are written from the start, although an `eventually` property is evaluated only at the end.
+  // The probe follows the members of a cluster from the start, although an `eventually` property is evaluated only at the end.
   if (use === 'eventually') swarm.watch({ handled: probe.holds });
   return probe;
 }

@@ -1,6 +1,6 @@
 // Assembles the file system that the commands of a container see.
 
-import { FileSystem, type Mount, type Store } from '../../container/files.ts';
+import { type FileAction, FileSystem, type Mount, type Store } from '../../container/files.ts';
 import { absolute } from '../../text/path.ts';
 import { type Container, diskKey } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -21,8 +21,14 @@ export function fileSystemOf(context: AgentContext, container: Container, isAtte
     const own = (): Store =>
       isTmpfs ? filesAt(commandsOf(container).tmpfs, target) : layerStore(context, container, target);
     const isSystem = mount.type === 'bind' && !isSimulatedPath(mount.source);
+    const onUse = (action: FileAction, path: string): void => {
+      const key = absolute(path, `/${mount.volume?.subpath ?? ''}`).slice(1);
+      const taskId = isAttended ? '' : container.taskId;
+      context.note({ kind: 'container.files', action, source: mount.source, key, taskId });
+    };
     return {
       target,
+      ...(shared !== undefined && { onUse }),
       store: shared === undefined ? own() : sharedStore(shared),
       readOnly: mount.readOnly,
       isPublic: isTmpfs,

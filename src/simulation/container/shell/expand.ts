@@ -80,11 +80,13 @@ function matchFiles(system: System, field: string): readonly string[] {
   const at = field.lastIndexOf('/') + 1;
   const [folder, pattern] = [field.slice(0, at), field.slice(at)];
   if (isPattern(folder)) throw new NotSimulated(`the pattern ${text}`);
+  const path = system.path(unescaped(folder));
   const found = system.files
-    .list(system.path(unescaped(folder)))
+    .list(path)
     .filter(
       (name) => (!name.startsWith('.') || pattern.startsWith('.')) && matchesShellPattern(name, pattern),
     );
+  if (pattern === '*') system.files.listedWhole.add(path);
   return found.length === 0 ? [text] : found.map((name) => unescaped(folder) + name);
 }
 

@@ -6,7 +6,7 @@ import { modeText } from '../../text/listing.ts';
 import type { Options } from '../../text/options.ts';
 import { absolute, baseName } from '../../text/path.ts';
 import { joinLines, toBytes } from '../../text/text.ts';
-import { type Entry, FileError, isWithin, noSuchFile, parentOf } from '../files.ts';
+import { type Entry, type FileAction, FileError, isWithin, noSuchFile, parentOf } from '../files.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { System } from '../system.ts';
 import { forEachFile, type InstantTool, optionsOf } from './tool.ts';
@@ -40,6 +40,7 @@ export const rm: InstantTool = (system, args) => {
   const options = optionsOf(args, 'f,force r,R,recursive');
   if (options.has('f') && options.operands.length === 0) return 0;
   const { files, proc } = system;
+  noteEmptiedFolders(system, options.operands, options.has('r') ? 'remove' : 'remove files');
   return forEachFile(
     system,
     options.operands,
@@ -54,6 +55,17 @@ export const rm: InstantTool = (system, args) => {
   );
 };
 
+/** `rm -r /data/*` also removes the files of a program that is not simulated, although the pattern matches none. */
+function noteEmptiedFolders(system: System, operands: readonly string[], action: FileAction): void {
+  const { files, proc } = system;
+  const paths = new Set(operands.map((name) => system.path(name)));
+  for (const folder of files.listedWhole) {
+    const names = files.knownBelow(folder).flatMap((rest) => /^[^./][^/]*/.exec(rest)?.[0] ?? []);
+    const isWhole = (names.length > 0 ? names : ['*']).every((name) => paths.has(absolute(name, folder)));
+    if (isWhole && files.writeError(folder, proc.user) === undefined) files.note(action, folder);
+  }
+}
+
 export function copier(tool: 'cp' | 'mv'): InstantTool {
   return (system, args) => {
     const options = optionsOf(args, tool === 'cp' ? 'f r,R,recursive a,archive p' : 'f');
@@ -66,6 +78,7 @@ export function copier(tool: 'cp' | 'mv'): InstantTool {
         ? `${tool}: can't ${tool === 'cp' ? 'stat' : 'rename'} '${name}'`
         : `cp: can't create '${target}'`;
     let hasOmitted = false;
+    if (tool === 'mv' && isFolder) noteEmptiedFolders(system, sources, 'remove');
     const exitCode = forEachFile(system, sources, describe, (name) => {
       const from = system.path(name);
       const to = system.path(isFolder ? `${target}/${baseName(name)}` : target);
@@ -100,6 +113,8 @@ function copy(system: System, from: string, to: string, keepsAttributes: boolean
   }
   const names = files.list(from);
   if (files.findKnown(to)?.kind !== 'folder') files.makeFolder(to, proc.user);
+  files.note('read folder', from);
+  files.note('write folder', to);
   for (const name of names) copy(system, absolute(name, from), absolute(name, to), keepsAttributes);
 }
 

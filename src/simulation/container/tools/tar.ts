@@ -43,6 +43,7 @@ function create(system: System, options: Options, base: string, file: string): v
     if (entry === undefined) throw new ToolFailure(`${name}: ${noSuchFile}`);
     const member = { ...entry, name: name.replace(/^\/+/, ''), time: standardEpoch + files.layout.startedAt };
     if (entry.kind === 'file') return [{ ...member, content: system.readFile(path) }];
+    files.note('read folder', path);
     const prefix = name.replace(/\/*$/, '/');
     const below = files.list(path).flatMap((child) => membersOf(prefix + child));
     return [{ ...member, name: prefix.replace(/^\/+/, ''), content: '' }, ...below];
@@ -73,7 +74,10 @@ function listOrExtract(system: System, options: Options, base: string, bytes: st
       throw unsupported(`a link or a parent folder in ${name}`);
     const path = absolute(name.replace(/^\/+/, ''), base);
     makeFolders(system, kind === 'folder' ? path : parentOf(path));
-    if (kind === 'folder') continue;
+    if (kind === 'folder') {
+      system.files.note('write folder', path);
+      continue;
+    }
     system.writeFile(path, content);
     system.files.setAttributes(path, member);
   }

@@ -1,6 +1,6 @@
 // English messages about the data of services.
 
-import type { DataFate } from '../../../observe/data/observer.ts';
+import type { DataFate } from '../../../observe/data/disks.ts';
 
 export const data = {
   dataLine: (sentences: string) => `Data: ${sentences}`,
@@ -12,6 +12,8 @@ export const data = {
       'ends with its container': `the data in ${place} ended with its container on ${node}`,
       'volume removed': `the volume ${place} was removed from ${node}`,
       'disk erased': `the disk of ${node} was erased, and ${place} with it`,
+      emptied: `${place} was emptied on ${node}`,
+      'lost in a crash': `${node} crashed before files of ${place} had reached its disk`,
     })[fate],
   dataIsGone: (task: string) => `The data of ${task} is gone`,
   twoWriters: (tasks: string, source: string, nodes: string, isPast: boolean) =>

@@ -13,6 +13,8 @@ export const data: typeof english = {
       'ends with its container': zh`${place} 中的数据已随 ${node} 上的容器一起消失`,
       'volume removed': zh`${node} 上的卷 ${place} 已被删除`,
       'disk erased': zh`${node} 的磁盘已被清空，${place} 也随之消失`,
+      emptied: zh`${node} 上的 ${place} 已被清空`,
+      'lost in a crash': zh`${node} 崩溃时，${place} 中的文件还没有写入磁盘`,
     })[fate],
   dataIsGone: (task) => zh`${task} 的数据已不存在`,
   twoWriters: (tasks, source, nodes, isPast) =>
