@@ -94,7 +94,7 @@ export const swarmProgram: Program<SwarmTypes> = {
   packetOf,
   // This runs for every message, and reading a property is faster than `in`.
   // A watcher adds the client sooner than the workload would, and that must make no difference.
-  inheritsLinks: ({ role }) => role === 'client',
+  sharesIsolations: ({ role }) => role === 'client',
   isProbe: ({ probe }: { readonly kind: string; readonly probe?: unknown }) => probe !== undefined,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),

@@ -1,6 +1,7 @@
 // One record for each of the world's faults (sim/fault.ts): its text, its command line, its repair, how it is
 // counted, and how long it disturbs a swarm.
 
+import { clientName, registryHost } from '../cluster/shape.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import { formatDuration } from '../model/duration.ts';
 import { normalRatePpm } from '../sim/clock.ts';
@@ -78,7 +79,7 @@ const records = {
     },
   },
   partition: {
-    text: ({ groups }) => `the network splits: ${groups.map(listOf).join(' | ')}`,
+    text: ({ groups }) => `the network splits: ${groups.map(withoutClient).map(listOf).join(' | ')}`,
     line: ({ groups }, list) => `lab partition ${groups.map(list).join(' ')}`,
     repair: () => ['cuts', { kind: 'heal' }],
     count: {
@@ -318,4 +319,9 @@ function linkFlags({ latency, jitter, loss, duplicate, reorder, mtu }: Partial<L
   })
     .map(([name, value]) => (value === undefined ? '' : ` --${name} ${value}`))
     .join('');
+}
+
+/** An isolation lists all other hosts. The client is among them only if requests were sent, perhaps by a watcher. */
+function withoutClient(group: readonly string[]): readonly string[] {
+  return group.includes(registryHost) ? group.filter((host) => host !== clientName) : group;
 }

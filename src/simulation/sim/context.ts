@@ -149,8 +149,8 @@ export interface Program<T extends WorldTypes> {
   packetOf?(body: T['body']): number;
   /** Whether a message only serves an observer. It then has no effect on the fate of other messages. */
   isProbe?(body: T['body']): boolean;
-  /** Whether a new host is treated as if it had always been there, by the faults that affect all links of another. */
-  inheritsLinks?(config: T['config']): boolean;
+  /** Whether a new host cannot reach the hosts that were isolated before it was added. */
+  sharesIsolations?(config: T['config']): boolean;
 }
 
 /** The operations of a world that back a context. */

@@ -199,7 +199,8 @@ function addHost<T extends WorldTypes>(target: FaultTarget<T>, add: AddHost<T>, 
   assert(add.host !== '', 'a host has a name');
   assert(!target.hosts.has(add.host), `host ${add.host} already exists`);
   const host = createHost<T>(add.host, add.config);
-  if (target.program.inheritsLinks?.(add.config)) target.network.inherit(add.host, [...target.hosts.keys()]);
+  if (target.program.sharesIsolations?.(add.config))
+    target.network.extendIsolations(add.host, [...target.hosts.keys()]);
   target.hosts.set(add.host, host);
   target.boot(host, event);
 }

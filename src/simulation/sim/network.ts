@@ -162,28 +162,13 @@ export class Network {
     state.cuts += 1;
   }
 
-  /** Gives a new host the cut or the settings that another host has on all its links, as after its isolation. */
-  inherit(added: string, hosts: readonly string[]): void {
-    for (const host of hosts) {
-      const others = hosts.filter((other) => other !== host);
-      this.#copyShared(host, added, others, (other) => this.#links.get(host)?.get(other)?.state);
-      this.#copyShared(added, host, others, (other) => this.#links.get(other)?.get(host)?.state);
+  /** Cuts a new host off from each of `hosts` that is cut off from all the others. */
+  extendIsolations(added: string, hosts: readonly string[]): void {
+    for (const host of hosts.length > 1 ? hosts : []) {
+      if (!hosts.every((other) => other === host || this.isCut(host, other))) continue;
+      this.cut(host, added);
+      this.cut(added, host);
     }
-  }
-
-  /** @param stateWith undefined for a link that was never used, and so has no fault */
-  #copyShared(
-    from: string,
-    to: string,
-    others: readonly string[],
-    stateWith: (other: string) => LinkState | undefined,
-  ): void {
-    const settings = stateWith(others[0] ?? '')?.settings;
-    if (settings === undefined) return;
-    const text = JSON.stringify(settings);
-    if (others.every((other) => stateWith(other)?.cut)) this.cut(from, to);
-    if (others.every((other) => JSON.stringify(stateWith(other)?.settings) === text))
-      this.link(from, to).state.settings = settings;
   }
 
   restore(from: string, to: string): void {

@@ -96,7 +96,10 @@ test('a measurement ends by itself, although another has an outage that does not
 test.each([
   ['a node that has not joined the gossip', 'lab crash worker1; lab load manager1:80'],
   ['an isolated machine', 'lab isolate worker1; lab load worker1:80'],
-  ['a machine that loses packets', 'lab link worker1 --loss 30; lab load worker1:80'],
+  [
+    'a machine with a lossy link',
+    "lab link worker1 worker2 --loss 30; lab expect 'web.success < 100% over 5s'; lab load worker1:80",
+  ],
   ['a service whose tasks are all stopping', 'docker service scale -d web=0; lab load worker1:80'],
   [
     'a balancer that avoids failed backends',

@@ -33,6 +33,7 @@ export class WaitWatcher {
 
   /** Call it after each event of an outage. */
   handled(log: WaitLog, { kind, body }: SimEvent<SwarmTypes>): void {
+    if (isRequestTraffic(body)) return;
     const swarm = this.#swarm;
     const { now } = swarm.world;
     const elapsed = now - this.#readAt;
@@ -59,6 +60,15 @@ export class WaitWatcher {
     const tasks = swarm.state()?.list('task').length ?? 0;
     this.#interval = tasks > fewTasks ? Math.min(second, tasks * millisecond) : 0;
   }
+}
+
+/** Other watchers send requests too, so these events must not decide when the waits are read. */
+function isRequestTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
+  if (body.kind === 'agent.network')
+    return body.what === 'served' || body.what === 'asks' || body.what === 'query';
+  return (
+    body.kind.startsWith('request') || body.kind.startsWith('overlay.') || body.kind.startsWith('balancer.')
+  );
 }
 
 /** Changes with each commit, and with the leader. */
