@@ -5,9 +5,9 @@ export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
 }
 
-/** A docker command failed. The message is what docker prints. Its `name` is `'Refusal'`. */
+/** A docker command failed. The message is what docker prints. */
 export class Rejection extends Error {
-  override readonly name = 'Refusal';
+  override readonly name = 'Rejection';
   /** What to do, if docker's message does not tell why it failed. */
   remedy: string | undefined;
 }

@@ -457,6 +457,6 @@ test('a failed command throws a Rejection with the name Refusal, and lab.rejecti
   const lab = createLab({ managers: 1, workers: 0 });
   const scale = () => lab.service.scale('missing', 2);
   expect(scale).toThrow(Rejection);
-  expect(scale).toThrow(expect.objectContaining({ name: 'Refusal' }));
+  expect(scale).toThrow(expect.objectContaining({ name: 'Rejection' }));
   expect(lab.rejection(scale)).toBe('Error response from daemon: service missing not found');
 });
