@@ -30,15 +30,6 @@ const buildTime: Plugin = {
   writeBundle: ({ dir }) => utimesSync(`${dir}/cli.js`, startedAt, startedAt),
 };
 
-/** A static import of this peer is bundled, and `import()` loads the project's copy (`src/apps/testing/fast-check.ts`). */
-const { 'fast-check': _bundled, ...peers } = manifest.peerDependencies;
-const installedFastCheck: Plugin = {
-  name: 'installed-fast-check',
-  enforce: 'pre',
-  resolveId: (id, _importer, { kind }) =>
-    id === 'fast-check' && kind === 'dynamic-import' ? { id, external: true } : undefined,
-};
-
 /**
  * The main entry must also load in a browser, so no shared chunk may import a module of Node.js. The bundler would
  * import `createRequire` for the packages in CommonJS. They get their built-in modules from `process` instead.
@@ -67,11 +58,11 @@ const browserSafe: Plugin = {
 
 export default defineConfig({
   logLevel: 'warn',
-  plugins: [licenses().build, exportRunner, buildTime, installedFastCheck, browserSafe],
+  plugins: [licenses().build, exportRunner, buildTime, browserSafe],
   // Everything is bundled that a user does not install.
   ssr: {
     noExternal: true,
-    external: Object.keys({ ...manifest.dependencies, ...peers }),
+    external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }),
   },
   build: {
     ssr: true,
@@ -84,9 +75,7 @@ export default defineConfig({
       input: {
         cli: 'src/cli.ts',
         index: 'src/index.ts',
-        testing: 'src/apps/testing/entry-import.ts',
-        'testing-require': 'src/apps/testing/entry-require.ts',
-        'testing-sync': 'src/apps/testing/entry-sync.ts',
+        testing: 'src/testing.ts',
         server: 'src/server.ts',
         'raft/index': 'src/apps/library/raft.ts',
         'cli/job-program': 'src/apps/cli/job-program.ts',

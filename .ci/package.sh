@@ -26,7 +26,7 @@ check_size() {
   kilobytes=$(du --summarize --total --block-size=1000 "${folders[@]}" | tail -n 1 | cut -f 1)
   echo "installed: $kilobytes kB on disk, of at most 33000"
   # Only entry points lie at the top.
-  (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 6))
+  (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 4))
   ((kilobytes <= 33000))
 }
 
@@ -74,7 +74,7 @@ use_package() {
   installed --version
   run_tour
   run_own_scenario
-  test_without_fast_check
+  run_bare_test
   installed run node_modules/swarmlab/sim-scenarios/by-hand.sh --quiet
   installed learn --check 1 --seeds 1..1
   nodes=$(printf 'docker node ls -q | wc -l\nexit 3\n' | exits_with 3 installed shell --managers 1 --workers 1)
@@ -112,7 +112,8 @@ use_documented_install() {
   run_own_scenario
 }
 
-# The global settings of the project's fast-check apply, with `import`, with `require`, and with both in turn.
+# The global settings of an imported fast-check apply, also in a module that `require` loads. The CommonJS build of
+# fast-check has its own settings, but its generators combine with swarmlab's.
 uses_own_fast_check() {
   local test="fc.configureGlobal({ numRuns: 2 });
     const property = holds('eventually all converged');
@@ -120,12 +121,14 @@ uses_own_fast_check() {
   node --input-type=module -e "import * as fc from 'fast-check'; import { holds, plans } from 'swarmlab/testing'; $test"
   echo "import { holds, plans } from 'swarmlab/testing'; import * as fc from 'fast-check'; $test" >imports.mjs
   node -e "require('./imports.mjs')"
-  node -e "const fc = require('fast-check'); const { holds, plans } = require('swarmlab/testing'); $test"
+  node -e "const fc = require('fast-check'); const { holds, plans } = require('swarmlab/testing');
+    const property = holds('eventually all converged');
+    const chained = fc.nat(1).chain((workers) => plans({ managers: [3], workers: [workers] }));
+    property.assert(chained, { numRuns: 2 }).then(() => process.exit(property.runs === 2 ? 0 : 1));"
 }
 
-# Needs a project without fast-check.
-test_without_fast_check() {
-  exits_with 1 node -e "require.resolve('fast-check')" 2>/dev/null
+# npm has installed fast-check as a peer. The declarations need no other types.
+run_bare_test() {
   cat >bare.mts <<'TEST'
 import { assertScenario, holds, type Lab, plans, type HostProgram, tolerance } from 'swarmlab/testing';
 
@@ -142,6 +145,7 @@ TEST
 
 # The versions of the lock file, without a second install.
 link_test_packages() {
+  rm -r node_modules/fast-check
   ln -s "$checkout"/node_modules/{vitest,fast-check,dockerode,@types} node_modules
   ln -s ../vitest/vitest.mjs node_modules/.bin/vitest
 }

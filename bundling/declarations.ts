@@ -2,7 +2,7 @@
 // that the declarations of the entry points import, directly or not, are shipped.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import manifest from '../package.json' with { type: 'json' };
@@ -11,11 +11,6 @@ const emitted = resolve('build/declarations');
 
 function tsc(...args: readonly string[]): string {
   return execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', ...args], { encoding: 'utf8' });
-}
-
-/** A project without fast-check must compile too. The compiler drops this comment from the sources. */
-function withOptionalPeer(declarations: string): string {
-  return declarations.replace(/^import .* from 'fast-check';$/gm, '// @ts-ignore\n$&');
 }
 
 rmSync(emitted, { recursive: true, force: true });
@@ -29,7 +24,7 @@ const imported = tsc('--ignoreConfig', '--listFilesOnly', '--module', 'nodenext'
 for (const path of imported.map((file) => relative(emitted, file))) {
   if (path.startsWith('..')) continue;
   mkdirSync(dirname(join('dist', path)), { recursive: true });
-  writeFileSync(join('dist', path), withOptionalPeer(readFileSync(join(emitted, path), 'utf8')));
+  copyFileSync(join(emitted, path), join('dist', path));
 }
 rmSync(emitted, { recursive: true });
 process.stdout.write(`Built swarmlab ${manifest.version} in dist/. Try it with: npm start\n`);

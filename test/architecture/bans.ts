@@ -16,9 +16,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/report/html/failure-page.ts',
   'src/tools/campaign/report/plan-text.ts',
   'src/apps/testing/open-system.ts',
-  'src/apps/testing/entry-import.ts',
   'src/apps/testing/awaited.ts',
-  'src/apps/testing/fast-check.ts',
   'src/apps/testing/plan-search.ts',
   'src/apps/serve/swarm-start.ts',
   'src/tools/search/cases/workload.ts',
@@ -139,8 +137,6 @@ export const mayDoIo: readonly string[] = [
   'src/apps/client/namespaces.ts', // creates the namespaces that confine it
   'src/apps/client/output.ts', // removes terminal codes from its output
   'src/apps/client/program.ts', // gives it its limits in real time
-  'src/apps/testing/entry-sync.ts', // loads the project's fast-check
-  'src/apps/testing/entry-require.ts', // loads the project's fast-check
   'src/tools/export/runner.ts', // reads the bash files that every exported script contains
   'src/tools/io/', // files and terminals
   'src/tools/jobs/', // starts worker processes, and talks to Redis

@@ -7,9 +7,9 @@
 // each smaller value. The plan for n = 8 then gets the same crash.
 
 import type { Arbitrary, Random, Value } from 'fast-check';
+import * as fc from 'fast-check';
 import { equalData } from '../../simulation/model/equal.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
-import { fc } from './fast-check.ts';
 import { planText, planToRun } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 
@@ -30,7 +30,6 @@ function pairStreams(userStream: Random, planStream: Random): Random {
 /** The stream of the chained values skips this many numbers, so that they do not correlate with the plan. */
 const numbersForPlan = 1_000;
 
-/** The class is created on each call, because its base is known only once the entry point has loaded. */
 function arbitraryOf(methods: Pick<Arbitrary<TestPlan>, 'generate' | 'shrink'>): Arbitrary<TestPlan> {
   return new (class extends fc.Arbitrary<TestPlan> {
     generate = methods.generate;

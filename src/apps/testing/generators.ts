@@ -1,6 +1,7 @@
 // fast-check generators of swarms, services and faults, exported by swarmlab/testing.
 
 import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { seed as checkSeed, list, type Seed, text } from '../../lab/base/validate.ts';
@@ -10,7 +11,6 @@ import { initialLayout } from '../../lab/setup/layout.ts';
 import { anObject } from '../../tools/project/system.ts';
 import { checkFaultOptions, type FaultOptions } from '../../tools/search/fault-options.ts';
 import { checkTargets } from '../../tools/search/fault-targets.ts';
-import { fc } from './fast-check.ts';
 import { faultLines } from './fault-lines.ts';
 import { type ClusterOptions, readPlanOptions, type WithOneSize } from './plan-options.ts';
 import { withDocker } from './plan-setup.ts';

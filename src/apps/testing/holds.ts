@@ -9,6 +9,7 @@
 // the test. A property or assertion is *exposed* once a fault hits a machine that it depends on.
 
 import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
@@ -43,7 +44,6 @@ import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import { printCaveats, problemsText } from '../library/review-text.ts';
 import { awaitedRun, awaitedTest } from './awaited.ts';
-import { fc } from './fast-check.ts';
 import { type AbortOptions, checkSignal } from './open-system.ts';
 import {
   hasFaultLines,

@@ -3,6 +3,7 @@
 // (systems.ts). A failure in either phase also shrinks the values that the user has passed through `chain`.
 
 import type { Arbitrary, Parameters } from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, duration, rejectMisspelt } from '../../lab/base/validate.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
@@ -10,7 +11,6 @@ import { systemChecks } from '../../tools/project/system.ts';
 import { caveatChecks } from '../../tools/sweep/caveat-options.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
 import { withChainedValues, withSmallerValues } from './chained-values.ts';
-import { fastCheckLoaded, fc } from './fast-check.ts';
 import { type AbortOptions, checkSignal } from './open-system.ts';
 import { planToRun, systemPlanOf } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -18,7 +18,7 @@ import type { PlanVerdict } from './plan-test.ts';
 import { deadlineAfter } from './progress.ts';
 import type { SearchLimits, System, Systems } from './systems.ts';
 
-/** Not an interface: in a project without fast-check, an interface could not extend the missing type. */
+/** The parameters of `fc.assert`, and those of the runs with chosen faults. */
 export type AssertParameters = Parameters<[TestPlan]> &
   AbortOptions & {
     /** False leaves out the runs with chosen faults, so that `numRuns` is the number of runs. Default: true. */
@@ -63,7 +63,6 @@ export async function searchPlans(
   runner: PlanRunner,
 ): Promise<readonly Gap[]> {
   const { run, warn, mayShrink } = runner;
-  await fastCheckLoaded;
   checkParameters(parameters);
   if (signal !== undefined) checkSignal('assert.signal', signal);
   boolean('assert.search', searches);

@@ -2,6 +2,7 @@
 // scenario, a file or a project) and rounds of faults. With the option `replay`, it generates one fixed plan.
 
 import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { distinctBy } from '../../lab/base/groups.ts';
 import type { Seed } from '../../lab/base/validate.ts';
@@ -13,7 +14,6 @@ import type { ChosenSwarm } from '../../tools/project/project.ts';
 import type { FaultOptions } from '../../tools/search/fault-options.ts';
 import { checkProgram } from '../client/options.ts';
 import { fromPlanStream } from './chained-values.ts';
-import { fc } from './fast-check.ts';
 import { clusters, planOf, sizesOf } from './generators.ts';
 import { planText, swarmOf, withFaultLines } from './plan-faults.ts';
 import {

@@ -4,6 +4,7 @@
 // round lasts and when it starts. The numbers are mapped to machines and times when the round runs.
 
 import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import { defaultRounds, type FaultOptions } from '../../tools/search/fault-options.ts';
 import { maxFaultsOf } from '../../tools/search/fault-targets.ts';
@@ -16,7 +17,6 @@ import {
   maxMoment,
   type Round,
 } from '../../tools/search/random/rounds.ts';
-import { fc } from './fast-check.ts';
 
 const maxMachines = sizeLimits.managers + sizeLimits.workers;
 

@@ -1,12 +1,12 @@
 // `swarmCommands`: generates the built-in commands of model-based tests (steps.ts), for `fc.commands`.
 
 import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { checkedLater, mapOf, oneOf, options, text } from '../../../lab/base/validate.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import { clusterShape } from '../../../lab/setup/cluster.ts';
 import { choices, wholeNumber } from '../../../tools/search/fault-options.ts';
-import { fc } from '../fast-check.ts';
 import * as steps from './steps.ts';
 
 const serviceKinds = ['scale', 'update', 'rollback'] as const;

@@ -2,10 +2,10 @@
 // the commands of a counterexample can be pasted into a scenario.
 
 import type { Command } from 'fast-check';
+import * as fc from 'fast-check';
 import type { Lab } from '../../../lab/api/lab.ts';
 import { Rejection } from '../../../lab/base/failure.ts';
 import { literalOf } from '../../../lab/base/literal.ts';
-import { fc } from '../fast-check.ts';
 import type { NodeModel, ServiceModel, SwarmModel } from './model.ts';
 import { entryOf } from './model.ts';
 
