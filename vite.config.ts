@@ -79,7 +79,6 @@ export default defineConfig({
         server: 'src/server.ts',
         'raft/index': 'src/apps/library/raft.ts',
         'cli/job-program': 'src/apps/cli/job-program.ts',
-        'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
         'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
       output: {

@@ -156,7 +156,6 @@ export const mayDoIo: readonly string[] = [
   'src/apps/serve/swarm-server.ts', // opens and closes the ports of a swarm
   'src/tools/project/load/files.ts', // gives the loader the disk and the user's variables
   'src/tools/project/load/read-project.ts', // reads a project, and prints which stacks it has found
-  'src/lab/shell/programs/optional-tools.ts', // runs commands of just-bash in a child process, with the world's clock and randomness
   'src/lab/shell/shell-loop.ts', // paces the interactive shell by the wall clock
   'src/apps/web/page/', // the user interface
   'src/apps/web/worker/scenario-files.ts', // has the bundler read the included scenarios

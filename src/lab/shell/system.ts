@@ -19,7 +19,6 @@ import { dockerMachineProgram } from './programs/docker-machine.ts';
 import { editorPrograms } from './programs/editors.ts';
 import { interactivePrograms } from './programs/interactive.ts';
 import { machinePrograms } from './programs/machines.ts';
-import { optionalTools } from './programs/optional-tools.ts';
 import { notInstalled, packageManagers, whyNotInstalled } from './programs/out-of-scope.ts';
 import { reachabilityPrograms } from './programs/reachability.ts';
 import { remotePrograms } from './programs/remote.ts';
@@ -86,7 +85,6 @@ export class LabSystem implements System {
       ['curl', curlProgram(surroundings)],
       ['wget', wgetProgram(surroundings)],
       ...tools.programs,
-      ...optionalTools,
       ...filePrograms,
       ...machinePrograms(surroundings),
       ...remotePrograms(surroundings),

@@ -144,7 +144,6 @@ killall -HUP dockerd
 systemctl is-active docker`.split('\n');
 
 const stopping = ['shutdown', 'poweroff', 'reboot', 'halt'];
-const onlyInNode = ['html-to-markdown', 'sqlite3', 'xan'];
 const doingNothing =
   `chgrp chown clear firewall-cmd logger modprobe ssh-add ssh-copy-id ssh-keyscan stty sync sysctl tput`.split(
     ' ',
@@ -205,13 +204,7 @@ async function inBrowser(open: Open, message: ToWorker): Promise<string> {
 
 export async function compareAllPrograms(open: Open): Promise<void> {
   const installed = (await inNode(beginning(['ls /usr/bin']))).trimEnd().split('\n').slice(1);
-  const covered = [
-    ...uses.map((line) => line.split(' ')[0]),
-    ...stopping,
-    ...doingNothing,
-    ...notSimulated,
-    ...onlyInNode,
-  ];
+  const covered = [...uses.map((line) => line.split(' ')[0]), ...stopping, ...doingNothing, ...notSimulated];
   expect(new Set(covered), 'each program needs a line in `uses`').toEqual(new Set(installed));
 
   // The path bypasses the builtins of the same names.
@@ -222,5 +215,4 @@ export async function compareAllPrograms(open: Open): Promise<void> {
   expect(expected.match(/exit code \d+/g)).toEqual(lines.map(() => 'exit code 0'));
   expect(expected).not.toMatch(/internal error|not supported|not found/);
   expect(await inBrowser(open, message)).toBe(expected);
-  expect(await inBrowser(open, beginning(['sqlite3 a.db']))).toContain('sqlite3: not available in a browser');
 }

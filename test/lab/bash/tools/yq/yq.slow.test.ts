@@ -1,4 +1,4 @@
-// What yq does beyond the one of just-bash: edits that keep a file's form, merges, and several documents and files.
+// The harder work of yq: edits that keep a file's form, merges, and several documents and files.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
