@@ -22,7 +22,9 @@ import { tasks } from './zh/tasks.ts';
 import { terms } from './zh/terms.ts';
 import { updates } from './zh/updates.ts';
 
-export const chinese: Catalogue = {
+const entries = {
+  // As in english.ts.
+  __proto__: null,
   ...advice,
   ...allocator,
   ...causes,
@@ -44,3 +46,5 @@ export const chinese: Catalogue = {
   ...terms,
   ...updates,
 };
+
+export const chinese: Catalogue = entries;

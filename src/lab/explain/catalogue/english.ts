@@ -21,7 +21,9 @@ import { tasks } from './en/tasks.ts';
 import { terms } from './en/terms.ts';
 import { updates } from './en/updates.ts';
 
-export const english = {
+const entries = {
+  // Without a prototype, V8 builds a hash table. An ordinary object of this size takes quadratic time at each start.
+  __proto__: null,
   ...advice,
   ...allocator,
   ...causes,
@@ -44,5 +46,7 @@ export const english = {
   ...updates,
 };
 
+export const english: Catalogue = entries;
+
 /** The type of every language's catalogue. A missing or mistyped translation is a compile error. */
-export type Catalogue = typeof english;
+export type Catalogue = Omit<typeof entries, '__proto__'>;
