@@ -52,12 +52,14 @@ test('property tests load no server until they have a client', () => {
   expect(loaded.filter((name) => /^(?:node:http$|src\/apps\/serve\/)/.test(name))).toEqual([]);
 });
 
-test('a scenario runs without bash, the server and the loader of TypeScript', () => {
+test('a scenario runs without bash, the server, child processes and the loader of TypeScript', () => {
   const loaded = [...loadedBy('src/apps/cli/run/run.ts')];
   expect(loaded).toContain('src/simulation/sim/world.ts');
-  expect(loaded.filter((name) => /^(?:tsx|src\/(?:apps\/serve|lab\/shell|lab\/bash)\/)/.test(name))).toEqual(
-    [],
-  );
+  expect(
+    loaded.filter((name) =>
+      /^(?:tsx|node:child_process|src\/(?:apps\/serve|lab\/shell|lab\/bash)\/)/.test(name),
+    ),
+  ).toEqual([]);
 });
 
 test("a queue, the server and the page cannot load the code that starts a user's program", () => {
@@ -73,4 +75,9 @@ test("a queue, the server and the page cannot load the code that starts a user's
     loadedBy(path, all, loaded);
   expect(entries.filter((path) => !existsSync(path))).toEqual([]);
   expect(loaded).not.toContain(starter);
+});
+
+test('the main entry loads no module of Node.js, no bash and no fast-check', () => {
+  const loaded = [...loadedBy('src/index.ts')];
+  expect(loaded.filter((name) => /^(?:node:|fast-check|src\/lab\/(?:shell|bash)\/)/.test(name))).toEqual([]);
 });

@@ -21,7 +21,6 @@ import { textsFor } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
 import { announceSettings, programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
-import { runSeeds } from './seeds.ts';
 
 /**
  * @param given absent for the services of `--swarm`
@@ -38,8 +37,10 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
       throw new ScenarioFailure(
         `--plan: ${file} has ${programs.length} scenarios, but a plan records one: use a file that exports only one`,
       );
-    if (flags.seeds !== undefined)
+    if (flags.seeds !== undefined) {
+      const { runSeeds } = await import('./seeds.ts');
       return await runSeeds(file, programs, flags.seeds, flags, html).catch(rethrowIn(file));
+    }
 
     const runAll = (): Promise<number> =>
       withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace, html));
