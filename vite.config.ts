@@ -1,5 +1,5 @@
-// The package as users get it: its entries and the chunks that they share. Every file that Node.js opens costs time at the start, so
-// packages that come in many are part of the chunks, with their licenses beside them. The types come from
+// The package as users get it: its entries and the chunks that they share. Every file that Node.js opens costs time at
+// the start, so libraries are part of the chunks, with their licenses beside them. The types come from
 // `bundling/declarations.ts`.
 
 import { readFileSync, utimesSync } from 'node:fs';
@@ -7,7 +7,10 @@ import { isBuiltin } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
 import yamlManifest from 'yaml/package.json' with { type: 'json' };
+import { chunksByStart } from './bundling/chunks.ts';
 import { licenses } from './bundling/licenses.ts';
+import { shortLines } from './bundling/short-lines.ts';
+import { trimmedModules } from './bundling/trimmed-modules.ts';
 import manifest from './package.json' with { type: 'json' };
 import { runnerFiles } from './src/tools/export/runner.ts';
 
@@ -58,7 +61,9 @@ const browserSafe: Plugin = {
 
 export default defineConfig({
   logLevel: 'warn',
-  plugins: [licenses().build, exportRunner, buildTime, browserSafe],
+  plugins: [licenses().build, exportRunner, buildTime, browserSafe, trimmedModules(), shortLines],
+  // Immer reads this variable, and a browser has no `process`.
+  define: { 'process.env.NODE_ENV': '"production"' },
   // Everything is bundled that a user does not install.
   ssr: {
     noExternal: true,
@@ -84,13 +89,15 @@ export default defineConfig({
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'chunks/[name]-[hash].js',
+        codeSplitting: { groups: [chunksByStart()] },
         // Editors take the documentation from the type declarations.
         comments: { jsdoc: false },
-        // Short names of variables save a megabyte. Stack traces still name functions, and lines stay short.
+        // Short names of variables save a megabyte. Stack traces still name functions.
         minify: {
           compress: { keepNames: { function: true, class: true } },
-          mangle: { toplevel: false, keepNames: true },
-          codegen: { removeWhitespace: false },
+          mangle: { keepNames: true },
+          // Node.js decodes ASCII faster, and keeps it in half the memory.
+          codegen: { asciiOnly: true },
         },
       },
     },

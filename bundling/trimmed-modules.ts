@@ -1,4 +1,4 @@
-// Leaves two things out of the playground's download that no bundler can drop by itself: the other six generators of
+// Leaves two things out of the package and the playground that no bundler can drop by itself: the other six generators of
 // seedrandom, which is one CommonJS module, and all of package.json but the version.
 
 import { fileURLToPath } from 'node:url';

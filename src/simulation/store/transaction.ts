@@ -22,6 +22,7 @@ export interface Transaction extends Reader {
    * Edits a record through an Immer draft. Do not keep anything from the draft outside the recipe. A recipe
    * that changes nothing writes nothing.
    * @throws StoreError `object does not exist`, `name conflicts with an existing object`
+   * @internal The package's declarations must not import Immer, which users do not install.
    */
   update<K extends Kind>(kind: K, id: string, recipe: (draft: Draft<Records[K]>) => void): Records[K];
   /**
