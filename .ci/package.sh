@@ -24,10 +24,10 @@ check_size() {
     [[ $folder == node_modules/swarmlab ]] || folders+=("$checkout/$folder")
   done
   kilobytes=$(du --summarize --total --block-size=1000 "${folders[@]}" | tail -n 1 | cut -f 1)
-  echo "installed: $kilobytes kB on disk, of at most 33000"
+  echo "installed: $kilobytes kB on disk, of at most 31000"
   # Only entry points lie at the top.
   (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 4))
-  ((kilobytes <= 33000))
+  ((kilobytes <= 31000))
 }
 
 run_tour() {

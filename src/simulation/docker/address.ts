@@ -23,6 +23,7 @@ export interface Address {
 /**
  * @param flags the global flags
  * @throws CommandFailure for conflicting flags
+ * @internal
  */
 export function resolveAddress(flags: Flags, host: DockerHost): Address {
   const hosts = flags.list('host');

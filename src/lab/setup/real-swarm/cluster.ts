@@ -36,7 +36,10 @@ export function readRealSwarm(text: string): RealSwarm {
   return own === undefined ? swarmOf(readInspectOutput(text)) : { cluster: own, notes: [] };
 }
 
-/** The objects in such a text, with the values and configs that a cluster must not carry. None for a plan's cluster. */
+/**
+ * The objects in such a text, with the values and configs that a cluster must not carry. None for a plan's cluster.
+ * @internal
+ */
 export function inspectedIn(text: string): InspectOutput | undefined {
   return parseClusterRequest(text) === undefined ? readInspectOutput(text) : undefined;
 }
