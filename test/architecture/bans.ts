@@ -16,9 +16,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/report/html/failure-page.ts',
   'src/tools/campaign/report/plan-text.ts',
   'src/apps/testing/open-system.ts',
-  'src/apps/testing/entry-import.ts',
   'src/apps/testing/awaited.ts',
-  'src/apps/testing/fast-check.ts',
   'src/apps/testing/plan-search.ts',
   'src/apps/serve/swarm-start.ts',
   'src/tools/search/cases/workload.ts',
@@ -139,8 +137,6 @@ export const mayDoIo: readonly string[] = [
   'src/apps/client/namespaces.ts', // creates the namespaces that confine it
   'src/apps/client/output.ts', // removes terminal codes from its output
   'src/apps/client/program.ts', // gives it its limits in real time
-  'src/apps/testing/entry-sync.ts', // loads the project's fast-check
-  'src/apps/testing/entry-require.ts', // loads the project's fast-check
   'src/tools/export/runner.ts', // reads the bash files that every exported script contains
   'src/tools/io/', // files and terminals
   'src/tools/jobs/', // starts worker processes, and talks to Redis
@@ -160,7 +156,6 @@ export const mayDoIo: readonly string[] = [
   'src/apps/serve/swarm-server.ts', // opens and closes the ports of a swarm
   'src/tools/project/load/files.ts', // gives the loader the disk and the user's variables
   'src/tools/project/load/read-project.ts', // reads a project, and prints which stacks it has found
-  'src/lab/shell/programs/optional-tools.ts', // runs commands of just-bash in a child process, with the world's clock and randomness
   'src/lab/shell/shell-loop.ts', // paces the interactive shell by the wall clock
   'src/apps/web/page/', // the user interface
   'src/apps/web/worker/scenario-files.ts', // has the bundler read the included scenarios
