@@ -60,7 +60,7 @@ function endOfBlank(text: string, start: number, code: string): number {
 }
 
 function spacesFor(text: string): string {
-  return text.replaceAll(/[^\n]/g, ' ');
+  return text.replaceAll(/[^\n]+/g, (line) => ' '.repeat(line.length));
 }
 
 /** Spaces in place of everything but line ends and the two quotes of a string. */
@@ -69,12 +69,15 @@ function blank(text: string): string {
   return /^['"]/.test(text) ? `${text[0]}${spaces.slice(2)}${text[0]}` : spaces;
 }
 
+/** Several checks read the code of every source. */
+const codes = new Map<string, string>();
+
 /**
  * The code of `text`: comments, strings, regular expressions and the text of templates are blanked, every position stays. What
  * stands in the `${}` of a template is code.
  */
 export function codeOf(text: string): string {
-  let code = '';
+  let code = codes.get(text) ?? '';
   /** For each template that is open: how many braces are open in its `${}`; -1 while in its text. */
   const templates: number[] = [];
   while (code.length < text.length) {
@@ -102,6 +105,7 @@ export function codeOf(text: string): string {
     plain.lastIndex = at;
     code += plain.exec(text)?.[0] ?? char;
   }
+  codes.set(text, code);
   return code;
 }
 
