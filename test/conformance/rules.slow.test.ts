@@ -141,10 +141,10 @@ describe.each(pages)('the page $name', ({ name, entries }) => {
       expect(places.length > 0 || entry.text.match(link) !== null, entry.id).toBe(true);
     }
   });
+});
 
-  it('has a citation for every entry', () => {
-    const lines: string[] = [];
-    const passed = runRules((line) => lines.push(line), [name]);
-    if (!passed) expect.fail(lines.filter((line) => /NOWHERE|UNKNOWN/.test(line)).join('\n'));
-  });
+it('every entry of every page has a citation', () => {
+  const lines: string[] = [];
+  const passed = runRules((line) => lines.push(line), pageNames);
+  if (!passed) expect.fail(lines.filter((line) => /NOWHERE|UNKNOWN/.test(line)).join('\n'));
 });

@@ -10,7 +10,7 @@ const shownPlaces = 3;
 
 /** Checks the pages of these names against the files of the project. */
 export function runRules(print: (line: string) => void, names: readonly string[]): boolean {
-  const citing = readCiting();
+  const citing = readCiting().filter((source) => citationsOf(source).length > 0);
   const passed = names.map((name) => checkPage(print, readPage(name), citing));
   return passed.every((each) => each);
 }
