@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { confirm, Folder, verdictsIn } from '../tools/export/harness.ts';
 import { filesOf } from './files.ts';
+import { cases, inBothTiers } from '../support/tiers.ts';
 
 const { folder, shell, swarmlab } = filesOf('0.5.0');
 
@@ -14,11 +15,11 @@ test('a session that was saved while an engine restarted goes on', async () => {
 });
 
 test('a saved counterexample runs first, and fails', async () => {
-  const flags = '--seeds 1 --verbose --regressions regressions.json'.split(' ');
-  const { code, out } = await swarmlab('campaign', 'deploy.sh', ...flags);
-  expect([code, out]).toEqual([
+  const flags = '--seeds 1..2 --shard 1/2 --fault-kinds crash --bail --json --regressions regressions.json';
+  const { code, out } = await swarmlab('campaign', 'deploy.sh', ...flags.split(' '));
+  expect([code, JSON.parse(out.split('\n')[0] ?? '')]).toMatchObject([
     1,
-    expect.stringMatching(/^saved counterexample, seed 1: db\.running >= 1 within 2m: violated/m),
+    { seed: '1', passed: false, run: expect.stringContaining('crash worker1 at 0s for 2m') },
   ]);
 });
 
@@ -35,13 +36,13 @@ test('the shards of a search say that any one reboot is tolerated', async () => 
   ]);
 });
 
-test('an exported test runs with a swarm file', async () => {
+test('an exported test runs with a swarm file', inBothTiers, async () => {
   const staging = new Folder();
   staging.write('swarm.bash', readFileSync(join(folder, 'swarm.bash'), 'utf8'));
   const cluster = 'lab cluster --managers 1 --workers 2';
-  const property = 'web.running >= 1 within 2m';
+  const property = 'web.running >= 1';
   const workload = `${cluster}\ndocker service create -q --name web --mode global nginx\nlab property '${property}'`;
-  const faults = 'crash worker1 at 0s for 20s; isolate worker2 at 30s for 20s; reboot worker1 at 60s';
+  const faults = cases('crash worker1 at 0s for 2s', 'crash worker1 at 0s for 20s; isolate worker2 at 30s for 20s; reboot worker1 at 60s');
   await staging.export('web.sh', workload, { faults });
   const { exitCode, output } = await staging.simulate(`${cluster}\n${confirm}`);
   expect([exitCode, verdictsIn(output)], output).toMatchObject([0, { [property]: 'held' }]);

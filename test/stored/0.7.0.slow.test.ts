@@ -5,11 +5,23 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLink } from '../../src/lab/session/plan/link.ts';
 import { filesOf } from './files.ts';
+import { inFullRun } from '../support/tiers.ts';
 
 const { released, folder, shell, swarmlab } = filesOf('0.7.0');
 const property = 'http://wiki.example responds within 2m';
 
-test('a project with a deploy script and proxy settings passes', async () => {
+test('a project is deployed with its script, its proxy settings and its machine size', async () => {
+  const lines = [
+    "docker node inspect worker1 --format 'cpus={{.Description.Resources.NanoCPUs}}'",
+    'curl -fsS -o /dev/null http://wiki.example; echo wiki=$?',
+    'curl -fsS -o /dev/null http://admin.example:8080; echo admin=$?',
+  ];
+  writeFileSync(join(folder, 'look.sh'), lines.join('\n'));
+  const { code, out } = await swarmlab('run', 'look.sh', '--project', 'site');
+  expect([code, out]).toEqual([0, expect.stringMatching(/cpus=2000000000.*wiki=0.*admin=0/s)]);
+});
+
+test('a project with a deploy script and proxy settings passes', inFullRun, async () => {
   const { code, out } = await swarmlab('check', 'site', '--json');
   expect(code).toBe(0);
   const downWithDatabase = expect.objectContaining({
@@ -57,8 +69,8 @@ test('the plan of a link violates its property', async () => {
 });
 
 test('a saved counterexample runs first, and fails', async () => {
-  const flags = ['--seeds', '1', '--regressions', 'regressions.json', '--json', '--processes', '1'];
-  const { code, out } = await swarmlab('campaign', 'site', '--property', property, ...flags);
+  const flags = '--seeds 1..2 --shard 1/2 --fault-kinds crash --bail --json --regressions regressions.json';
+  const { code, out } = await swarmlab('campaign', 'site', '--property', property, ...flags.split(' '));
   const [saved] = JSON.parse(readFileSync(join(released, 'regressions.json'), 'utf8')).counterexamples;
   expect([code, JSON.parse(out.split('\n')[0] ?? '')]).toMatchObject([
     1,

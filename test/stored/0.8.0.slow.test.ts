@@ -4,7 +4,8 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
-import { holds, plans } from '../../src/testing.ts';
+import { plans } from '../../src/testing.ts';
+import { holds } from '../support/brief-library.ts';
 import { inProcess } from '../apps/cli/in-process.ts';
 import { filesOf } from './files.ts';
 

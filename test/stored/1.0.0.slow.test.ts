@@ -41,7 +41,7 @@ test('a new plan of that run keeps its races and its Chinese chapters', async ()
 
 test('a saved counterexample with a race and no fault runs first, fails, and stays as it is', async () => {
   const saved = read('regressions.json');
-  const flags = '--seeds 1 --fault-kinds crash --processes 1 --regressions regressions.json'.split(' ');
+  const flags = '--seeds 1 --fault-kinds crash --bail --regressions regressions.json'.split(' ');
   const { code, out, err } = await swarmlab('campaign', 'release.sh', ...flags);
   expect([code, read('regressions.json')]).toEqual([1, saved]);
   expect(out + err).toMatch(/regressions\.json|saved counterexample/i);
@@ -73,9 +73,8 @@ test('the step of a lesson and a started final test are kept', async () => {
 });
 
 // The page is packed from the build of 'vite.web.config.ts'.
-test.each(['week1.md', 'story.json'])('%s becomes a playground in one file', (name) => {
-  const { status } = spawnSync(process.execPath, [cli, 'play', name, '--html', `${name}.html`], {
-    cwd: folder,
-  });
-  expect([status, read(`${name}.html`).slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
+test('a lesson and a plan become a playground in one file', () => {
+  const args = [cli, 'play', 'week1.md', 'story.json', '--html', 'class.html'];
+  const { status } = spawnSync(process.execPath, args, { cwd: folder });
+  expect([status, read('class.html').slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
 });

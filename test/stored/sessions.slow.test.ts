@@ -1,4 +1,4 @@
-// What users saved opens, whole: sessions that each format's release wrote, ten virtual minutes after they are loaded.
+// What users saved opens, whole: sessions that each format's release wrote, some virtual minutes after they are loaded.
 
 import { describe, expect, test } from 'vitest';
 import { Lab } from '../../src/lab/api/lab.ts';
@@ -7,7 +7,7 @@ import { formatVersion, type SessionContent, sessionText } from '../../src/lab/s
 import { Session } from '../../src/lab/session/session.ts';
 import { minute } from '../../src/simulation/model/duration.ts';
 import { decodeGraph } from '../../src/simulation/sim/codec.ts';
-import { inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
+import { cases, inBothTiers, inFullRun, tierItems } from '../support/tiers.ts';
 import { type } from '../support/typist.ts';
 import { releasedSession } from './sessions.ts';
 
@@ -84,7 +84,7 @@ const later = {
 describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21])('format %i', (format) => {
   test.each(tierItems(Object.entries(later)))('%s', inBothTiers, (name, expected) => {
     const session = open(releasedSession(format, name));
-    session.swarm.advance(10 * minute);
+    session.swarm.advance(cases(1, 10) * minute);
     expect(sight(session)).toEqual(expected);
   });
 
