@@ -7,7 +7,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
 import type { Fault } from '../../../src/simulation/sim/fault.ts';
-import { inBothTiers } from '../../support/tiers.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import { assembledSwarm, record, runningTasks } from './helpers.ts';
@@ -77,7 +77,7 @@ test('three seconds after the last change, all members have the same, correct vi
       expect(truth(swarm).length).toBe(other);
       expect(beliefs(swarm)).toEqual([truth(swarm)]);
     }),
-    { numRuns: 10 },
+    { numRuns: caseCount(3, 10) },
   );
 });
 
@@ -189,7 +189,7 @@ test('after any faults, requests at every node make all views converge', inBothT
       expect(beliefs(swarm)).toEqual([truth(swarm)]);
       expect(names.filter((name) => belief(swarm, name) === undefined)).toEqual([]);
     }),
-    { numRuns: 8 },
+    { numRuns: caseCount(2, 8) },
   );
 });
 

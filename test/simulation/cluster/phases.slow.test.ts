@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
-import { caseSeeds, inBothTiers, tierItems } from '../../support/tiers.ts';
+import { caseSeeds, cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 
-const seeds = caseSeeds(100, 1000).map((seed) => seed + 1);
+const seeds = caseSeeds(30, 1000).map((seed) => seed + 1);
 
 /** How long after a fault a condition becomes true, in seconds. */
 function timeUntil(lab: CreatedLab, fault: () => void, condition: () => boolean): number {
@@ -92,7 +92,7 @@ test.each(['crash', 'isolate', 'pause'] as const)(
 );
 
 test('the invariants hold for a fault just after the phases were drawn', inBothTiers, () => {
-  for (const seed of seeds.slice(0, 20)) {
+  for (const seed of seeds.slice(0, cases(6, 20))) {
     const lab = createLab({ managers: 3, workers: 1, seed, invariants: true, heartbeatTick: 1 + (seed % 3) });
     for (const each of [lab.clone({ seed: seed + 1 }), lab]) {
       each.crash(seed % 2 === 0 ? 'manager1' : 'worker1');

@@ -356,6 +356,6 @@ it('under random actions and faults, services stay within their bounds and conve
         if (!kept) expect(overlong(state, each, drawn.historyLimit)).toEqual([]);
       }
     }),
-    { numRuns: caseCount(10, 25) },
+    { numRuns: caseCount(3, 25) },
   );
 });

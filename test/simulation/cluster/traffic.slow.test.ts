@@ -8,7 +8,7 @@ import type { RequestsNote } from '../../../src/simulation/cluster/traffic/reque
 import { watchInvariants } from '../../../src/simulation/invariants/harness/watch.ts';
 import { millisecond, minute, second } from '../../../src/simulation/model/duration.ts';
 import type { Fault } from '../../../src/simulation/sim/fault.ts';
-import { inBothTiers, inFullRun } from '../../support/tiers.ts';
+import { caseCount, inBothTiers, inFullRun } from '../../support/tiers.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import { assembledSwarm, record, refusal, runningTasks } from './helpers.ts';
@@ -77,7 +77,7 @@ test('in a healthy, stable swarm every request is answered, round robin over all
       expect(answers.length).toBe(Math.min(replicas, sent));
       expect(Math.max(...answers) - Math.min(...answers)).toBeLessThanOrEqual(1);
     }),
-    { numRuns: 12 },
+    { numRuns: caseCount(3, 12) },
   );
 });
 
@@ -187,7 +187,7 @@ test('a swarm that is saved and loaded during traffic continues byte for byte th
       expect(interrupted.world.digest).toBe(straight.world.digest);
       expect(interrupted.world.handled).toBe(straight.world.handled);
     }),
-    { numRuns: 4 },
+    { numRuns: caseCount(1, 4) },
   );
 });
 

@@ -8,6 +8,7 @@ import { readBodyText } from '../../../src/simulation/docker/client.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { runWith, sessionAfter } from '../../lab/shell/run.ts';
 import { tolerance } from '../../support/brief-library.ts';
+import { withSteps } from '../../support/report-steps.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 0';
@@ -128,7 +129,7 @@ test.each([
 
 test('a verdict names the release that fixes its bug, and --engine tries that one', async () => {
   const file = join(folderWith({ 'ports.sh': `${cluster}\n${portChange}` }), 'ports.sh');
-  const old = await captured(() => runCommand(file, { engine: '29.6.2' }));
+  const old = await captured(() => runCommand(file, { engine: '29.6.2', ...withSteps() }));
   expect(old.out + old.err).toContain('a bug that Docker Engine 29.7.0 has fixed');
   expect((await captured(() => runCommand(file, { engine: '29', invariants: true }))).code).toBe(0);
   expect(JSON.stringify(await tolerance(file, { engine: '29.6.2', seeds: [1], upTo: 1 }))).toContain(

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { routes } from '../../../src/simulation/engine/routes.ts';
 import type { Kind } from '../../../src/simulation/model/objects.ts';
-import { inBothTiers } from '../../support/tiers.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 import { drive, EngineHarness } from './drive.ts';
 
 const service = {
@@ -218,7 +218,7 @@ test('every request gets a response, and a rejected one changes nothing', inBoth
         expect(specs(bench)).toEqual(before);
       } else if (response.headers.get('content-type') === 'application/json') JSON.parse(response.body);
     }),
-    { numRuns: 1_000 },
+    { numRuns: caseCount(250, 1_000) },
   );
 });
 

@@ -24,7 +24,7 @@ describe('figure 3', () => {
       fc.property(runOf(FIXED_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: caseCount(150, 1_200) },
+      { numRuns: caseCount(40, 1_200) },
     );
   });
 
@@ -42,7 +42,7 @@ describe('figure 3', () => {
       fc.property(runOf(CHANGING_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: caseCount(150, 1_200) },
+      { numRuns: caseCount(40, 1_200) },
     );
   });
 
@@ -104,6 +104,6 @@ test('a state behaves the same after a JSON round trip', inBothTiers, () => {
       expect(JSON.stringify(copied.hosts)).toBe(JSON.stringify(plain.hosts));
       expect(JSON.stringify(copied.sent)).toBe(JSON.stringify(plain.sent));
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(50, 300) },
   );
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addHash, hashRecord, subtractHash } from '../../../src/simulation/store/hash.ts';
-import { inBothTiers } from '../../support/tiers.ts';
+import { caseCount, inBothTiers } from '../../support/tiers.ts';
 
 /** Plain data as records have it: no floats but ratios, no nulls. */
 const data = fc.object({
@@ -42,7 +42,7 @@ test('different content hashes differently', inBothTiers, () => {
       const same = JSON.stringify(sorted(one)) === JSON.stringify(sorted(other));
       expect(hashOf(one) === hashOf(other)).toBe(same);
     }),
-    { numRuns: 1_000 },
+    { numRuns: caseCount(200, 1_000) },
   );
 });
 

@@ -6,7 +6,7 @@ import { Swarm } from '../../../../src/simulation/cluster/swarm.ts';
 import type * as api from '../../../../src/simulation/engine/api.ts';
 import { createEngine } from '../../../../src/simulation/engine/engine.ts';
 import type { ImageBehaviour } from '../../../../src/simulation/model/images/image-behaviour.ts';
-import { inBothTiers } from '../../../support/tiers.ts';
+import { caseCount, inBothTiers } from '../../../support/tiers.ts';
 import { Client } from '../../cluster/client.ts';
 import { drive, EngineHarness } from '../drive.ts';
 
@@ -107,7 +107,7 @@ test('R-R203: every manager reports each committed change once and in order', in
         expect(expected.slice(expected.length - written.length), name).toEqual(written);
       }
     }),
-    { numRuns: 25 },
+    { numRuns: caseCount(6, 25) },
   );
 });
 

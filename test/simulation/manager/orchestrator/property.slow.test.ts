@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { second } from '../../../../src/simulation/model/duration.ts';
 import type { Task } from '../../../../src/simulation/model/objects.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
-import { inBothTiers } from '../../../support/tiers.ts';
+import { caseCount, inBothTiers } from '../../../support/tiers.ts';
 import { createScene, placeOf, type Scene } from './scene.ts';
 
 const nodeIds = ['n1', 'n2', 'n3'];
@@ -122,8 +122,8 @@ function expectForward(scene: Scene): void {
   }
 }
 
-describe('a replicated service', () => {
-  it('converges to its replica count, whatever happened', inBothTiers, () => {
+describe('a replicated service', inBothTiers, () => {
+  it('converges to its replica count, whatever happened', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), times, (steps, duration) => {
         const scene = play(steps, duration);
@@ -137,11 +137,11 @@ describe('a replicated service', () => {
         }
         expectForward(scene);
       }),
-      { numRuns: 150 },
+      { numRuns: caseCount(40, 150) },
     );
   });
 
-  it('keeps no more history than allowed while one leader lasts', inBothTiers, () => {
+  it('keeps no more history than allowed while one leader lasts', () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -162,7 +162,7 @@ describe('a replicated service', () => {
     );
   });
 
-  it('leaves nothing behind when it is deleted', inBothTiers, () => {
+  it('leaves nothing behind when it is deleted', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 15 }), times, (steps, duration) => {
         const scene = play(steps, duration);
@@ -174,12 +174,12 @@ describe('a replicated service', () => {
     );
   });
 
-  it('behaves the same when the orchestrators are saved and loaded at any time', inBothTiers, () => {
+  it('behaves the same when the orchestrators are saved and loaded at any time', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 10 }), times, (steps, duration) => {
         expect(play(steps, duration, true).stage.commits).toEqual(play(steps, duration).stage.commits);
       }),
-      { numRuns: 20 },
+      { numRuns: caseCount(5, 20) },
     );
   });
 });
