@@ -100,8 +100,6 @@ type Repair = readonly [id: string, seed: string, commands: string, tradeOffs: r
 
 const someRepairs: readonly Repair[] = [
   ['e1', '2', `${update} --constraint-rm node.labels.disk==ssd shop`, ['constraint removed']],
-  ['e3', '1', `${update} ${onManager} shop`, ['constraint removed', 'single machine', 'no digest']],
-  ['e3', '3', `${update} --image ${digestOf(shop2)} shop`, []],
   ['e4', '2', 'ssh worker1 ufw disable', ['firewall open']],
   ['e4', '2', 'ssh worker1 ufw allow 4789/udp', []],
   [
@@ -116,10 +114,12 @@ const someRepairs: readonly Repair[] = [
     `for n in 1 2 3; do docker save ${shop2} | ssh worker$n docker load; done; ${update} --force shop`,
     ['no digest'],
   ],
-  ['e7', '1', `${update} --health-cmd 'if wget -qO- $(hostname); then exit 0; else exit 1; fi' api`, []],
 ];
 
 const moreRepairs: readonly Repair[] = [
+  ['e3', '1', `${update} ${onManager} shop`, ['constraint removed', 'single machine', 'no digest']],
+  ['e3', '3', `${update} --image ${digestOf(shop2)} shop`, []],
+  ['e7', '1', `${update} --health-cmd 'if wget -qO- $(hostname); then exit 0; else exit 1; fi' api`, []],
   ['e1', '1', 'docker node update --label-add disk=ssd worker2', ['label added']],
   ['e1', '3', `${update} --reserve-memory 0 shop`, ['reservation removed']],
   [

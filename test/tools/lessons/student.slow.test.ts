@@ -12,7 +12,7 @@ import { fence, lessonText } from './lessons.ts';
 import { openPageDesk } from './page-desk.ts';
 
 const folders = tierItems(readdirSync('docs/lessons'), {
-  inGate: (folder) => /^(?:21|e01)/.test(folder),
+  inGate: (folder) => folder.startsWith('e01'),
   pathOf: (folder) => `docs/lessons/${folder}`,
 });
 
@@ -46,11 +46,11 @@ test('the check tells a teacher the step, the slip and the remedy', async () => 
     const text = lessonText(
       fence('sh', 'docker service create -d --name db redis'),
       fence('sh until', "docker service ls | grep -q 'db .* redis'"),
-      '## Scale',
-      fence('sh', 'docker service scale -d web=2'),
+      '## Touch',
+      fence('sh', 'touch a'),
       fence(
         'sh until',
-        'lab expect tasks web 2',
+        'test -f a',
         `! docker events --since ${since} --until 0s | grep -q 'service remove'`,
       ),
     );

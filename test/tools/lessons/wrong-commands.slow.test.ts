@@ -26,10 +26,6 @@ import { cases, firstSeed, inBothTiers, rotated, tierItems } from '../../support
 import { falseClaimsIn } from './feedback-checks.ts';
 import { openOnPage } from './page-desk.ts';
 
-const folders = tierItems(readdirSync('docs/lessons'), {
-  inGate: (folder) => folder.startsWith('05'),
-  pathOf: (folder) => `docs/lessons/${folder}`,
-});
 const seed = String(firstSeed);
 /** Beside the clumsy student's slips, these are commands that the student could not take back. */
 const kinds = ['a slip', 'another service', 'a repeated command', 'another step'] as const;
@@ -56,15 +52,21 @@ function wrongCommand(lesson: Lesson, swarm: Swarm, kind: (typeof kinds)[number]
   return all.length === 0 ? undefined : fc.sample(fc.constantFrom(...all), options)[0];
 }
 
-const mistakes = folders.flatMap((folder) => {
+const lessonsAndKinds = tierItems(
+  readdirSync('docs/lessons').flatMap((folder) => kinds.map((kind) => ({ folder, kind }))),
+  {
+    inGate: ({ folder, kind }) => folder.startsWith('05') && kind === 'another step',
+    pathOf: ({ folder }) => `docs/lessons/${folder}`,
+  },
+);
+
+const mistakes = lessonsAndKinds.flatMap(({ folder, kind }) => {
   const text = readFileSync(`docs/lessons/${folder}/en.md`, 'utf8');
   const lesson = variantOf(parseLesson('en.md', text), seed);
   // Every lesson has a first manager, and most have these workers.
   const { swarm } = new Session({ seed, cluster: { managers: 1, workers: 2 }, fresh: true });
-  return kinds.flatMap((kind) => {
-    const wrong = wrongCommand(lesson, swarm, kind);
-    return wrong === undefined ? [] : [{ folder, text, kind, ...wrong }];
-  });
+  const wrong = wrongCommand(lesson, swarm, kind);
+  return wrong === undefined ? [] : [{ folder, text, kind, ...wrong }];
 });
 
 /** The full run takes every second one, so each lesson gets about two of the four kinds. */

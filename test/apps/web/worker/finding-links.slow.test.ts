@@ -90,8 +90,7 @@ async function expectReplays(name: FindingName, example: Example): Promise<void>
   }
 }
 
-const inGate: readonly FindingName[] = ['update-loses', 'data-left-behind'];
-const ofTier = tierItems(findingNames, { inGate: (name) => inGate.includes(name) }).flatMap((name) =>
+const ofTier = tierItems(findingNames, { inGate: (name) => name === 'update-loses' }).flatMap((name) =>
   examples[name].map((example) => [name, example] as const),
 );
 
