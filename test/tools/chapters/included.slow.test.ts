@@ -48,7 +48,11 @@ const highlights: Readonly<Record<string, RegExp>> = {
   'restore 0': /The trap(?:(?!No quorum).)*The new manager/s,
 };
 
-function checkSteps(branch: PageBranch): void {
+const tourSentences =
+  /only the leader.*a majority.*commits it.*excludes.*zone==a.*in place of nginx:1.29-broken.*runs out first.*wins term 3.*follows it in term 3/s;
+
+/** @returns the English sentences of the steps, one in each line */
+function checkSteps(branch: PageBranch): string {
   const steps = stepsOfBranch(branch);
   const chapters = groupsOf(steps.slice(0, -1), ({ chapter }) => chapter);
   expect(Math.max(...chapters.map(({ length }) => length))).toBeLessThanOrEqual(16);
@@ -58,6 +62,7 @@ function checkSteps(branch: PageBranch): void {
     expect(sentenceOf(step, { ...englishSteps, chapters: en })).not.toMatch(/^$|undefined/);
     expect(sentenceOf(step, { ...chineseSteps, chapters: zh })).not.toMatch(/^$|undefined/);
   }
+  return steps.map((step) => sentenceOf(step, { ...englishSteps, chapters: en })).join('\n');
 }
 
 const tableOf = (chapter: RecordedChapter) =>
@@ -94,7 +99,8 @@ test.each(tierItems(included, { inGate: ({ name }) => name === 'tour', pathOf })
       for (const entry of chapter.entries)
         expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
     }
-    checkSteps(branch);
+    const sentences = checkSteps(branch);
+    if (listed.name === 'tour') expect(sentences).toMatch(tourSentences);
     const story = printed(chapters).join('\n');
     expect(story).not.toContain('undefined');
     expect(story).toMatch(highlights[`${listed.name} ${listed.index}`] ?? /^1 /);

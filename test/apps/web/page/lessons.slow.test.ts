@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { lessonTexts as en } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
@@ -20,8 +20,8 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { inBothTiers, inFullRun, rotated, tierItems } from '../../../support/tiers.ts';
-import { exerciseText } from '../../../tools/lessons/lessons.ts';
+import { inFullRun, rotated } from '../../../support/tiers.ts';
+import { exerciseText, fence, lessonText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage, onScreen } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
@@ -111,6 +111,17 @@ echo '<img src=x onerror="window.hacked=1">'
 \`\`\`
 `;
 
+const shortLesson = lessonText(
+  '- [ ] 一个。 `lab expect tasks web 1`\n- [ ] 两个。 `lab expect tasks web 2`\n',
+  fence('sh', 'docker service scale -d web=2'),
+  fence('text', 'web scaled to 2'),
+  fence('sh until', 'lab expect tasks web 2'),
+  fence('sh', 'lab explain web.2'),
+  '## 任务',
+  fence('sh solution', 'touch a'),
+  fence('sh until', 'test -f a'),
+).replace('Introduction.', '简介。');
+
 type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -122,37 +133,50 @@ const plays: readonly Play[] = [
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(tierItems(plays, { inGate: ([number, , visitor]) => number === 1 && visitor === thumb }))(
-    'lesson %i %s',
-    inBothTiers,
-    async (number, how, visitor) => {
-      const w = visitor.texts === t ? en : zh;
-      const lesson = lessonOf(number, w === en ? 'en' : 'zh');
-      const colorScheme = visitor === keyboard ? 'dark' : 'light';
-      const page = await open('', { ...laptop, colorScheme, ...visitor.options });
-      const entry = page.locator('.course li').filter({ hasText: lesson.title }).getByRole('button');
-      if (number === 1) {
-        await visitor.turnTo(page, 'story');
-        await visitor.press(button(page, visitor.texts.startFirstLesson));
-      } else {
-        await visitor.press(button(page, t.lessons));
-        await visitor.press(entry);
-      }
-      for (const [i, step] of lesson.steps.entries()) {
-        if (i > 0) await visitor.press(button(page, w.nextStep));
-        await play(page, visitor, step);
-        if (questionOf(step) === undefined) continue;
-        const isRight = (await page.locator('.choices .right').getAttribute('aria-pressed')) === 'true';
-        await page.getByText(isRight ? w.correct : w.incorrect).waitFor();
-        // Without a goal, the output of the step's own command is the answer.
-        if (step.until.length > 0) await page.locator('.evidence').waitFor();
-        await audit(page, `${number} ${how}`);
-      }
-      await page.getByText(w.takeaway, { exact: true }).waitFor();
-      await visitor.press(button(page, w.allLessons).first());
-      expect(await entry.textContent()).toContain(w.finished);
-    },
-  );
+  test('a short lesson on a phone, in Chinese, grades its question and ends with its task', async () => {
+    const [asking, task] = parseLesson('a.md', shortLesson).steps;
+    assert(asking !== undefined && task !== undefined);
+    const page = await open('', { ...laptop, ...thumb.options });
+    await page.route('**/a.md', (route) => route.fulfill({ body: shortLesson }));
+    await page.evaluate(() => location.assign('#lesson=a.md'));
+    await play(page, thumb, asking);
+    await page.getByText(zh.incorrect).waitFor();
+    await page.locator('.evidence').waitFor();
+    await audit(page, 'question');
+    await thumb.press(button(page, zh.nextStep));
+    await play(page, thumb, task);
+    await page.getByText(zh.takeaway, { exact: true }).waitFor();
+    await thumb.press(button(page, zh.allLessons).first());
+    await page.locator('.course li').getByText(lessonOf(1, 'zh').title).waitFor();
+  });
+
+  test.each(plays)('lesson %i %s', inFullRun, async (number, how, visitor) => {
+    const w = visitor.texts === t ? en : zh;
+    const lesson = lessonOf(number, w === en ? 'en' : 'zh');
+    const colorScheme = visitor === keyboard ? 'dark' : 'light';
+    const page = await open('', { ...laptop, colorScheme, ...visitor.options });
+    const entry = page.locator('.course li').filter({ hasText: lesson.title }).getByRole('button');
+    if (number === 1) {
+      await visitor.turnTo(page, 'story');
+      await visitor.press(button(page, visitor.texts.startFirstLesson));
+    } else {
+      await visitor.press(button(page, t.lessons));
+      await visitor.press(entry);
+    }
+    for (const [i, step] of lesson.steps.entries()) {
+      if (i > 0) await visitor.press(button(page, w.nextStep));
+      await play(page, visitor, step);
+      if (questionOf(step) === undefined) continue;
+      const isRight = (await page.locator('.choices .right').getAttribute('aria-pressed')) === 'true';
+      await page.getByText(isRight ? w.correct : w.incorrect).waitFor();
+      // Without a goal, the output of the step's own command is the answer.
+      if (step.until.length > 0) await page.locator('.evidence').waitFor();
+      await audit(page, `${number} ${how}`);
+    }
+    await page.getByText(w.takeaway, { exact: true }).waitFor();
+    await visitor.press(button(page, w.allLessons).first());
+    expect(await entry.textContent()).toContain(w.finished);
+  });
 
   test(
     'a link opens a step, which survives other commands, another language, a restart and a reload',

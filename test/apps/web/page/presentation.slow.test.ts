@@ -24,6 +24,18 @@ function expectSteady(layouts: readonly Layout[], minText: number): void {
   expect(Math.min(...layouts.map(({ smallestText }) => smallestText))).toBeGreaterThanOrEqual(minText);
 }
 
+function presenterOf(page: Page) {
+  const sentence = async () => (await page.locator('.presentation > header h1').textContent()) ?? '';
+  /** Presses a key that leads to the step, and returns the step's sentence. */
+  const press = async (key: string, step: number, minFont = 28): Promise<string> => {
+    await page.keyboard.press(key);
+    await arrivalAt(page, step);
+    expect(await page.evaluate(flawsOnScreen, minFont), `step ${step}`).toEqual([]);
+    return await sentence();
+  };
+  return { sentence, press };
+}
+
 describePage('the presentation', 'vite.web.config.ts', (open) => {
   function present(...scenario: string[]): Promise<Page> {
     const file = join(folder, 'presentation.html');
@@ -73,16 +85,45 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     },
   );
 
-  test('shows the tour to its end and back, on a laptop, a projector and a phone', async () => {
+  test('shows the first and the last steps of the tour, also on a phone, and continues after the sandbox', async () => {
     const page = await present();
     const total = await arrivalAt(page, 1);
-    const sentence = async () => (await page.locator('.presentation > header h1').textContent()) ?? '';
-    const press = async (key: string, step: number, minFont = 28): Promise<string> => {
-      await page.keyboard.press(key);
-      await arrivalAt(page, step);
-      expect(await page.evaluate(flawsOnScreen, minFont), `step ${step}`).toEqual([]);
-      return await sentence();
-    };
+    const { sentence, press } = presenterOf(page);
+    const first = await sentence();
+    const layouts = [await page.evaluate(layoutOnScreen)];
+    for (const [i, key] of ['ArrowRight', 'Space', 'PageDown'].entries()) {
+      expect(await press(key, i + 2)).not.toBe(first);
+      layouts.push(await page.evaluate(layoutOnScreen));
+    }
+    expectSteady(layouts, 18);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await press('End', total);
+    await page.getByRole('button', { name: w.otherScenario }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    const last = await press('ArrowLeft', total - 1, 17);
+    expect(last).toContain('follows it in term 3');
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.keyboard.press('Escape');
+    await page.locator('.presentation').waitFor({ state: 'detached' });
+    expect(await press('p', total - 1)).toBe(last);
+
+    // Lesson 17 follows the learner's own entry with the same steps.
+    await page.keyboard.press('Escape');
+    await page.evaluate(() => location.assign('#lesson=17'));
+    await page.locator('.lesson[data-phase="working"] .main').click();
+    const captions = ['1 of 3 managers, and is not', '2 of 3 managers, and is not', 'managers, and is'];
+    for (const [i, caption] of captions.entries()) {
+      await page.locator('.entry-steps button').nth(i).click();
+      await page.getByRole('heading', { name: new RegExp(`\\(web\\) .*${caption} committed`) }).waitFor();
+    }
+  });
+
+  test('shows the tour to its end and back, on a laptop, a projector and a phone', inFullRun, async () => {
+    const page = await present();
+    const total = await arrivalAt(page, 1);
+    const { sentence, press } = presenterOf(page);
 
     const sentences = [await sentence()];
     const layouts = [await page.evaluate(layoutOnScreen)];
@@ -93,9 +134,6 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
       layouts.push(await page.evaluate(layoutOnScreen));
     }
     expectSteady(layouts, 18);
-    expect(sentences.join('\n')).toMatch(
-      /only the leader.*a majority.*commits it.*excludes.*zone==a.*in place of nginx:1.29-broken.*runs out first.*wins term 3.*follows it in term 3/s,
-    );
     await page.getByRole('button', { name: w.otherScenario }).waitFor();
     expect(await barriers(page)).toEqual([]);
 
@@ -112,16 +150,6 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     await page.keyboard.press('Escape');
     await page.getByRole('heading', { name: /leads term 3/ }).waitFor();
     expect(await press('p', win)).toBe(sentences[win - 1]);
-
-    // Lesson 17 follows the learner's own entry with the same steps.
-    await page.keyboard.press('Escape');
-    await page.evaluate(() => location.assign('#lesson=17'));
-    await page.locator('.lesson[data-phase="working"] .main').click();
-    const captions = ['1 of 3 managers, and is not', '2 of 3 managers, and is not', 'managers, and is'];
-    for (const [i, caption] of captions.entries()) {
-      await page.locator('.entry-steps button').nth(i).click();
-      await page.getByRole('heading', { name: new RegExp(`\\(web\\) .*${caption} committed`) }).waitFor();
-    }
   });
 
   test('shows a command as text, and without its password', inFullRun, async () => {

@@ -38,10 +38,15 @@ const commands = [
 const machines = ['manager1', 'worker1', 'worker2'];
 const linkedLines = [...firstPlan.lines, { at: '11s', type: 'docker service scale -d hello=3' }];
 
-/** Every sequence makes two branches first, and ends with a good link. The gate's has the least that covers each kind of action. */
+/**
+ * Every sequence makes two branches first. In the full run it ends with a good link. The gate's sequence never loads its
+ * page again, because keep.slow.test.ts has a reload and both kinds of link.
+ */
 const opening = ['command', 'run', 'rewind', 'command', 'run'] as const;
-const essential = ['compare', 'why', 'branch', 'reload', 'damagedLink'] as const;
+const essential = ['compare', 'why', 'branch'] as const;
 const further = [
+  'reload',
+  'damagedLink',
   'command',
   'command',
   'run',
@@ -56,7 +61,7 @@ const further = [
 ] as const;
 type Action = (typeof essential | typeof further)[number];
 /** A fresh page is expensive, so the panels are compared after this many actions. */
-const checkInterval = 5;
+const checkInterval = cases(opening.length + essential.length, 5);
 
 class User {
   readonly #page: Page;
@@ -274,7 +279,11 @@ describePage('random sequences', 'vite.web.config.ts', (open) => {
       const shuffled = [...essential, ...cases<readonly Action[]>([], further)]
         .map((action) => ({ action, rank: random() }))
         .sort((a, b) => a.rank - b.rank);
-      const actions = [...opening, ...shuffled.map(({ action }) => action), 'goodLink'] as const;
+      const actions = [
+        ...opening,
+        ...shuffled.map(({ action }) => action),
+        ...cases<Action[]>([], ['goodLink']),
+      ];
       const emptyLink = await linkOf([], '4s', 0);
       const page = await open(`#${await linkOf(firstPlan.lines, '10s')}`, paused, addProbe);
       await page.locator('button.branch').waitFor();
