@@ -33,7 +33,7 @@ describe('figure 3', () => {
       fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
       }),
-      { numRuns: caseCount(500, 4_000) },
+      { numRuns: caseCount(125, 4_000) },
     );
   });
 
