@@ -90,12 +90,13 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     },
   );
 
-  test('a click on a task shows its causes, and a cause leads to its moment', async () => {
+  test('a click on a task shows its causes and a remedy, and a cause leads to its moment', async () => {
     const page = await open('update');
     await page
       .getByRole('article', { name: 'manager3' })
       .getByRole('button', { name: /api\.1 failed/ })
       .click();
+    await page.getByRole('button', { name: /Roll back to the previous version/ }).waitFor();
     await page.getByRole('button', { name: /^The operator types/ }).click();
     expect(await page.evaluate(() => window.said)).toContainEqual({ kind: 'seek', to: 36_500_000 });
     await page.getByText('00:36.5').first().waitFor();

@@ -53,17 +53,21 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
     return await links.allTextContents();
   }
 
-  test('a failed task leads back to the update and the image, and offers the rollback', async () => {
-    const page = await openPaused(failedUpdate);
-    await page.getByRole('button', { name: 'Close the update view' }).click();
-    const machine = page.getByRole('article', { name: 'manager1' });
-    await machine.getByText(/1 failed/).click();
-    await machine.getByRole('button', { name: /web\.\d failed/ }).click();
-    const chain = await chainOf(page, 'failed task');
-    expect(chain[0]).toBe(`The operator types "${update}" on manager1.`);
-    expect(chain.join()).toContain('runs image nginx:1.29, which exits with code 1 after 2.0 s');
-    await page.getByRole('button', { name: /Roll back to the previous version/ }).waitFor();
-  });
+  test(
+    'a failed task leads back to the update and the image, and offers the rollback',
+    inFullRun,
+    async () => {
+      const page = await openPaused(failedUpdate);
+      await page.getByRole('button', { name: 'Close the update view' }).click();
+      const machine = page.getByRole('article', { name: 'manager1' });
+      await machine.getByText(/1 failed/).click();
+      await machine.getByRole('button', { name: /web\.\d failed/ }).click();
+      const chain = await chainOf(page, 'failed task');
+      expect(chain[0]).toBe(`The operator types "${update}" on manager1.`);
+      expect(chain.join()).toContain('runs image nginx:1.29, which exits with code 1 after 2.0 s');
+      await page.getByRole('button', { name: /Roll back to the previous version/ }).waitFor();
+    },
+  );
 
   test(
     'a healthy worker that is marked down leads back to the crash, and its rule opens',
