@@ -8,7 +8,6 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from 'p
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
 import { builds, root } from '../../../support/builds.ts';
 import { isInstalled } from '../../../support/installed.ts';
-import { cases } from '../../../support/tiers.ts';
 import { batchFrames } from './batched-frames.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
@@ -44,9 +43,8 @@ export const hasBrowser = isInstalled(
 export function launchBrowser(): Promise<Browser> {
   return chromium.launch({
     args: [
-      // Pages live for seconds, too briefly for the top tier of the compiler to pay off. The pages of the gate
-      // simulate so little that the middle tier does not pay off either.
-      `--js-flags=--max-opt=${cases(1, 2)} --single-threaded-gc`,
+      // Pages live for seconds, too briefly for the top tier of the compiler to pay off.
+      '--js-flags=--max-opt=2 --single-threaded-gc',
       // Without a graphics card, emulating one costs more than drawing in software.
       '--disable-gpu',
       '--disable-software-rasterizer',
