@@ -5,7 +5,7 @@ import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
 import { caseSeeds, cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 
-const seeds = caseSeeds(30, 1000).map((seed) => seed + 1);
+const seeds = caseSeeds(100, 1000).map((seed) => seed + 1);
 
 /** How long after a fault a condition becomes true, in seconds. */
 function timeUntil(lab: CreatedLab, fault: () => void, condition: () => boolean): number {
@@ -40,11 +40,13 @@ const reactions: Record<string, (lab: CreatedLab) => number> = {
     ),
 };
 
-describe.each(Object.entries(reactions))('%s', (_, reaction) => {
+describe.each(Object.entries(reactions))('%s', (name, reaction) => {
   // A random pause meets every timer in any phase by itself. Only the ticks of the managers need their own phases.
   test.each(tierItems([0, 2]))('after %i s as soon as after a long random pause', inBothTiers, (pause) => {
+    // Only the phases of heartbeats need more than 30 seeds to show.
+    const chosen = name.includes('worker') ? seeds : seeds.slice(0, cases(30, seeds.length));
     const sample = (first: number, wait: (lab: CreatedLab) => number) =>
-      seeds.map((seed) => {
+      chosen.map((seed) => {
         const lab = createLab({ managers: 3, workers: 1, seed: first + seed });
         lab.wait(`${wait(lab)}ms`);
         return reaction(lab);

@@ -87,7 +87,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
   }
 
   // No change to the sources can fail this test, so the gate takes only one part.
-  test.each(cases(parts.slice(0, 1), parts))('%s', inBothTiers, async (part) => {
+  test.each(parts.slice(0, cases(1, parts.length)))('%s', inBothTiers, async (part) => {
     const wrong: unknown[] = [];
     for (const recording of sample(readRecordings(part))) {
       if (recording.continues !== true) rmSync(join(folder, '.docker'), { recursive: true, force: true });
