@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
-import { caseSeeds, inBothTiers, tierItems } from '../../support/tiers.ts';
+import { caseSeeds, cases, inBothTiers, tierItems } from '../../support/tiers.ts';
 
 const seeds = caseSeeds(100, 1000).map((seed) => seed + 1);
 
@@ -40,11 +40,13 @@ const reactions: Record<string, (lab: CreatedLab) => number> = {
     ),
 };
 
-describe.each(Object.entries(reactions))('%s', (_, reaction) => {
+describe.each(Object.entries(reactions))('%s', (name, reaction) => {
   // A random pause meets every timer in any phase by itself. Only the ticks of the managers need their own phases.
   test.each(tierItems([0, 2]))('after %i s as soon as after a long random pause', inBothTiers, (pause) => {
+    // Only the phases of heartbeats need more than 30 seeds to show.
+    const chosen = name.includes('worker') ? seeds : seeds.slice(0, cases(30, seeds.length));
     const sample = (first: number, wait: (lab: CreatedLab) => number) =>
-      seeds.map((seed) => {
+      chosen.map((seed) => {
         const lab = createLab({ managers: 3, workers: 1, seed: first + seed });
         lab.wait(`${wait(lab)}ms`);
         return reaction(lab);
@@ -92,7 +94,7 @@ test.each(['crash', 'isolate', 'pause'] as const)(
 );
 
 test('the invariants hold for a fault just after the phases were drawn', inBothTiers, () => {
-  for (const seed of seeds.slice(0, 20)) {
+  for (const seed of seeds.slice(0, cases(6, 20))) {
     const lab = createLab({ managers: 3, workers: 1, seed, invariants: true, heartbeatTick: 1 + (seed % 3) });
     for (const each of [lab.clone({ seed: seed + 1 }), lab]) {
       each.crash(seed % 2 === 0 ? 'manager1' : 'worker1');
