@@ -20,6 +20,8 @@ async function run(args: readonly string[], folder: string, input: string, kept:
   const [argv, cwd] = [process.argv, process.cwd()];
   const stdin = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {};
   Object.defineProperty(process, 'stdin', { value: Readable.from([input]), configurable: true });
+  // The thread that receives Ctrl-C takes longer to start than many commands take to run.
+  Reflect.set(process, 'permission', { has: (scope: string) => scope !== 'worker' });
   process.argv = [process.execPath, 'swarmlab', ...args];
   process.chdir(folder);
   try {
@@ -32,6 +34,7 @@ async function run(args: readonly string[], folder: string, input: string, kept:
     });
   } finally {
     Object.defineProperty(process, 'stdin', stdin);
+    Reflect.deleteProperty(process, 'permission');
     process.argv = argv;
     process.chdir(cwd);
     process.exitCode = undefined;
