@@ -4,6 +4,8 @@ const preamble = `
 import assert from 'node:assert';
 import * as fc from 'fast-check';
 import { createLab } from 'swarmlab';
+// Without isolation, the endless search of an earlier file would slow down all later files.
+globalThis.endlessSearch?.abort();
 const cluster = { managers: 1, workers: 2 };
 const property = 'web.running >= 1 within 10s';
 const create = 'service create --name web --constraint node.hostname==worker1 nginx';
@@ -17,7 +19,8 @@ const searches = `
 import { assertScenario, holds, plans, tolerance } from 'swarmlab/testing';
 const swarms = plans({ cluster, setup: ['docker ' + create] });
 function script(lab) { lab.docker(create); lab.property('web.running >= 0'); }
-const endless = (signal) => holds('web.running >= 0').assert(swarms, { numRuns: 100000, signal });
+const endless = (signal = (globalThis.endlessSearch = new AbortController()).signal) =>
+  holds('web.running >= 0').assert(swarms, { numRuns: 100000, signal });
 const rejecting = () => assertScenario(() => { throw new Error('mistake'); });
 `;
 
@@ -128,6 +131,9 @@ const endingEarly = (code: string) => ({ vitest: searches + code, jest: searches
 
 const lab = (code: UserFile['code']): UserFile => ({ code, error: lacksFinish });
 
+/** Which calls leave a lab without its verdict does not depend on the runner. */
+const labInOneRunner = (code: string): UserFile => lab({ vitest: code });
+
 const files: Record<string, UserFile> = {
   sound: { code: sound },
   'sound-failure': { code: expectedFailure('doomed(); assert.fail();') },
@@ -148,22 +154,26 @@ const files: Record<string, UserFile> = {
   'sound-exit': { code: { plain: "const lab = stated(); process.on('exit', () => lab.finish());" } },
 
   holding: lab("test('it', () => void stated()); test('next', () => {});"),
-  invariant: lab("test('it', () => void deployed().invariant('it is early', () => true));"),
+  invariant: labInOneRunner("test('it', () => void deployed().invariant('it is early', () => true));"),
   shared: lab("const lab = stated(); test('it', () => void lab.crash('worker1'));"),
-  loop: lab("test('it', () => { doomed(); for (let seed = 1; seed <= 6; seed++) stated(seed).finish(); });"),
-  'after-error': lab("test('it', () => assert.throws(() => doomed().until('web.running = 2', '1s')));"),
-  'new-world': lab(`test('it', () => {
+  loop: labInOneRunner(
+    "test('it', () => { doomed(); for (let seed = 1; seed <= 6; seed++) stated(seed).finish(); });",
+  ),
+  'after-error': labInOneRunner(
+    "test('it', () => assert.throws(() => doomed().until('web.running = 2', '1s')));",
+  ),
+  'new-world': labInOneRunner(`test('it', () => {
     const lab = deployed(); lab.fork('start'); lab.property(property); lab.crash('worker1');
     assert.throws(() => lab.wait('1m'), /is violated/); lab.loadWorld('start');
   });`),
-  unmet: lab(
+  unmet: labInOneRunner(
     "test('it', () => { const lab = deployed(); lab.property('sometimes web.running = 2'); lab.endProperty('all'); });",
   ),
-  original: lab("test('it', () => void stated().clone().finish());"),
-  clone: lab(
+  original: labInOneRunner("test('it', () => void stated().clone().finish());"),
+  clone: labInOneRunner(
     "test('it', () => { const lab = stated(); lab.clone().property('has quorum'); lab.finish(); });",
   ),
-  pre: lab(`test('it', () => {
+  pre: labInOneRunner(`test('it', () => {
     const predicate = (seed) => { const lab = stated(seed); fc.pre(seed >= 5); lab.finish(); };
     fc.assert(fc.property(fc.nat(9), predicate), { seed: 1, numRuns: 2, examples: [[1]] });
   });`),
@@ -195,7 +205,10 @@ const files: Record<string, UserFile> = {
     code: `${searches} test('it', () => void assertScenario(script, { seeds: [1] }));`,
     error: lacksAwait,
   },
-  tolerance: { code: endingEarly("test('it', () => void tolerance(script));"), error: lacksAwait },
+  tolerance: {
+    code: endingEarly("test('it', () => void tolerance(script, { cluster, upTo: 1 }));"),
+    error: lacksAwait,
+  },
   helper: {
     code: endingEarly(`test('it', () => void (async () => { await endless(); })());
       test('next', () => assert.rejects(rejecting()));`),
@@ -222,6 +235,6 @@ export function userFiles(runner: Runner) {
   return Object.entries(files).flatMap(([name, { code, error }]) => {
     const body = typeof code === 'string' ? code : code[runner];
     const path = `${runner}/${name}.test.mjs`;
-    return body === undefined ? [] : [{ path, error, code: imports[runner] + preamble + body + end }];
+    return body === undefined ? [] : [{ name, path, error, code: imports[runner] + preamble + body + end }];
   });
 }

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { root } from '../../support/builds.ts';
 import { cli } from '../../support/built.ts';
-import { inFullRun } from '../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { inFolderWith } from '../testing/folder.ts';
 import { runnerNames, userFiles } from './runner-files.ts';
 
@@ -37,11 +37,11 @@ function node(...args: readonly string[]) {
 }
 
 /** Both runners write the same JSON. */
-function expectResults(runner: 'vitest' | 'jest', args: readonly string[]): void {
+function expectResults(runner: 'vitest' | 'jest', args: readonly string[], files = userFiles(runner)): void {
   const { stderr, status } = node(...args, `--outputFile=${runner}.json`);
   expect(status, stderr).toBe(1);
   const results: readonly { name: string }[] = JSON.parse(readFileSync(`${runner}.json`, 'utf8')).testResults;
-  for (const { path, error } of userFiles(runner)) {
+  for (const { path, error } of files) {
     const result = results.find(({ name }) => name.endsWith(path));
     const text = JSON.stringify(result);
     expect.soft(result, text).toMatchObject({ status: error ? 'failed' : 'passed' });
@@ -52,11 +52,18 @@ function expectResults(runner: 'vitest' | 'jest', args: readonly string[]): void
 const vitest =
   'node_modules/vitest/vitest.mjs run --dir=vitest --reporter=json --maxWorkers=1 --testTimeout=0';
 
-test('vitest fails exactly the files that have forgotten a verdict', () =>
-  expectResults('vitest', vitest.split(' ')));
+// With isolation, each file loads the package again.
+test('vitest --no-isolate fails exactly the files that have forgotten a verdict', inBothTiers, () =>
+  expectResults('vitest', [...vitest.split(' '), '--no-isolate']),
+);
 
-test.each([['--pool=threads'], ['--no-isolate']])('so does vitest %s', inFullRun, (flag) =>
-  expectResults('vitest', [...vitest.split(' '), flag]),
+test('vitest fails such a file with isolation too', () => {
+  const files = userFiles('vitest').filter(({ name }) => name === 'holding');
+  expectResults('vitest', [...vitest.split(' '), 'holding'], files);
+});
+
+test('so does vitest --pool=threads, for all files', inFullRun, () =>
+  expectResults('vitest', [...vitest.split(' '), '--pool=threads']),
 );
 
 test.skipIf(TEST_RUNNERS === undefined)('so does Jest', () => {
@@ -66,8 +73,13 @@ test.skipIf(TEST_RUNNERS === undefined)('so does Jest', () => {
   expectResults('jest', ['--experimental-vm-modules', `${TEST_RUNNERS}/jest/bin/jest.js`, ...flags]);
 });
 
-test.each([...userFiles('node'), ...userFiles('plain')])(
+/** Each file needs a process, so the gate has one for each hook that swarmlab adds to `node:test` or to a program. */
+const inGate = /node\/(sound-failure|after-failure)|plain\/(sound-exit|own-exit-code|swarm)/;
+const programs = [...userFiles('node'), ...userFiles('plain')];
+
+test.each(tierItems(programs, { inGate: ({ path }) => inGate.test(path) }))(
   '$path gets the right exit code',
+  inBothTiers,
   ({ path, code, error }) => {
     // `node --test` ignores the exit code of a file in which a test that is to do has failed.
     const flags = path.startsWith('node') && !code.includes('todo') ? ['--test'] : [];
