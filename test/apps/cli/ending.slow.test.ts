@@ -10,8 +10,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
-import { inProcess } from './in-process.ts';
+import { cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
+import { inProcess, inProcessWith } from './in-process.ts';
 
 const scenario = (last: string): string => `export default {
   title: 'The only worker is lost',
@@ -64,6 +64,8 @@ Math.imul = (a, b) => {
   'pair.sh': `lab cluster --managers 1 --workers 2
 docker service create -q --name web --constraint node.role==worker nginx
 lab property 'web.running >= 1 within 5s'`,
+  // Its report needs no search for a fix.
+  'node.sh': "lab cluster --managers 1 --workers 2; lab property 'node worker2 ready within 5s'",
   'stack.yml': 'services: { db: { image: "postgres:17", environment: { POSTGRES_PASSWORD: secret } } }',
   // A check prints no progress into a pipe, so two warnings mark the start and the end of its trials.
   'swarmlab.yml': '{ managers: 1, workers: 2, images: { unused: { healthcheck: true } } }',
@@ -124,34 +126,42 @@ async function ended(
 
 const announced = /^swarmlab: "web.running >= 1 within 5s" is violated/m;
 
-/** `before`, `during` and `after` are printed before the first violation, when it is found, and in the report. */
+/**
+ * `before`, `during` and `after` are printed before the first violation, when it is found, and in the report.
+ * `gateEnding` is the ending that the gate tests.
+ */
 const commands = [
   {
     line: 'run bad.mjs --html report.html',
+    gateEnding: 'closed output',
     before: /The only worker is lost/,
     during: /is violated/,
     after: /bad.mjs, seed 1: 1 cause/,
   },
   {
     line: 'run pair.sh --seeds 1..20 --faults "crash worker1,worker2"',
+    gateEnding: 'SIGINT',
     before: undefined,
     during: announced,
     after: /pair.sh: \d+ failed runs?, /,
   },
   {
     line: 'campaign pair.sh --seeds 1..3 --fault-kinds crash --targets workers --processes 2 --verbose --html report.html --junit junit.xml --regressions saved.json',
+    gateEnding: 'SIGTERM',
     before: /^pair.sh: /m,
     during: announced,
     after: /^FAILED /m,
   },
   {
-    line: 'tolerance pair.sh --require 1 --up-to 1 --processes 2 --html report.html',
+    line: `tolerance pair.sh --require 1 --up-to 1 --processes ${cases(1, 2)} --html report.html`,
+    gateEnding: 'SIGHUP',
     before: /^pair.sh: /m,
     during: announced,
     after: /^FAILED /m,
   },
   {
     line: 'check stack.yml --html report.html --junit junit.xml',
+    gateEnding: 'SIGINT',
     before: /swarmlab.yaml is ignored/,
     during: /unused in swarmlab.yml matches no/,
     after: /^FAILED /m,
@@ -160,16 +170,16 @@ const commands = [
 
 const endings = ['SIGTERM', 'closed output', 'SIGINT', 'SIGHUP'] as const;
 
-const cells = commands.flatMap((command, i) =>
+const cells = commands.flatMap((command) =>
   (['before', 'during', 'after'] as const).flatMap((stage) =>
-    endings.map((ending, j) => {
+    endings.map((ending) => {
       const name = command.line.split(' ', 2).join(' ');
       return {
         ...command,
         name,
         stage,
         ending,
-        inGate: stage === 'during' && (i + j) % endings.length === 2,
+        inGate: stage === 'during' && ending === command.gateEnding,
       };
     }),
   ),
@@ -222,7 +232,7 @@ const longRuns = [
   { line: `self-test ${neverHolds} --processes 1 --junit junit.xml --json`, report: noSeeds },
 ];
 
-test.each(tierItems(longRuns, { inGate: (_, i) => i === 0 || i === 4 }))(
+test.each(tierItems(longRuns))(
   '$line: Ctrl-C in the middle of one long run',
   inBothTiers,
   async ({ line, report }) => {
@@ -293,30 +303,34 @@ describe('a campaign', () => {
     });
   });
 
-  test('that is stopped after the outage of its report prints the rest', async () => {
-    const { code, out } = await ended(`${line} --processes 2`, 'SIGTERM', /^ {2}outage /m);
+  test('that is stopped after the outage of its report prints the rest, and says what it has cut short', async () => {
+    const { code, out, err } = await ended(`${line} --processes 1`, 'SIGTERM', /^ {2}outage /m);
+    expect(err).toContain('note: SIGTERM cut the diagnosis short');
     expect([code, out.match(/^ {2}(fault|repeat) |^FAILED /gm)]).toEqual([
       1,
       ['  fault ', '  repeat ', 'FAILED '],
     ]);
   });
 
-  test('prints the same report with any number of processes', async () => {
-    const short =
-      'campaign pair.sh --seeds 1..3 --fault-kinds crash --targets worker2 --rounds 1 --processes';
-    const { out } = await ended(`${short} 1`, undefined);
-    expect((await ended(`${short} 2`, undefined)).out).toBe(out);
-  });
-
-  test('says that a signal has cut its diagnosis short', async () => {
-    const { err } = await ended(`${line} --processes 1 --bail`, 'SIGINT', announced);
-    expect(err).toContain('note: SIGINT cut the diagnosis short');
-  });
+  test.each(tierItems(['node.sh', 'pair.sh']))(
+    'of %s prints the same report with any number of processes',
+    inBothTiers,
+    async (file) => {
+      const short = `campaign ${file} --seeds 1..3 --fault-kinds crash --targets worker2 --rounds 1 --processes`;
+      const { out, folder } = await ended(`${short} 2`, undefined);
+      expect(out).toMatch(/^FAILED /m);
+      expect((await inProcessWith('fix', 'odds')(`${short} 1`.split(' '), folder)).out).toBe(out);
+    },
+  );
 });
 
-test.each(['--help', 'run --help', 'learn'])('%s succeeds quietly if its reader leaves', async (line) => {
-  expect(await ended(line, 'closed output')).toMatchObject({ code: 0, err: '' });
-});
+test.each(tierItems(['--help', 'run --help', 'learn']))(
+  '%s succeeds quietly if its reader leaves',
+  inBothTiers,
+  async (line) => {
+    expect(await ended(line, 'closed output')).toMatchObject({ code: 0, err: '' });
+  },
+);
 
 test('a pass that was not delivered does not exit with 0', async () => {
   expect(await ended('run good.mjs --json --quiet', 'closed output')).toMatchObject({ code: 1 });
