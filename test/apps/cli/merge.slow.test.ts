@@ -33,6 +33,7 @@ const campaign = (setup: string, flags: Partial<CampaignFlags> = {}) =>
     campaignCommand(setup, {
       seeds: ['1', '2', '3', '4'],
       processes: 1,
+      rounds: 1,
       verbose: true,
       ...withSteps(),
       ...flags,
@@ -130,15 +131,23 @@ describe('merge', () => {
     });
   });
 
+  const stored = readFileSync(new URL('stored-shard.jsonl', import.meta.url), 'utf8');
+
   test('reads stored shards that have no ID of their campaign', async () => {
-    const released = readFileSync(new URL('stored-shard.jsonl', import.meta.url), 'utf8');
+    const { code, out, err } = await merge(`${firstLines(stored, 2)}{"seeds":2}\n`);
+    expect([code, out]).toEqual([0, expect.stringContaining('Faults injected: not recorded for 2 seeds')]);
+    expect(err).toMatch(/^note: 1\.json is from an earlier release, [^\n]*\n$/);
+    expect((await merge(firstLines(stored, 2))).err).toContain('1.json is unfinished');
+  });
+
+  test('reports the failures of such a shard', inFullRun, async () => {
+    // Without a password the database never starts, and each replay waits until its time limit.
+    const released = stored.replaceAll(' postgres"', ' -e POSTGRES_PASSWORD=example postgres"');
     const { code, out, err } = await merge(released);
     expect(code).toBe(1);
     expect(out).toMatch(/^seed 20: db keeps its data: .*\n12 seeds: 10 passed, 2 failed \(/ms);
     expect(out).toContain('Faults injected: not recorded for 12 seeds');
     expect(err).toMatch(/^note: 1\.json is from an earlier release, [^\n]*\n$/);
-    expect((await merge(`${firstLines(released, 2)}{"seeds":2}\n`)).code).toBe(0);
-    expect((await merge(firstLines(released, 2))).err).toContain('1.json is unfinished');
   });
 });
 
