@@ -14,6 +14,7 @@ import { cli } from '../../support/built.ts';
 import { isInstalled, needs } from '../../support/installed.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { captured } from '../cli/captured.ts';
+import { inProcess } from '../cli/in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));
 const setup = join(folder, 'setup.sh');
@@ -132,16 +133,12 @@ test('the final state is checked after a program that keeps running, too', inFul
   expect(out).toContain('--verify false');
 });
 
-test('the search tells of each way of failing once, before its end', async () => {
-  const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], processes: 2 });
+test('the search announces each way of failing once, and prints a line of JSON for each run', async () => {
+  const flags = { json: true, faultKinds: ['crash'], processes: 2 };
+  const { code, out, err } = await campaign(node("await get('/tasks')"), flags);
   expect(err.match(/^swarmlab: .*/gm)).toEqual([
     expect.stringMatching(/it exits with 3\) with seed 1 and the faults: /),
   ]);
-});
-
-test('the search prints a line of JSON for each run', async () => {
-  const flags = { json: true, faultKinds: ['crash'], processes: 2 };
-  const { code, out } = await campaign(node("await get('/tasks')"), flags);
   const lines = out
     .trim()
     .split('\n')
@@ -163,7 +160,7 @@ test.each([
   const { out } = await campaign(node('setInterval(() => {}, 1000)'), {
     faults,
     timeout: '1ms',
-    speed: 100,
+    speed: 1_000,
   });
   expect(out).toContain('it is still running 1ms after the last fault');
   expect(out).toMatch(text);
@@ -282,15 +279,15 @@ test.each<[readonly string[], Partial<ProgramFlags>, number, string]>([
   expect(result).toEqual({ code, out: '', err: expect.stringContaining(text) });
 });
 
-test('only the words after -- are run', () => {
+test('only the words after -- are run', async () => {
   const mark = join(folder, 'mark');
   for (const args of [
     [setup, 'touch', mark],
     ['--', 'touch', mark],
     [setup, '--restart'],
   ]) {
-    const { status, stderr } = spawnSync(process.execPath, [cli, 'campaign', ...args], { encoding: 'utf8' });
-    expect([status, stderr]).toEqual([2, expect.stringContaining('swarmlab campaign SETUP -- COMMAND')]);
+    const { code, err } = await inProcess(['campaign', ...args]);
+    expect([code, err]).toEqual([2, expect.stringContaining('swarmlab campaign SETUP -- COMMAND')]);
   }
   expect(existsSync(mark)).toBe(false);
 });

@@ -1,13 +1,12 @@
 // A report names the line of the script during which a property was violated.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { assertScenario } from '../../../src/apps/testing/assert-scenario.ts';
+import { inProcess } from '../../apps/cli/in-process.ts';
 import { runWith } from '../../lab/shell/run.ts';
-import { cli } from '../../support/built.ts';
+import { assertScenario } from '../../support/brief-library.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-lines-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,9 +33,8 @@ test.each([
   ['test.sh', '--seeds=1..2', /test\.sh: line 3: at /],
   ['test.ts', '--seeds=1..2', /test\.ts:3:\d+: at /],
   ['test.ts', '--keep-going', /test\.ts:3:\d+: at /],
-])('run %s %s', (file, flag, line) => {
-  const { stderr } = spawnSync(process.execPath, [cli, 'run', file, flag], { cwd: folder, encoding: 'utf8' });
-  expect(stderr).toMatch(line);
+])('run %s %s', async (file, flag, line) => {
+  expect((await inProcess(['run', file, flag], folder)).err).toMatch(line);
 });
 
 test.each([

@@ -11,6 +11,7 @@ import { drawTest } from '../../../../src/tools/lessons/final-test.ts';
 import { cli } from '../../../support/built.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
+import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-learn-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -78,15 +79,15 @@ test('a lesson plays although the progress cannot be written', () => {
   expect(status).toBe(0);
 });
 
-test('the check names the file and the line, and fails', () => {
+test('the check names the file and the line, and fails', async () => {
   const [good, bad] = [join(folder, 'good.md'), join(folder, 'bad.md')];
   writeFileSync(good, `\ufeff${lessonText(fence('sh', 'ls'))}`, 'utf16le');
   writeFileSync(bad, lessonText(fence('sh', 'false')));
-  const { stdout, status } = learn(['--check', good, bad, 'missing.md', '--seeds', '1..2']);
-  expect(stdout).toContain('good.md: passed (2 seeds)');
-  expect(stdout).toContain('bad.md:13: the command fails with exit code 1 (seed 1; 2 of 2 seeds fail)');
-  expect(stdout).toContain('missing.md: there is no such lesson or file');
-  expect(status).toBe(1);
+  const { out, code } = await inProcess(['learn', '--check', good, bad, 'missing.md', '--seeds', '1..2']);
+  expect(out).toContain('good.md: passed (2 seeds)');
+  expect(out).toContain('bad.md:13: the command fails with exit code 1 (seed 1; 2 of 2 seeds fail)');
+  expect(out).toContain('missing.md: there is no such lesson or file');
+  expect(code).toBe(1);
 });
 
 test('an exercise hides its setup, and shows its cause and solution at the end', inFullRun, () => {

@@ -1,4 +1,4 @@
-// `swarmlab run` as a process: its output streams and exit codes. It never prints a stack trace.
+// `swarmlab run`: its output streams and exit codes. It never prints a stack trace.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
+import { inProcess } from '../in-process.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const command = [process.execPath, cli] as const;
@@ -32,7 +33,8 @@ function start(program: string, args: readonly string[], env: NodeJS.ProcessEnv 
   });
 }
 
-const swarmlab = (...args: readonly string[]) => start(command[0], [...command.slice(1), ...args]);
+const asProcess = (...args: readonly string[]) => start(command[0], [...command.slice(1), ...args]);
+const swarmlab = (...args: readonly string[]) => inProcess(args);
 
 /** The command line, quoted for a shell. */
 const commandLine = command.map((word) => `'${word}'`).join(' ');
@@ -49,10 +51,10 @@ const script = (body: string, cluster = '{ managers: 1 }') =>
 
 const stack = /^\s+at /m;
 
-describe.concurrent('swarmlab run', () => {
+describe('swarmlab run', () => {
   test('prints the story of a scenario and its outcome', async () => {
     const file = write('good.ts', script("lab.say('Hello.'); lab.expect('all is well', true);"));
-    const { code, out, err } = await swarmlab('run', file);
+    const { code, out, err } = await asProcess('run', file);
     expect(code).toBe(0);
     expect(err).toBe('');
     const lines = out.split('\n');
@@ -67,7 +69,7 @@ describe.concurrent('swarmlab run', () => {
 
   test('prints its version', async () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
-    expect(await swarmlab('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
+    expect(await asProcess('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
   });
 
   test('without a command runs the tour', async () => {
@@ -149,7 +151,7 @@ describe.concurrent('swarmlab run', () => {
 
   test('a failure is one message with its location, on stderr', async () => {
     const file = write('fails.ts', script("lab.wait('1s');\n    lab.expectEqual('one', 1, 2);"));
-    const { code, out, err } = await swarmlab('run', file, '--quiet');
+    const { code, out, err } = await asProcess('run', file, '--quiet');
     expect(code).toBe(1);
     expect(out).toMatch(/^fails\.ts: FAILED, 0 checks held \(.*\)\n$/);
     expect(err).toBe(`${file}:6:9: at 00:03.005: one: expected 2, found 1\n`);

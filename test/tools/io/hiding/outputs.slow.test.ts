@@ -19,8 +19,8 @@ import { folderWith } from '../../project/folders.ts';
 
 const mark = 'Qz7mark';
 const property = 'web.running >= 1 within 5s';
-const inChild = (args: readonly string[], input = '') =>
-  spawnSync(process.execPath, [cli, ...args], { input, encoding: 'utf8' });
+const inChild = (args: readonly string[]) =>
+  spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8' });
 
 const commands = `. ./sourced.env
 docker login -u ci -p "$REGISTRY_LOGIN" registry.example
@@ -39,7 +39,7 @@ docker service create -q --name web --with-registry-auth --secret piped --constr
 
 const files = {
   'deploy.sh': `lab cluster --managers 1 --workers 1\n${commands}`,
-  'exported.sh': `. ./sourced.env\ndocker service create -q --name web -e A=$SOURCED --constraint node.hostname==worker1 nginx`,
+  'exported.sh': `lab cluster --managers 1 --workers 1 --seed 1\n. ./sourced.env\ndocker service create -q --name web -e A=$SOURCED --constraint node.hostname==worker1 nginx`,
   'swarmlab.yml': 'managers: 1\nworkers: 1',
   'values.env': `DB_PASSWORD="${mark} <'1'> & ${mark}"\nREGISTRY_LOGIN=${mark}2\nIN_STACK=${mark}3\n`,
   'sourced.env': `SOURCED=${mark}4\nexport NOTE=${mark}5\n`,
@@ -89,8 +89,8 @@ const replay = ['--property', property, '--faults', 'crash worker1 for 1m', '--e
 /** Arguments with which each command has a failure to report. */
 const argumentsOf: Record<string, string[][]> = {
   run: [...withWorkloads(...replay), ['exported.sh', ...replay]],
-  campaign: withWorkloads(...sweep, '--fault-kinds', 'crash', '--targets', 'worker1'),
-  tolerance: withWorkloads(...sweep, '--up-to', '1'),
+  campaign: withWorkloads(...sweep, '--fault-kinds', 'crash', '--targets', 'worker1', '--rounds', '1'),
+  tolerance: withWorkloads(...sweep, '--up-to', '1', '--spare', 'managers'),
   check: [['stack.yml', '--property', 'db.running >= 1 within 1s']],
 };
 /** The first two run no file of the user's. `serve` writes only a session, and `shell` and `play` have their own tests below. */
@@ -271,11 +271,15 @@ TOKEN=$(docker swarm join-token -q worker); ssh worker1 docker swarm join --toke
     ]);
   });
 
-  test('of the shell has no typed value, and its session is private', () => {
+  test('of the shell has no typed value, and its session is private', async () => {
     needs('posix');
     const folder = folderWith({ empty: '' });
     const [plan, session] = [join(folder, 'plan.json'), join(folder, 'session.json')];
-    inChild(['shell', '--plan', plan, '--save', session], `echo ${mark}17 | docker secret create a -\n`);
+    await inProcess(
+      ['shell', '--plan', plan, '--save', session],
+      folder,
+      `echo ${mark}17 | docker secret create a -\n`,
+    );
     expect(readFileSync(plan, 'utf8')).toContain('echo redacted |');
     expect([readFileSync(session, 'utf8').includes(mark), modeOf(session)]).toEqual([true, 0o600]);
   });
