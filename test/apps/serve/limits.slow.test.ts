@@ -31,8 +31,8 @@ const busy = 'stopped: a busy loop in the container box';
 
 test.each(
   tierItems([
-    [`r='^(a+)+\\1b'; [[ ${letters} =~ $r ]]`, 'regular expression needs too many steps'],
     [`${large}; while :; do a+=("$RANDOM$x"); done`, memory],
+    [`r='^(a+)+\\1b'; [[ ${letters} =~ $r ]]`, 'regular expression needs too many steps'],
     [`${large}; while :; do printf -v "v$((i++))" %s "$x"; done`, memory],
     [`${large}; f() { f "$x"; }; f`, memory],
     [`${large}; f() { y=$x; (f); }; f`, memory],
@@ -54,9 +54,10 @@ test('memory that subshells share counts once, and files that are removed make r
   expect(await run(`${large}; echo "$x" > f; for i in {1..20}; do cp f g; rm g; done`)).toBe('');
 });
 
-test('requests are served while a line computes', async () => {
-  const { swarm, request } = await serve();
-  const line = swarm.run('while :; do :; done').then(() => 'line');
-  expect(await Promise.race([line, request('GET', '/_ping').then(() => 'ping')])).toBe('ping');
-  await line;
+test('requests are served during a busy loop, and the shell survives it', async () => {
+  const { swarm, request, run } = await serve();
+  const loop = swarm.run('echo kept > note; while :; do :; done');
+  expect(await Promise.race([loop, request('GET', '/_ping').then(() => 'ping')])).toBe('ping');
+  expect(await loop).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('a busy loop') });
+  expect(await run('cat note')).toBe('kept\n');
 });

@@ -101,13 +101,11 @@ describe('the shell', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('runs background jobs as time passes, and survives a busy loop', async () => {
+  test('runs background jobs as time passes', async () => {
     await using swarm = await startSwarm(small);
     await swarm.run('(sleep 5; echo late > note) &');
     expect((await swarm.run('test -e note')).exitCode).toBe(1);
     await swarm.sleep('6s');
-    const loop = await swarm.run('while :; do :; done');
-    expect(loop).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('a busy loop') });
     expect((await swarm.run('cat note')).output).toBe('late\n');
   });
 });
