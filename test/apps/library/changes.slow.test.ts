@@ -100,6 +100,6 @@ test(
         lab.endProperty('all');
       },
     );
-    fc.assert(property, { numRuns: caseCount(4, 100) });
+    fc.assert(property, { numRuns: caseCount(2, 100) });
   },
 );

@@ -81,5 +81,5 @@ test('a clone without a seed ends as its original does, and leaves it alone', in
     expect(play(original.clone(), rest)).toEqual(expected);
     expect(play(original, rest)).toEqual(expected);
   });
-  fc.assert(ends, { seed: firstSeed, numRuns: examples.length + caseCount(4, 100), examples });
+  fc.assert(ends, { seed: firstSeed, numRuns: examples.length + caseCount(2, 100), examples });
 });

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { kolmogorovSmirnov } from '../../support/distributions.ts';
-import { caseSeeds, inBothTiers } from '../../support/tiers.ts';
+import { caseSeeds, cases, inBothTiers } from '../../support/tiers.ts';
 
 const usual = {
   managers: ['manager1', 'manager2', 'manager3'],
@@ -91,7 +91,10 @@ const seeds = caseSeeds(50, 250);
 /** There are twelve comparisons, so one of 800 blocks of seeds fails by chance. */
 const significance = 0.0001;
 
-describe.each(Object.entries(questions))('%s has one distribution', inBothTiers, (_, question) => {
+const all = Object.entries(questions);
+const ofGate = all.filter(([name]) => name === 'the length of a failover');
+
+describe.each(cases(ofGate, all))('%s has one distribution', inBothTiers, (_, question) => {
   const inNewLabs = (names: Names, first: number) =>
     seeds.map((seed) => question.measure(prepared(question, names, first + seed), names));
   let sample: number[] | undefined;

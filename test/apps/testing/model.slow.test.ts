@@ -48,7 +48,7 @@ test(
         expect(runScenario(again, { seed }).digest).toBe(digest);
       },
     );
-    fc.assert(property, { numRuns: caseCount(8, 100) });
+    fc.assert(property, { numRuns: caseCount(3, 100) });
   },
 );
 

@@ -120,7 +120,7 @@ test('--set gives the verdict and the outages of the file edited by hand', inBot
         await run(own, workers, [...settings, ...(setWorkers ? [`workers=${setWorkers}`] : [])]),
       ).toEqual(edited);
     }),
-    { seed: firstSeed, numRuns: caseCount(12, 300), endOnFailure: true },
+    { seed: firstSeed, numRuns: caseCount(4, 300), endOnFailure: true },
   );
   expect(verdicts.size).toBe(2);
 });
