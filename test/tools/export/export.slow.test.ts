@@ -14,6 +14,7 @@ const web =
   'lab cluster --managers 1 --workers 1\ndocker service create -d --name web --replicas 2 nginx\nlab wait converged\n';
 const stack = 'services:\n  web:\n    image: nginx\n';
 const faults = 'crash worker1 for 40s';
+const small = 'managers: 1\nworkers: 1\n';
 
 test.each([
   [
@@ -119,6 +120,7 @@ test.each([
 
 test('leaves the values of variables out of the script', async () => {
   const folder = new Folder();
+  folder.write('swarmlab.yml', small);
   const envFile = [folder.write('.env', 'TAG=1.27-hidden\n')];
   const flags = { faults, envFile, name: 'shop', property: ['web.running >= 1 within 1m'] };
   // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of the stack file
@@ -133,7 +135,9 @@ test.each([
   ['{ image: nginx, healthcheck: { test: "true" } }', false],
 ])('says whether the script misses the startup of %s', async (service, isMissed) => {
   const flags = { faults, name: 'shop', property: ['web.running >= 1 within 1m'] };
-  const { err } = await new Folder().export('a.yml', `services: { web: ${service} }`, flags);
+  const folder = new Folder();
+  folder.write('swarmlab.yml', small);
+  const { err } = await folder.export('a.yml', `services: { web: ${service} }`, flags);
   expect(err).toContain('Not carried over');
   expect(err.includes('cannot see that shop_web is still starting')).toBe(isMissed);
 });

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
 import { caseSeeds, cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
+import { solo } from './mock-swarm.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';
 const db = `${cluster}docker service create -d --name db --constraint node.role==worker -e POSTGRES_PASSWORD=example postgres\nlab wait converged\n`;
@@ -138,13 +139,14 @@ lab expect db.running = 7\n`;
 });
 
 test.each([
-  ['lab wait --timeout 5s db.running = 7', 'violated'],
+  ['lab wait --timeout 2s db.running = 7', 'violated'],
   ["lab wait until 'false' --timeout 2s", 'violated'],
-  ['lab wait --timeout 5s db.running = 7 || true', 'held'],
+  ['lab wait --timeout 2s db.running = 7 || true', 'held'],
 ])('the workload `%s` is %s, as in swarmlab', async (wait, verdict) => {
   const folder = new Folder();
-  await folder.export('a.sh', `${db}lab expect has quorum\n${wait}\ntrue\n`);
-  const { output } = await folder.simulate(cluster + confirm);
+  const create = 'docker service create -d --name db nginx';
+  await folder.export('a.sh', `${solo}${create}\nlab expect has quorum\n${wait}\ntrue\n`);
+  const { output } = await folder.simulate(solo + confirm);
   expect([verdictsIn(output)[workload], output]).toEqual([verdict, expect.stringContaining('Confirmed: ')]);
 });
 

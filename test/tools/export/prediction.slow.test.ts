@@ -50,7 +50,9 @@ test('`run --seeds --json` has the outage of each seed', async () => {
 test('a pass of a stack is not watched for idle minutes', async () => {
   const stack = 'services:\n  web:\n    image: nginx\n    deploy: { mode: global }\n';
   const flags = { faults: 'reboot worker1 at 30s', property: ['web.running >= 1 within 5m'] };
-  const { script = '' } = await new Folder().export('a.yml', stack, flags);
+  const folder = new Folder();
+  folder.write('swarmlab.yml', 'managers: 1\nworkers: 1\n');
+  const { script = '' } = await folder.export('a.yml', stack, flags);
   const seconds = Number(/watch_for ([\d.]+)s/.exec(script)?.[1]);
   expect(seconds).toBeGreaterThan(60);
   // A boot, the slowest join of an overlay, and the allowance for lateness.
