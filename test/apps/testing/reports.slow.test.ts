@@ -7,7 +7,7 @@ import { type Lab, type LabProperty, type PlanOptions, planOf, plans, toleranceT
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
 import { runScript } from '../../support/run-script.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
+import { cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const writer = 'docker service create --name writer --constraint node.role==worker writer:1';
@@ -43,10 +43,13 @@ test.each<[string, PlanOptions]>(
   inBothTiers,
   async (_, options) => {
     const run = reportOf('writer.running <= 1');
-    const sizes = { managers: [3], workers: [6, 5, 4, 2] };
+    const managers = cases(1, 3);
+    const sizes = { managers: [managers], workers: cases([4, 3, 2], [6, 5, 4, 2]) };
     const report = await run({ ...options, ...sizes });
     expect(report).toMatch(
-      /replay: \{ seed: '\d+', managers: 3, workers: 2, faults: 'cut worker\d at \w+ for \w+' \}/,
+      new RegExp(
+        `replay: { seed: '\\d+', managers: ${managers}, workers: 2, faults: 'cut worker\\d at \\w+ for \\w+' }`,
+      ),
     );
     expect(pageOf(report)).toMatch(/writer\.running &#60;= 1.*The timeline as text/s);
     const pasted = new Function(`return { ${/replay: .*/.exec(report)} }`)();

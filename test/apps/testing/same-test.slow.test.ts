@@ -6,11 +6,9 @@ import { startSwarm } from 'swarmlab/server';
 import { type Lab, type PlanOptions, plans, type SystemOptions, type TestPlan } from 'swarmlab/testing';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
-import { libraryWith } from '../../support/brief-library.ts';
+import { assertScenario, holds, tolerance } from '../../support/brief-library.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { errorOf, inFolderWith } from './folder.ts';
-
-const { assertScenario, holds, tolerance } = libraryWith('odds');
 
 inFolderWith({
   'shop.yml': `services:
@@ -30,6 +28,7 @@ inFolderWith({
 
 const cluster = { managers: 1, workers: 1 };
 const once = { numRuns: 1, seed: 1, endOnFailure: true };
+const oneCrash = { kinds: ['crash'], concurrent: 1, rounds: 1 } as const;
 const web = 'docker service create --name web nginx';
 const pinned = 'docker service create --name db --constraint node.hostname==worker4 nginx';
 
@@ -53,7 +52,7 @@ describe('a plan', () => {
       ],
     ]),
   )('meets the obligations of %s', inBothTiers, async (_, setup, change) => {
-    const swarms = plans({ managers: [1], workers: [5], setup, faults: { concurrent: 1 } }).map(change);
+    const swarms = plans({ managers: [1], workers: [5], setup, faults: oneCrash }).map(change);
     await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow('swarmlab chose');
   });
 
@@ -126,14 +125,13 @@ describe('a value of the user', () => {
     const setup = (lab: Lab): void => lab.expect('it fails', seeds.add(lab.seed).size === 0);
     const swarms = fc.noBias(fc.nat()).chain(() => plans({ cluster, setup }));
     await expect(holds().assert(swarms, { seed: 1 })).rejects.toThrow('Shrunk 1 time');
-    // The first ten seeds give the odds.
-    expect([...seeds].filter((seed) => !/^([1-9]|10)$/.test(seed))).toHaveLength(1);
+    expect(seeds.size).toBe(1);
   });
 
   test('is shrunk if only an obligation fails', async () => {
     const swarms = fc.noBias(fc.integer({ min: 1, max: 9 })).chain((replicas) => {
       const setup = [pinned.replace('nginx', `--replicas ${replicas} nginx`)];
-      return plans({ managers: [1], workers: [5], setup, faults: { concurrent: 1 } });
+      return plans({ managers: [1], workers: [5], setup, faults: oneCrash });
     });
     await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow(
       /swarmlab chose.*\[1, /s,

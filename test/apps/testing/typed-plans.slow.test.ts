@@ -25,6 +25,7 @@ const scenario = { title: 't', cluster: { managers: 1, workers: 1 }, script: set
 const few = { numRuns: 1 };
 /** The default sizes are larger, and shrinking them takes many runs. */
 const small = { managers: [3], workers: [1] };
+const crashes = { kinds: ['crash'], rounds: 1 } as const;
 
 async function reportOf(test: Promise<void>) {
   return String((await errorOf(test)).cause);
@@ -35,6 +36,7 @@ test('a function is a setup', async () => {
   await property.assert(
     plans({
       ...small,
+      faults: crashes,
       setup: (lab) => {
         lab.service.create('web', { image: 'nginx', replicas: 3 });
       },
@@ -111,7 +113,7 @@ test('sizes that a script overrides are refused', async () => {
 
 test('a stack file may lie outside the current folder', async () => {
   const property = holds('eventually shop_web.running = 1');
-  await property.assert(plans({ file: '../shop.yml' }), few);
+  await property.assert(plans({ ...small, file: '../shop.yml', faults: crashes }), few);
   expect(property.verdict).toBe('held');
 });
 

@@ -10,6 +10,7 @@ import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 
 const onWorkers = '--constraint node.role==worker';
 const small = { managers: 1, workers: 2 };
+const crashes = { kinds: ['crash'] } as const;
 
 /** Without random faults, so that only the obligations can find a flaw. */
 async function obligationsOf(property: string, options: PlanOptions) {
@@ -44,11 +45,14 @@ describe('the obligations', () => {
         lab.lead('manager1');
       },
     };
-    const { verdict, report } = await obligationsOf(property, { ...system, faults: { spare: ['workers'] } });
+    const { verdict, report } = await obligationsOf(property, {
+      ...system,
+      faults: { ...crashes, spare: ['workers'] },
+    });
     expect(verdict).toBe('violated');
     expect(report).toMatch(/lead manager[23]/);
     // A follower that returns may take over, so there is only one round.
-    const once = { ...system, faults: { kinds: ['crash'], rounds: 1 } } as const;
+    const once = { ...system, faults: { ...crashes, rounds: 1 } };
     expect((await obligationsOf(property, once)).verdict).toBe('held');
   });
 
@@ -95,7 +99,10 @@ describe('the obligations', () => {
       lab.wait('10s');
       deploy(`--name cron ${onWorkers} ${flags}`)(lab);
     };
-    expect((await obligationsOf('cron.running <= 1', { cluster: small, setup })).verdict).toBe('violated');
+    const faults = { kinds: ['isolate'], rounds: 1 } as const;
+    expect((await obligationsOf('cron.running <= 1', { cluster: small, setup, faults })).verdict).toBe(
+      'violated',
+    );
   });
 });
 
@@ -132,9 +139,9 @@ describe('the hard faults', () => {
         runs,
         {
           setup: deploy(`--name web ${onWorkers} --constraint node.hostname!=worker4`),
-          faults: { concurrent: 2, spare: ['worker4'] },
+          faults: { ...crashes, concurrent: 2, spare: ['worker4'] },
         },
-        { faults: { concurrent: 2 } },
+        { faults: { ...crashes, concurrent: 2 } },
       ],
       [
         'lose a task with the service that it needs',
@@ -205,7 +212,10 @@ describe('an assertion that no fault has reached', () => {
   test('is a caveat of a test without a property', async () => {
     const caveatsOf = async (...properties: string[]) => {
       const predicate = holds(...properties);
-      await predicate.assert(plans({ cluster: small, setup: script }), { seed: 1, numRuns: 1 });
+      await predicate.assert(plans({ cluster: small, setup: script, faults: crashes }), {
+        seed: 1,
+        numRuns: 1,
+      });
       return predicate.caveats.map(({ id }) => id);
     };
     expect(await caveatsOf()).toContain('unchecked-fault');

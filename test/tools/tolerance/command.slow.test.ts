@@ -13,7 +13,7 @@ import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
 import { nodeFlags } from '../../support/node-flags.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
+import { cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -38,6 +38,7 @@ const reportOf = async (line: string): Promise<ToleranceReport> =>
 
 const pinned = 'docker service create -d --name db -p 80:80 --constraint node.hostname==worker1 nginx';
 write('db.sh', 'lab cluster --managers 1 --workers 1', pinned);
+write('one.sh', 'lab cluster --managers 1 --workers 2');
 write('three.sh', 'lab cluster --managers 3 --workers 1');
 write(
   'during.sh',
@@ -139,7 +140,7 @@ test('files are compared, and --require decides the exit code', inFullRun, async
   expect((await swarmlab('tolerance three.sh --seeds 1 --up-to 1 --require 1')).code).toBe(0);
 });
 
-const search = 'three.sh --seeds 1..2';
+const search = cases('one.sh --seeds 1..2', 'three.sh --seeds 1..2');
 
 describe('the answer of one process', () => {
   let whole: ToleranceReport;
@@ -212,10 +213,9 @@ describe('the answer of one process', () => {
 
 test('Ctrl-C ends the search with what it has', async () => {
   needs('posix');
-  write('large.sh', 'lab cluster --managers 5 --workers 25');
-  const child = spawn(process.execPath, [cli, 'tolerance', 'large.sh', '--seeds', '1', '--json'], {
-    cwd: folder,
-  });
+  write('large.sh', 'lab cluster --managers 5 --workers 5');
+  const args = splitCommandLine('tolerance large.sh --seeds 1 --processes 1 --json');
+  const child = spawn(process.execPath, [cli, ...args], { cwd: folder });
   child.stderr.once('data', () => child.kill('SIGINT'));
   const [chunks, [code]] = await Promise.all([child.stdout.toArray(), once(child, 'close')]);
   const report = JSON.parse(chunks.join(''));

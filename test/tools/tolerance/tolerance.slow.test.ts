@@ -8,12 +8,10 @@ import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
-import { libraryWith } from '../../support/brief-library.ts';
+import { libraryWith, tolerance } from '../../support/brief-library.ts';
 import { firstSeedWith } from '../../support/seeds.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { temporaryFolder } from './files.ts';
-
-const { tolerance } = libraryWith('odds');
 
 const { write } = temporaryFolder();
 
@@ -89,6 +87,7 @@ test('a set that is survived with some seeds depends on placement', async () => 
   const { properties } = await tolerance(file, {
     properties: ['web.running >= 1'],
     upTo: 1,
+    spare: ['manager1'],
     seeds: [...'12345678'],
   });
   expect(properties[0]?.counterexamples).toMatchObject([
@@ -171,7 +170,7 @@ describe('after `lab faults begin`', () => {
       "lab expect 'db.running = 1'",
       "lab property 'has quorum'",
     );
-    const report = await tolerance(file, { ...once, momentSeeds: 0 });
+    const report = await libraryWith('odds').tolerance(file, { ...once, momentSeeds: 0 });
     expect(report.properties).toMatchObject([
       { property: 'has quorum', tolerates: 0, complete: false },
       { property: 'the workload and its assertions succeed', minimalFailures: [['manager1'], ['worker2']] },
@@ -259,7 +258,7 @@ test('a search tries the slow side of joining an overlay, and says when only tha
   );
   // The search forces the race only where a node has won it by itself.
   const report = await firstSeedWith(
-    (seed) => tolerance(file, { fault: 'daemon-restart', seeds: [seed], upTo: 1 }),
+    (seed) => tolerance(file, { fault: 'daemon-restart', seeds: [seed], upTo: 1, spare: ['manager1'] }),
     ({ properties }) =>
       properties.some(({ counterexamples }) =>
         counterexamples.some(({ faults }) => faults.includes('slow-joins at')),

@@ -151,7 +151,7 @@ test('`sometimes` needs one seed, and a property needs a fault', async () => {
       '--verbose',
       ...flags,
     );
-  expect(await reach()).toMatchObject({
+  expect(await reach('--fault-kinds', 'crash')).toMatchObject({
     code: 0,
     out: expect.stringContaining('sometimes node worker1 down: reached'),
   });
