@@ -10,7 +10,7 @@ import { volumeSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import type { Mount } from '../../../src/simulation/model/spec.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
-import { caseCount, inBothTiers } from '../../support/tiers.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
@@ -49,7 +49,7 @@ test('a swarm that is saved and loaded at any event continues unchanged', inBoth
       swarm.world.catchUp(journal, handled);
       expect([swarm.world.digest, swarm.world.handled]).toEqual([digest, handled]);
     }),
-    { numRuns: caseCount(1, 4) },
+    { numRuns: 4 },
   );
 });
 
@@ -87,7 +87,7 @@ test('jobs, volumes in transition and log streams are saved too', inBothTiers, (
       };
       expect(course(reload).world.digest).toBe(course((swarm) => swarm).world.digest);
     }),
-    { numRuns: caseCount(2, 8) },
+    { numRuns: 8 },
   );
 });
 
@@ -108,7 +108,7 @@ test('a fork and its original are independent', inBothTiers, async () => {
       expect(twin.world.digest).toBe(original.world.digest);
       expect(fork.world.digest).not.toBe(original.world.digest);
     }),
-    { numRuns: caseCount(2, 6) },
+    { numRuns: 6 },
   );
 });
 
@@ -125,7 +125,7 @@ test('the seed and the journal determine a run', inBothTiers, async () => {
       expect(again.digest).toBe(swarm.world.digest);
       expect(again.handled).toBe(swarm.world.handled);
     }),
-    { numRuns: caseCount(2, 6) },
+    { numRuns: 6 },
   );
 });
 
@@ -151,7 +151,7 @@ test(
         }
         expectRecovery(loaded);
       }),
-      { numRuns: caseCount(1, 4) },
+      { numRuns: 4 },
     );
   },
 );

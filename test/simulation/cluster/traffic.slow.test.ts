@@ -187,7 +187,7 @@ test('a swarm that is saved and loaded during traffic continues byte for byte th
       expect(interrupted.world.digest).toBe(straight.world.digest);
       expect(interrupted.world.handled).toBe(straight.world.handled);
     }),
-    { numRuns: caseCount(1, 4) },
+    { numRuns: 4 },
   );
 });
 

@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createTrace } from '../../../src/simulation/sim/trace.ts';
 import { type SavedWorld, World } from '../../../src/simulation/sim/world.ts';
-import { caseCount, inBothTiers } from '../../support/tiers.ts';
+import { inBothTiers } from '../../support/tiers.ts';
 import { inputs, planEnd, plans, seeds } from './plans.ts';
 import { type Toy, toy, toyMachines } from './toy.ts';
 
-const runs = { numRuns: caseCount(15, 60) };
+const runs = { numRuns: 60 };
 const end = planEnd + 20_000;
 
 function start(seed: string, plan: Parameters<World<Toy>['schedule']>[0]): World<Toy> {

@@ -179,7 +179,7 @@ describe('a replicated service', inBothTiers, () => {
       fc.property(fc.array(step, { maxLength: 10 }), times, (steps, duration) => {
         expect(play(steps, duration, true).stage.commits).toEqual(play(steps, duration).stage.commits);
       }),
-      { numRuns: caseCount(5, 20) },
+      { numRuns: 20 },
     );
   });
 });
