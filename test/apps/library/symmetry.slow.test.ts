@@ -87,7 +87,7 @@ function prepared({ managers, prepare }: Question, names: Names, seed: string | 
   return lab;
 }
 
-const seeds = caseSeeds(50, 250);
+const seeds = caseSeeds(50, 500);
 /** There are twelve comparisons, so one of 800 blocks of seeds fails by chance. */
 const significance = 0.0001;
 

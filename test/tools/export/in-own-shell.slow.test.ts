@@ -14,7 +14,7 @@ const workload = 'the workload succeeds';
 describe('for generated tests, the verdicts equal those of the original run', inBothTiers, () => {
   const tests = [
     ...cases([12], [1, 3, 4, 10]).map((number) => ({ ...generateTest(number), isDrawn: false })),
-    ...caseSeeds(0, 4).map((number) => ({ ...generateTest(number), isDrawn: true })),
+    ...caseSeeds(0, 8).map((number) => ({ ...generateTest(number), isDrawn: true })),
   ];
   test.each(tests)('$name: $faults', async ({ script, faults, isDrawn }) => {
     const folder = new Folder();

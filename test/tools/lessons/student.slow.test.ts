@@ -7,7 +7,7 @@ import { slipProblems } from '../../../src/tools/lessons/check.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { slipsOf } from '../../../src/tools/lessons/slips.ts';
 import { playClumsily } from '../../../src/tools/lessons/student.ts';
-import { cases, firstSeed, inBothTiers, rotated, tierItems } from '../../support/tiers.ts';
+import { firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { fence, lessonText } from './lessons.ts';
 import { openPageDesk } from './page-desk.ts';
 
@@ -16,9 +16,7 @@ const folders = tierItems(readdirSync('docs/lessons'), {
   pathOf: (folder) => `docs/lessons/${folder}`,
 });
 
-const sample = cases(folders, rotated(folders, folders.length / 2));
-
-test.each(sample)('%s survives a clumsy student', inBothTiers, async (folder) => {
+test.each(folders)('%s survives a clumsy student', inBothTiers, async (folder) => {
   const [text, seed] = [readFileSync(`docs/lessons/${folder}/en.md`, 'utf8'), String(firstSeed)];
   const { findings } = await playClumsily((step) => openPageDesk(text, step, seed), seed);
   expect(findings.filter(({ kind }) => kind !== 'explained')).toEqual([]);

@@ -22,7 +22,7 @@ import { mixUps, slipsOf } from '../../../src/tools/lessons/slips.ts';
 import { isHarmless } from '../../../src/tools/lessons/undo.ts';
 import { feedbackText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { cases, firstSeed, inBothTiers, rotated, tierItems } from '../../support/tiers.ts';
+import { firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
 import { falseClaimsIn } from './feedback-checks.ts';
 import { openOnPage } from './page-desk.ts';
 
@@ -69,16 +69,13 @@ const mistakes = lessonsAndKinds.flatMap(({ folder, kind }) => {
   return wrong === undefined ? [] : [{ folder, text, kind, ...wrong }];
 });
 
-/** The full run takes every second one, so each lesson gets about two of the four kinds. */
-const sample = cases(mistakes, rotated(mistakes, mistakes.length / 2));
-
 afterEach(() => vi.restoreAllMocks());
 
 const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   state.commandsRun <
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
-test.each(sample)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
+test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
   const feedbacks = vi.spyOn(LessonPlayer.prototype, 'feedback');
   const { page, run } = await openOnPage(text, step, seed);
   const view = (): LessonView => page.view() ?? expect.unreachable();

@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { inFullRun, rotated } from '../../../support/tiers.ts';
+import { inFullRun } from '../../../support/tiers.ts';
 import { exerciseText, fence, lessonText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage, onScreen } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -128,8 +128,7 @@ const lessons = course().filter(({ isExercise }) => !isExercise);
 const plays: readonly Play[] = [
   [1, 'on a phone, in Chinese', thumb],
   ...[1, 10, 20].map((number): Play => [number, 'by keyboard alone', keyboard]),
-  // subjects.slow.test.ts plays every lesson, with the menu's solutions.
-  ...rotated(lessons, 12).map(({ number }): Play => [number, 'by mouse', mouse]),
+  ...lessons.map(({ number }): Play => [number, 'by mouse', mouse]),
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {

@@ -271,7 +271,7 @@ class User {
 }
 
 describePage('random sequences', 'vite.web.config.ts', (open) => {
-  test.each(caseSeeds(1, 3))(
+  test.each(caseSeeds(1, 6))(
     'lose no work, and show what a fresh page shows: seed %i',
     inBothTiers,
     async (seed) => {
