@@ -1,6 +1,7 @@
 // Generated workloads about which the judge and the auditor once disagreed. Each has a remedy, or says why it has none.
 
 import { expect, test } from 'vitest';
+import { inBothTiers, tierItems } from '../support/tiers.ts';
 import { unwrapped } from '../tools/report/unwrapped.ts';
 import { auditWith, frontEnds } from './auditor.ts';
 import { type Incident, stepOf } from './incident.ts';
@@ -23,7 +24,7 @@ const slowCheck = {
   '--health-start-interval': '5s',
 };
 
-test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
+const workloads: readonly [string, keyof typeof frontEnds, Incident, RegExp][] = [
   [
     'with more managers, web starts on another machine, and an election moves it from its data',
     'fix of a run',
@@ -192,9 +193,18 @@ test.each<[string, keyof typeof frontEnds, Incident, RegExp]>([
     },
     /^$/,
   ],
-])('%s', async (_, frontEnd, incident, expected) => {
-  const { findings, said } = await auditWith(frontEnds[frontEnd], incident);
-  expect(findings.falseClaims).toEqual([]);
-  if (said === '') expect(findings.checked.get('empty start in a pass')).toBe(1);
-  expect(unwrapped(said)).toMatch(expected);
-});
+];
+
+/** The gate has their rules in another workload here, or in `data-fixes` and `judge` of test/tools/diagnosis. */
+const costlySeeds = ['166261', '167122', '168238'];
+
+test.each(tierItems(workloads, { inGate: ([, , { seed }]) => !costlySeeds.includes(seed) }))(
+  '%s',
+  inBothTiers,
+  async (_, frontEnd, incident, expected) => {
+    const { findings, said } = await auditWith(frontEnds[frontEnd], incident);
+    expect(findings.falseClaims).toEqual([]);
+    if (said === '') expect(findings.checked.get('empty start in a pass')).toBe(1);
+    expect(unwrapped(said)).toMatch(expected);
+  },
+);

@@ -66,6 +66,7 @@ const cases: readonly Case[] = [
   {
     name: 'a quorum that was lost for a moment is not the cause of a long election',
     frontEnd: 'report',
+    managers: 3,
     condition: 'quorum',
     steps: ['crash manager1,manager2 at 30s for 800ms'],
     checks: 'cause election',
@@ -82,7 +83,6 @@ const cases: readonly Case[] = [
   {
     name: 'a service is explained while no manager runs',
     frontEnd: 'explain at the end',
-    managers: 1,
     steps: ['crash manager1 at 30s'],
     checks: 'forecast nothing changes',
     says: /manager1 loses power/,
@@ -106,6 +106,7 @@ const cases: readonly Case[] = [
   {
     name: 'a change of leader is not blamed for a worker that is cut off',
     frontEnd: 'explain at the end',
+    managers: 3,
     flags: pinned,
     steps: ['crash manager1 at 30s', 'cut worker1 at 32s for 55s'],
     checks: 'blame',
@@ -121,6 +122,7 @@ const cases: readonly Case[] = [
   {
     name: 'an election long before a violation is no cause of it',
     frontEnd: 'report',
+    managers: 3,
     flags: { '--replicas': '2', '--constraint': 'node.role==worker' },
     condition: 'spread',
     limit: 120,
@@ -140,6 +142,7 @@ const cases: readonly Case[] = [
   {
     name: 'the figures of the run itself come first',
     frontEnd: 'report',
+    managers: 3,
     condition: 'quorum',
     limit: 20,
     steps: ['crash manager1,manager2 at 30s for 1m'],
@@ -149,6 +152,7 @@ const cases: readonly Case[] = [
   {
     name: 'a majority that is connected is electing',
     frontEnd: 'report',
+    managers: 3,
     condition: 'quorum',
     steps: ['cut manager1 at 30s'],
     checks: 'cause election',
@@ -219,6 +223,7 @@ const cases: readonly Case[] = [
   {
     name: 'the fault of a paused node is not why a task finds no node',
     frontEnd: 'explain early',
+    managers: 3,
     inactive: { worker2: 'pause' },
     steps: ['one-way worker2 at 29s', 'crash worker1 at 30s'],
     asked: 80,
@@ -228,6 +233,7 @@ const cases: readonly Case[] = [
   {
     name: 'a replacement is put down to the fault that ended the old task',
     frontEnd: 'explain at the end',
+    managers: 3,
     flags: { '--replicas': '1', '--restart-delay': '20s', '--constraint': 'node.hostname==manager2' },
     steps: ['crash manager2 at 30s for 800ms', 'crash manager1 at 32s'],
     checks: 'blame',
@@ -244,6 +250,7 @@ const cases: readonly Case[] = [
   {
     name: 'a slot without a node does not delay the requests that another slot answers',
     frontEnd: 'report',
+    managers: 3,
     seed: '20271402',
     workers: 1,
     flags: { ...onWorkers, '--replicas': '2', '--replicas-max-per-node': '1', '--restart-delay': '20s' },
@@ -274,7 +281,6 @@ const cases: readonly Case[] = [
   {
     name: 'an outage does not end while all machines are off',
     frontEnd: 'report',
-    managers: 1,
     workers: 1,
     flags: pinned,
     limit: 40,
@@ -285,7 +291,6 @@ const cases: readonly Case[] = [
   {
     name: 'no constraint is blamed if the only other node could not pull the image',
     frontEnd: 'report',
-    managers: 1,
     workers: 1,
     limit: 60,
     steps: ['crash worker1 at 30s', 'cut manager1 at 32s'],
@@ -304,6 +309,7 @@ const cases: readonly Case[] = [
   {
     name: 'a node that is cut off is not put down to a later cut of its manager',
     frontEnd: 'explain at the end',
+    managers: 3,
     flags: pinned,
     steps: ['cut worker1 at 30s for 1m', 'cut manager1 at 34s for 1m40s'],
     checks: 'blame',
@@ -344,7 +350,7 @@ const cases: readonly Case[] = [
 
 test.each(cases)('$name', async ({ frontEnd, steps = [], checks, says, name: _, ...given }) => {
   const incident: Incident = {
-    ...{ seed: '7', managers: 3, workers: 2, image: 'plain:1', flags: onWorkers },
+    ...{ seed: '7', managers: 1, workers: 2, image: 'plain:1', flags: onWorkers },
     ...{ condition: 'one', limit: 5, asked: 40 },
     ...given,
     steps: steps.map(stepOf),
