@@ -2,6 +2,7 @@
 // Each remedy is then run as it was printed.
 
 import { describe, expect, test } from 'vitest';
+import { inFullRun } from '../../support/tiers.ts';
 import { unwrapped } from '../../tools/report/unwrapped.ts';
 import { commandsOnScripts } from '../../tools/sweep/commands.ts';
 import { runWith } from '../shell/run.ts';
@@ -26,6 +27,8 @@ interface Incident {
   /** A further command that must succeed after the remedy. */
   readonly check?: string;
   readonly subject?: string;
+  /** Leaves the report to the full run, because the gate has the report of a similar incident. */
+  readonly isVariant?: boolean;
 }
 
 const database = (flags: string, mount = 'src=rows') =>
@@ -111,7 +114,7 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
         `a slow release with the failure action ${action}`,
         `lab image app:2 --healthy-after 60s; ${create} web --replicas 2 --update-failure-action ${action} ${probe} app:1
         sleep 20; ${release}; sleep 120`,
-        { condition: 'image web app:2', ...moreTime('3m') },
+        { condition: 'image web app:2', ...moreTime('3m'), isVariant: action === 'pause' },
       ] as const,
   ),
   ...['any', 'none'].map(
@@ -125,13 +128,13 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
   [
     'a memory limit that an update has lowered',
     `lab image app:1 --memory 700m; ${create} web --replicas 2 app:1; sleep 20; ${update} --limit-memory 512m web; sleep 60`,
-    { condition: runs(2), ...moreMemory },
+    { condition: runs(2), ...moreMemory, isVariant: true },
   ],
   [
     'a low memory limit in a stack',
     `lab image app:1 --memory 700m
     ${stack('services: {web: {image: "app:1", deploy: {mode: global, resources: {limits: {memory: 256M}}}}}')}; sleep 62`,
-    { subject: 's_web', condition: runs(3, 's_web'), ...moreMemory },
+    { subject: 's_web', condition: runs(3, 's_web'), ...moreMemory, isVariant: true },
   ],
   [
     'a paused container',
@@ -142,12 +145,12 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
     'paused containers on two machines',
     `${create} web --replicas 6 nginx; sleep 9
     for n in worker1 worker2; do ssh $n docker pause $(ssh $n docker ps -q); done; sleep 60`,
-    { condition: runs(6), remedy: unpause },
+    { condition: runs(6), remedy: unpause, isVariant: true },
   ],
   [
     'workers that have returned',
     `${create} web --replicas 6 nginx; sleep 9; lab crash worker1 worker2; sleep 60; lab restart worker1 worker2; sleep 120`,
-    { condition: 'tasks web 2 worker1', remedy: force },
+    { condition: 'tasks web 2 worker1', remedy: force, isVariant: true },
   ],
   [
     'a worker that has returned after an outage of the whole service',
@@ -159,7 +162,7 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
     'a worker that is active again, before a change of labels',
     `${create} web --replicas 3 nginx; sleep 9
     for to in drain active; do docker node update --availability $to worker1; sleep 30; done; ${update} --label-add a=b web`,
-    { condition: 'tasks web 1 worker1', remedy: force },
+    { condition: 'tasks web 1 worker1', remedy: force, isVariant: true },
   ],
   [
     'a job that is larger than any machine',
@@ -186,13 +189,13 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
       [
         `a program that ${reaction} without a common network`,
         `${db('--network back')}; ${shop('--network front', `--if-unavailable ${reaction}`)}`,
-        { condition: 'web responds', remedy: attach('back') },
+        { condition: 'web responds', remedy: attach('back'), isVariant: reaction === 'waits' },
       ] as const,
   ),
   [
     'a dependency that is on no network',
     `${db('')}; ${shop('--network front')}`,
-    { condition: 'web responds', remedy: attach('front', 'db') },
+    { condition: 'web responds', remedy: attach('front', 'db'), isVariant: true },
   ],
   [
     'two services that are on no network',
@@ -200,6 +203,7 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
     {
       condition: 'web responds',
       remedy: /^docker network create .* db-net db; .* --network-add db-net web$/,
+      isVariant: true,
     },
   ],
   [
@@ -210,7 +214,12 @@ const incidents: readonly (readonly [string, string, Incident | Omit<Incident, '
   [
     'a dependency whose machine is off before the start',
     `${db('--network back')}; lab crash worker1; sleep 30; ${shop('--network back')}`,
-    { condition: 'web responds', remedy: /^lab restart worker1$/, reported: /Restart worker1/ },
+    {
+      condition: 'web responds',
+      remedy: /^lab restart worker1$/,
+      reported: /Restart worker1/,
+      isVariant: true,
+    },
   ],
   [
     'a dependency whose machine fails later',
@@ -252,12 +261,13 @@ function stepsOf(explanation: string): readonly string[] {
 const cluster = 'lab cluster --managers 1 --workers 2';
 
 describe.each(incidents)('%s', (_, setup, incident) => {
-  const { subject = 'web', remedy, reported, check = 'true' } = incident;
+  const { subject = 'web', remedy, reported, check = 'true', isVariant } = incident;
   const condition = 'condition' in incident ? incident.condition : undefined;
+  let steps: readonly string[] | undefined;
 
   test('is ended by the advice of lab explain', async () => {
     const why = await explainerAfter(setup);
-    const steps = stepsOf(why(subject));
+    steps = stepsOf(why(subject));
     expect(steps.join('; ')).toMatch(remedy);
     expect(stepsOf(why(''))).toEqual(steps);
     const { all } = await runWith(`${cluster}
@@ -268,12 +278,12 @@ describe.each(incidents)('%s', (_, setup, incident) => {
     expect(all).toBe('well\n');
   });
 
-  test('has its remedy in a report', async () => {
+  test('has its remedy in a report', isVariant ? inFullRun : {}, async () => {
     const script = condition
       ? [setup, `lab property 'eventually ${condition} within 20s'`]
       : ["lab property 'web keeps its data'", setup];
     const { code, text } = await run([cluster, ...script], { repair: false });
-    const last = reported ?? stepsOf((await explainerAfter(setup))(subject)).at(-1) ?? 'a remedy';
+    const last = reported ?? (steps ?? stepsOf((await explainerAfter(setup))(subject))).at(-1) ?? 'a remedy';
     expect(unwrapped(text)).toMatch(last);
     expect(code).toBe(1);
   });
