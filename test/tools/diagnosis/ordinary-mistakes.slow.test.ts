@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -385,7 +386,17 @@ test('without room for reservations, lab explain proposes to bring the lost mach
   expect(text).not.toMatch(/--reserve-memory/);
 });
 
-test('replicas alone are no fix for a lost quorum, even if they pass the test', async () => {
+test('a lost quorum gets managers, although a second replica would pass the test too', async () => {
+  const { text } = await run([
+    'lab cluster --managers 2 --workers 0',
+    `${create} web nginx`,
+    "lab property 'web.running >= 1 within 1m'",
+    "lab crash $(docker service ps web --format '{{.Node}}'); sleep 90",
+  ]);
+  expect(fixesIn(text)).toEqual(['Use 3 managers (--set managers=3). Tested in this run only.']);
+});
+
+test('replicas alone are no fix for a lost quorum, even if they pass the test', inFullRun, async () => {
   const { text } = await campaign(
     [
       'lab cluster --managers 2 --workers 2',

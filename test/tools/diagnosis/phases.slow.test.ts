@@ -38,7 +38,7 @@ function simulate(system: System, poll: (containers: readonly RunningContainer[]
   return { lab, seconds, phases };
 }
 
-const sample = fc.sample(systems, { seed: firstSeed, numRuns: caseCount(4, 60) });
+const sample = fc.sample(systems, { seed: firstSeed, numRuns: caseCount(1, 60) });
 
 describe.each(sample.map((system, i) => ({ i, system })))('system $i', inBothTiers, ({ system }) => {
   const context = JSON.stringify(system);

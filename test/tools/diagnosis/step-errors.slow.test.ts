@@ -16,8 +16,9 @@ import { folderWith } from '../project/folders.ts';
 const inProcess = inProcessWith('fix');
 const { assertScenario, holds } = libraryWith('fix');
 
-const create = 'docker service create -q --name web --constraint node.hostname==worker1 nginx';
-const property = 'web.running >= 1 within 30s';
+// The outage ends by itself. Without its cause, an endless one would be followed for 20 minutes.
+const create = 'docker service create -q --name web --replicas 2 --constraint node.role==worker nginx';
+const property = 'web.running >= 2 within 5s';
 const faults = 'crash worker1 for 2m';
 const script = `lab cluster --managers 1 --workers 2\n${create}\nlab property '${property}'`;
 const sweep = ['--seeds', '1', '--processes', '1'];
@@ -36,13 +37,16 @@ async function command(...args: string[]) {
 
 const frontEnds = {
   run: () => command('run', '--faults', faults),
-  campaign: () => command('campaign', ...sweep),
-  tolerance: () => command('tolerance', ...sweep, '--up-to', '1', '--require', '1'),
+  campaign: () => command('campaign', ...sweep, '--fault-kinds', 'crash', '--rounds', '1'),
+  tolerance: () => command('tolerance', ...sweep, '--up-to', '1', '--require', '1', '--spare', 'manager1'),
   assertScenario: () =>
     assertScenario((lab) => void lab.docker(create), { properties: [property], faults }).catch(inspect),
   holds: () =>
     holds(property)
-      .assert(plans({ managers: [1], workers: [2], setup: [create] }), { numRuns: 1 })
+      .assert(
+        plans({ managers: [1], workers: [2], setup: [create], faults: { kinds: ['crash'], rounds: 1 } }),
+        { numRuns: 1 },
+      )
       .catch(inspect),
 };
 
@@ -53,7 +57,7 @@ function expectReport(text: unknown, step: string) {
 
 describe.each(Object.entries(frontEnds))('%s reports the violation', (_, report) => {
   test('if a candidate fix throws', async () => {
-    vi.spyOn(edits, 'removeConstraints').mockImplementation(fail);
+    vi.spyOn(edits, 'replicas').mockImplementation(fail);
     expectReport(await report(), 'look for a fix');
   });
 

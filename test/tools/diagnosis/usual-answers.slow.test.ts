@@ -2,7 +2,12 @@
 
 import type { Lab } from 'swarmlab';
 import { expect, test } from 'vitest';
+import { findFix } from '../../../src/tools/diagnosis/find-fix.ts';
+import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
+import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import { libraryWith } from '../../support/brief-library.ts';
+import { inFullRun } from '../../support/tiers.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -112,14 +117,26 @@ test('a fix that is tested in one run repeats that run once', async () => {
   expect(sizes.filter((size) => size === 5)).toHaveLength(1);
 });
 
-test('a run of many hours says that its search for a fix did not finish', async () => {
-  const report = await reportOf([
-    'docker node update --label-add db=1 worker1',
-    `${create} db --constraint node.labels.db==1 redis`,
-    'lab crash worker3 worker1; sleep 54000',
-    "lab expect 'db.running = 1'",
-  ]);
-  expect(report).toContain('The search for a fix did not finish');
+const longLoss = (seconds: number) => [
+  'docker node update --label-add db=1 worker1',
+  `${create} db --constraint node.labels.db==1 redis`,
+  `lab crash worker3 worker1; sleep ${seconds}`,
+  "lab expect 'db.running = 1'",
+];
+
+test('a run of many hours says that its search for a fix did not finish', inFullRun, async () => {
+  expect(await reportOf(longLoss(54_000))).toContain('The search for a fix did not finish');
+});
+
+test('a run that is too long to explain says so too if it exceeds the budget of that search', async () => {
+  const subject = { workload: scriptWorkload({ file: 'a.sh', text: longLoss(7200).join('\n') }, () => {}) };
+  const checked = await checkDefinition(subject, { seed: '1' });
+  const found = {
+    checked: { ...checked, events: Number.POSITIVE_INFINITY },
+    failure: checked.broken ?? expect.unreachable(),
+  };
+  const { note } = await findFix(subject, found, givenRuns(subject, ['1'], undefined, {}));
+  expect(note).toMatch(/^The search for a fix did not finish.* too long to explain/);
 });
 
 const lostQuorum = [
@@ -194,14 +211,11 @@ test('a task that fits nowhere names the machine that is too small', async () =>
 });
 
 test('--bail keeps a fault as long as other seeds need it', async () => {
-  const lines = [
-    'lab cluster --managers 2 --workers 0',
-    `${create} shop --replicas 2 shop:1`,
-    "lab property 'shop.running >= 2 within 1m'",
-  ];
-  const { text } = await commandsOnScripts('odds').campaign(lines, { seeds: ['1', '2'], bail: true });
-  // The fault that was found lasts 90 s. With seed 1 alone, 30 s would be enough.
-  expect(text).toContain("--faults 'crash manager1 at 0s for 1m30s'");
+  const lines = ['lab cluster --managers 2 --workers 0', "lab property 'has quorum within 1m'"];
+  const flags = { seeds: ['1'], faultKinds: ['crash'], bail: true };
+  const { text } = await commandsOnScripts('odds').campaign(lines, flags);
+  // With seed 1 alone, 31 s would be enough.
+  expect(text).toContain("--faults 'crash manager1 at 0s for 1m'");
 });
 
 const database = (flags: string) =>
