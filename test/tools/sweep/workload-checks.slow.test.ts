@@ -34,7 +34,12 @@ function setupOf(line: string, steps: (lab: Lab) => void): (lab: Lab) => void {
 
 describe('a check after `lab faults begin`', () => {
   const campaign = (...lines: string[]) =>
-    commands.campaign([small, ...lines], { seeds: ['any'], faultKinds: ['crash'], verbose: false });
+    commands.campaign([small, ...lines], {
+      seeds: ['any'],
+      faultKinds: ['crash'],
+      bail: true,
+      verbose: false,
+    });
 
   test.each(
     tierItems([
@@ -186,13 +191,13 @@ test('the obligations of `holds` try each kind of fault that was asked for', asy
 test.each([
   ['sleep 2; docker service ls | grep -q 1/1', true],
   ['sleep 60; docker service ps web | grep -q Running', true],
-  ['sleep 60; ! docker service ps -f desired-state=running web | grep -q Running', false],
-  ['until docker service ls | grep -q 0/1; do sleep 20; done', false],
+  ['sleep 60; ! docker service ps -f desired-state=running web | grep -q "Running .*Running"', false],
+  ['until docker service ps -f desired-state=running web | grep -q Pending; do sleep 20; done', false],
   ['sleep 60; docker node ps worker1 | grep -q Running', true],
   ['docker service ls', false],
 ])('after a crash, `%s` rests on stale records: %s', async (check, isStale) => {
-  const { out } = await commands.run([small, pinned, 'lab crash worker1', check], { json: true });
-  expect(out.includes('stale-records')).toBe(isStale);
+  const { code, out } = await commands.run([small, pinned, 'lab crash worker1', check], { json: true });
+  expect([code, out.includes('stale-records')]).toEqual([0, isStale]);
 });
 
 test('convergence has a caveat if one failure pauses an update', async () => {
