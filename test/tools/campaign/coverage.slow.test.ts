@@ -82,7 +82,7 @@ describe('the search', () => {
       'lab cluster --managers 1 --workers 1',
       `${web} --restart-condition none nginx`,
     );
-    const { code, out } = await campaign(file, 1, { property, faultKinds: ['kill'] });
+    const { code, out } = await campaign(file, 1, { ...withSteps(), property, faultKinds: ['kill'] });
     expect(code).toBe(1);
     expect(out).toMatch(/--faults 'kill web on \w+ at 0s/);
   });

@@ -93,7 +93,9 @@ test('the first shard runs the saved ones, and only the merge saves', async () =
   }
   const target = join(folder, 'merged.json');
   expect(readFileSync(path, 'utf8').trim()).toBe(text);
-  const { code } = await captured(() => mergeCommand(shards, { regressions: target, json: true }));
+  const { code } = await captured(() =>
+    mergeCommand(shards, { ...withSteps(), regressions: target, json: true }),
+  );
   expect([code, existsSync(target)]).toEqual([1, true]);
 });
 

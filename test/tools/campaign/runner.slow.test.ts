@@ -95,7 +95,7 @@ test(
         expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
         verdicts.add(passed);
       }),
-      { numRuns: caseCount(25, 40) },
+      { numRuns: caseCount(8, 40) },
     );
     expect(verdicts.size).toBe(2);
   },

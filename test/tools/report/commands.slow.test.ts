@@ -61,11 +61,16 @@ describe('a campaign', () => {
 
   test('of merged shards has timelines while the file is unchanged, and names a missing shard', async () => {
     const copy = file('copy.sh', pinned);
-    const shard = await campaign(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
+    const shard = await campaign(copy, {
+      ...lostWorker,
+      ...withSteps(),
+      json: true,
+      shard: { number: 1, of: 2 },
+    });
     expect(shard.text).toContain('--shard 1/2');
     expect(shard.text).toContain('The faults were not shrunk.');
     const merge = () =>
-      report((flags) => mergeCommand([file('1.json', shard.out)], { ...withSteps('odds'), ...flags }));
+      report((flags) => mergeCommand([file('1.json', shard.out)], { ...withSteps(), ...flags }));
     const { text } = await merge();
     expect(text).toMatch(/INCOMPLETE.*Why this campaign cannot pass.*2\/2.*replicas of db/);
     file('copy.sh', `${pinned}sleep 1\n`);

@@ -31,12 +31,13 @@ const extraSlot = {
   setup: (flags = '') => ['lab image app:2 --unhealthy', `${create} --replicas 3 ${flags} app:1`],
   action: `${update}; sleep 90`,
 };
+const missingImage = {
+  ...extraSlot,
+  setup: (flags = '') => ['lab image app:2 --missing', `${create} --replicas 3 ${flags} app:1`],
+};
 const cases = [
   extraSlot,
-  {
-    ...extraSlot,
-    setup: (flags = '') => ['lab image app:2 --missing', `${create} --replicas 3 ${flags} app:1`],
-  },
+  missingImage,
   {
     race: 'short-rollback',
     caveat: 'rollback-race',
@@ -81,14 +82,16 @@ describe.each(cases)('$race', (each) => {
     );
   });
 
-  test('a campaign finds it with one seed, and its command and its fix work', async () => {
+  const tier = each === missingImage ? inFullRun : {};
+
+  test('a campaign finds it with one seed, and its command and its fix work', tier, async () => {
     const { code, text } = await campaign(script, quick);
     expect(code).toBe(1);
     const setting = fix.replace(/^--(\S+) /, '--set web.$1=');
     expect(unwrapped(text)).toMatch(new RegExp(`race ${race} at .* about \\d+% .*\\(${setting}\\)`));
     const [, faults = ''] = /--faults '(.*?)'/.exec(text) ?? [];
     expect(faults).toBe(`race ${race} always`);
-    expect((await run(script, { faults })).code).toBe(1);
+    expect((await run(script, { faults, quiet: true })).code).toBe(1);
     expect((await campaign([cluster, ...linesOf(each, fix)], quick)).code).toBe(0);
   });
 

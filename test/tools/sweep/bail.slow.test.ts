@@ -5,13 +5,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
-import { inProcessWith } from '../../apps/cli/in-process.ts';
+import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { countWork } from '../../bench/count-work.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
-const inProcess = inProcessWith('odds');
 const { tolerance } = libraryWith('odds');
 
 const { folder, write } = temporaryFolder();
@@ -67,7 +66,8 @@ test('a paused sweep continues with the next run of its list', () => {
 test('a campaign plans no further seed, and each format says what was not tried', inFullRun, async () => {
   let lines: unknown[] = [];
   const { runs } = await countWork(async () => {
-    lines = jsonLines((await swarmlab('campaign pinned.sh --bail --json --junit a.xml --html a.html')).out);
+    const args = 'campaign pinned.sh --bail --json --junit a.xml --html a.html'.split(' ');
+    lines = jsonLines((await inProcessWith('odds')(args, folder)).out);
   });
   // The baseline, the planner's run, the case, the timeline of the page, three for the outage, and for the odds
   // one to find each seed's placement and ten reruns.

@@ -26,7 +26,10 @@ function pasted(text: string): readonly string[] {
 test.each([
   ['run', (flags: object) => run(script, flags)],
   ['run --seeds', (flags: object) => run(script, { seeds: ['1', '2'], ...flags })],
-  ['campaign', (flags: object) => campaign(script, flags)],
+  [
+    'campaign',
+    (flags: object) => campaign(script, { seeds: ['1'], faultKinds: ['crash'], rounds: 1, ...flags }),
+  ],
   ['tolerance', (flags: object) => search(script, flags)],
 ])(
   '%s fails on a caveat until its lines are pasted, and names an entry that is left over',

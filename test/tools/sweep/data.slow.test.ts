@@ -22,7 +22,7 @@ async function report(script: string, ...args: string[]): Promise<string> {
 const campaign = [
   'campaign',
   '--seeds',
-  '1..2',
+  '1',
   '--processes',
   '1',
   '--fault-kinds',

@@ -86,7 +86,9 @@ test.each([
   ['db.running >= 1', 'worker2', 0],
 ])('%s, for a service that is starting when %s crashes, exits with %i', async (property, machine, code) => {
   const lines = [small, db.replace('-q', '-d --health-cmd true --health-interval 10s')];
-  expect((await run(lines, { property: [property], faults: `crash ${machine} for 5m` })).code).toBe(code);
+  expect(
+    (await run(lines, { property: [property], faults: `crash ${machine} for 5m`, quiet: true })).code,
+  ).toBe(code);
 });
 
 describe('holds()', () => {
@@ -224,7 +226,7 @@ test.each([
     "lab property 'db keeps its data'",
     line,
   ];
-  expect((await run(lines)).code).toBe(code);
+  expect((await run(lines, { quiet: true })).code).toBe(code);
 });
 
 describe('requests', () => {
@@ -255,7 +257,9 @@ describe('requests', () => {
       'ssh worker1 reboot',
       'wait',
     ];
-    expect(await run([...lines, ...reboot])).toMatchObject(saying(1, /"web.success = 100%" is violated/));
+    expect(await run([...lines, ...reboot], { quiet: true })).toMatchObject(
+      saying(1, /"web.success = 100%" is violated/),
+    );
   });
 
   test.each([

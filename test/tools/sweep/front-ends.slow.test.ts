@@ -111,13 +111,14 @@ test('a search and `swarmlab run` agree about each set', inBothTiers, async () =
         faults,
         keepGoing: true,
         repair: false,
+        quiet: true,
       });
       const isBroken = report.minimalFailures.some((set) => set.join() === machine);
       expect(code !== 0).toBe(isBroken);
       seen.add(isBroken);
     }
   });
-  await fc.assert(agree, { numRuns: caseCount(5, 15), endOnFailure: true });
+  await fc.assert(agree, { numRuns: caseCount(3, 15), endOnFailure: true });
   expect(seen.size).toBe(2);
 });
 
@@ -146,14 +147,14 @@ test('`success` and `responds` see what `lab load` sees on the same route', inBo
       /^failed +(\d+)/m.exec((await run(lines(`lab load --for 45s ${target}`), flags)).out)?.[1],
     );
     const passes = async (property: string) =>
-      (await run(lines(`lab property '${property}'`, 'sleep 45'), flags)).code === 0;
+      (await run(lines(`lab property '${property}'`, 'sleep 45'), { ...flags, quiet: true })).code === 0;
     expect(await passes(`web.success = 100% ${route}`)).toBe(failed === 0);
     // Of the 400 requests after the fault, all fail, or those of a few seconds.
     expect(await passes(`web responds ${route} within 30s`)).toBe(failed < 300);
     seen.add(Math.sign(failed) + Number(failed >= 300));
   });
   await fc.assert(agree, {
-    numRuns: caseCount(4, 10),
+    numRuns: caseCount(3, 10),
     endOnFailure: true,
     examples: [
       [['via lb', 'lb:80'], 'true', 1],

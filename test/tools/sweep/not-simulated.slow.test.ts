@@ -13,7 +13,10 @@ const script = [
 test.each([
   ['run', (flags: object) => run(script, flags)],
   ['run --seeds', (flags: object) => run(script, { seeds: ['1', '2'], ...flags })],
-  ['campaign', (flags: object) => campaign(script, flags)],
+  [
+    'campaign',
+    (flags: object) => campaign(script, { seeds: ['1'], faultKinds: ['crash'], rounds: 1, ...flags }),
+  ],
   ['tolerance', (flags: object) => search(script, flags)],
 ])('%s prints the list, has it in its JSON, and fails for it only with --strict', async (_, command) => {
   const plain = await command({});

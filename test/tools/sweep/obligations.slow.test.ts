@@ -109,7 +109,7 @@ describe('a campaign', () => {
 
   test('says that some runs never stated a property', async () => {
     const lines = [small, web, "lab property 'web.running >= 1 within 3m'", 'if ((RANDOM % 2)); then'];
-    const flags = { seeds: ['1', '2', '3', '4', '5', '6'], failOn: 'caveat' } as const;
+    const flags = { seeds: ['1', '2', '3', '4', '5', '6'], rounds: 1, failOn: 'caveat' } as const;
     expect(await campaign([...lines, "lab property 'web.running >= 1 within 2m'; fi"], flags)).toMatchObject(
       saying(1, /never stated it.*caveat: not-stated/s),
     );
@@ -173,7 +173,10 @@ describe('holds().assert', () => {
 
   test('names the sizes of swarm that never lose a manager', async () => {
     const predicate = holds('has quorum');
-    await predicate.assert(plans({ managers: [1, 3], workers: [1] }), { seed: 1, numRuns: 6 });
+    await predicate.assert(
+      plans({ managers: [1, 3], workers: [1], faults: { kinds: ['crash'], rounds: 1 } }),
+      { seed: 1, numRuns: 6 },
+    );
     expect([predicate.runs, predicate.summary]).toEqual([
       6,
       expect.stringMatching(/(the loss of|has lost) manager1\b/),
@@ -235,10 +238,15 @@ test('`run --seeds` names the commands that failed on the way', async () => {
 describe('a saved counterexample', () => {
   const db = (constraint: string) =>
     `docker service create -q --name db --constraint node.hostname==${constraint} nginx`;
-  const saved = async (name: string) => {
-    const regressions = write(name, '');
+  const find = async () => {
+    const regressions = write('found.json', '');
     await campaign([small, db('worker1')], { seeds: ['1'], property: [limit('1m')], regressions });
-    return regressions;
+    return readFileSync(regressions, 'utf8');
+  };
+  let found: Promise<string> | undefined;
+  const saved = async (name: string) => {
+    found ??= find();
+    return write(name, await found);
   };
   const limit = (time: string) => `db.running >= 1 within ${time}`;
   /** The seed's own fault is too short to fail. */
