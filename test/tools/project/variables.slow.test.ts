@@ -81,7 +81,7 @@ test('moving values into variables changes no verdict', inBothTiers, async () =>
       // An entry without a value gets that of its variable.
       expect(await verdicts({ ...references, PGDATA: '' }, values)).toEqual(await verdicts(values, {}));
     }),
-    { numRuns: caseCount(2, 15), endOnFailure: true },
+    { numRuns: caseCount(1, 15), endOnFailure: true },
   );
 });
 

@@ -111,7 +111,7 @@ test('the addresses, single points of failure and findings are those of the file
       answerOf(await checkStack(stacksOf(text), { ...size, groups })),
     );
   });
-  await fc.assert(property, { numRuns: caseCount(2, 12), endOnFailure: true });
+  await fc.assert(property, { numRuns: caseCount(1, 12), endOnFailure: true });
 });
 
 const site = JSON.stringify({

@@ -26,27 +26,29 @@ const weaknessesOf = async (text: string) => {
 /** Their remedies are the operator's decision, or need a health test that is not known. */
 const adviceOnly = ['no-room', 'postgres-18', 'update-without-check', 'web-on-one-machine'];
 
-test.each(tierItems(filesIn('weak'), { pathOf: ([file]) => `test/tools/stack-check/weak/${file}.yml` }))(
-  '%s has the expected findings, each with a fix or advice',
-  inBothTiers,
-  async (file, text) => {
-    const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
-    const result = await checkAndFix({ stack: 'shop', text, env: new Map() }, {});
-    expect(result.findings.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
-    expect(englishLines(chineseReport(result))).toEqual([]);
-    for (const finding of result.findings)
-      expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'fix');
-    expect(reportText(result, { file: 'shop.yml' })).not.toMatch(/undefined|NaN|it reveals/);
-  },
-);
+test.each(
+  tierItems(filesIn('weak'), {
+    inGate: ([file]) => file === 'database-anywhere',
+    pathOf: ([file]) => `test/tools/stack-check/weak/${file}.yml`,
+  }),
+)('%s has the expected findings, each with a fix or advice', inBothTiers, async (file, text) => {
+  const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
+  const result = await checkAndFix({ stack: 'shop', text, env: new Map() }, {});
+  expect(result.findings.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
+  expect(englishLines(chineseReport(result))).toEqual([]);
+  for (const finding of result.findings)
+    expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'fix');
+  expect(reportText(result, { file: 'shop.yml' })).not.toMatch(/undefined|NaN|it reveals/);
+});
 
-test.each(tierItems(filesIn('sound'), { pathOf: ([file]) => `test/tools/stack-check/sound/${file}.yml` }))(
-  '%s has no findings',
-  inBothTiers,
-  async (_, text) => {
-    expect(await weaknessesOf(text)).toEqual([]);
-  },
-);
+test.each(
+  tierItems(filesIn('sound'), {
+    inGate: ([file]) => file === 'cloud-with-cache',
+    pathOf: ([file]) => `test/tools/stack-check/sound/${file}.yml`,
+  }),
+)('%s has no findings', inBothTiers, async (_, text) => {
+  expect(await weaknessesOf(text)).toEqual([]);
+});
 
 test('replicas that end up on one machine get a note', async () => {
   const text = readFileSync(join(import.meta.dirname, 'sound/together-after-reboots.yml'), 'utf8');

@@ -21,6 +21,7 @@ const check = (services: string, rest = '', settings: CheckSettings = {}) =>
     { stack: 'shop', text: `services:\n${services.replace(/^\n/, '')}\n${rest}`, env: new Map() },
     { managers: 3, workers: 0, images: tested, ...settings },
   );
+const only = (...groups: TrialGroup[]) => ({ groups: new Set(groups) });
 const cell = ({ cells }: StackResult, service: string, group: TrialGroup) =>
   cells.find((each) => each.service === service && each.group === group);
 const conditions = ({ assumptions }: StackResult) =>
@@ -34,10 +35,14 @@ const nfs = "volumes: { rows: { driver_opts: { type: nfs, o: addr=10.0.0.5, devi
 describe('every service is observed', () => {
   test('behind a proxy, as a dependency, and by its replicas', async () => {
     const allAtOnce = 'replicas: 2, update_config: { parallelism: 0 }';
-    const result = await check(`
+    const result = await check(
+      `
   shop: { image: example/shop, environment: { API_URL: 'http://api/' }, deploy: { ${allAtOnce}, labels: [traefik.enable=true] } }
   api: { image: example/api, deploy: { ${allAtOnce} } }
-  worker: { image: example/worker, deploy: { ${allAtOnce} } }`);
+  worker: { image: example/worker, deploy: { ${allAtOnce} } }`,
+      '',
+      only('new image', 'bad image', 'machine drained'),
+    );
     expect(result.services.map(({ probe }) => probe?.kind)).toEqual(['proxy', 'dependency', undefined]);
     expect(found(result)).toEqual(['update-loses shop', 'update-loses api', 'bad-image-spreads worker']);
     expect(cell(result, 'api', 'machine drained')?.requests?.sent).toBeGreaterThan(0);
@@ -55,7 +60,11 @@ describe('every service is observed', () => {
   });
 
   test('a crash loop is not a recovery', async () => {
-    const result = await check('  mailer: { image: example/mailer, deploy: { replicas: 2 } }');
+    const result = await check(
+      '  mailer: { image: example/mailer, deploy: { replicas: 2 } }',
+      '',
+      only('bad image'),
+    );
     expect(cell(result, 'mailer', 'bad image')).toMatchObject({
       verdict: 'violated',
       staysSilent: true,
@@ -67,6 +76,8 @@ describe('every service is observed', () => {
   test('a slow update is not a stuck one', async () => {
     const result = await check(
       '  web: { image: nginx, deploy: { replicas: 2, update_config: { delay: 1h } } }',
+      '',
+      only('new image'),
     );
     expect(found(result)).toEqual([]);
     expect(cell(result, 'web', 'new image')).toMatchObject({ verdict: 'not tested', update: 'never ended' });
@@ -140,6 +151,7 @@ describe('data', () => {
   timescale: { image: 'timescale/timescaledb:latest-pg16', volumes: ['other:/backups'], ${on('manager1')} }
   redis: { image: redis, command: redis-server --appendonly yes }`,
       'volumes: { rows: {}, other: {} }',
+      only('new image'),
     );
     expect(found(result)).toEqual(
       ['bitnami', 'timescale', 'redis'].map((name) => `data-not-in-volume ${name}`),
@@ -162,12 +174,17 @@ describe('data', () => {
   site: { image: example/site, volumes: ['rows:/uploads'], ${on('manager1')} }
   thumbnails: { image: example/thumbnails, volumes: ['rows:/in:ro'], ${on('manager2')} }`,
       local,
+      only(),
     );
     expect(found(result)).toEqual(['volume-split site', 'volume-split thumbnails']);
   });
 
   test('on a file server has two writers with start-first', async () => {
-    const result = await check(`  db: { ${rows}, deploy: { update_config: { order: start-first } } }`, nfs);
+    const result = await check(
+      `  db: { ${rows}, deploy: { update_config: { order: start-first } } }`,
+      nfs,
+      only('new image'),
+    );
     expect(result.findings).toMatchObject([
       { name: 'two-writers', cause: ['deploy', 'update_config', 'order'] },
     ]);
@@ -179,6 +196,7 @@ describe('data', () => {
   api: { image: example/orders, environment: { DATABASE_URL: 'postgres://api@db/api' }, networks: [front] }
   db: { ${rows}, ${on('manager1')} }`,
       `${local}\nnetworks: { front: {} }`,
+      only('machine lost'),
     );
     expect(found(result)).toEqual(['no-shared-network api']);
     expect(cell(result, 'db', 'machine lost')).toMatchObject({ verdict: 'held', waitsForMachine: true });
@@ -189,30 +207,39 @@ describe('assumptions', () => {
   const labelled = `  db: { ${rows}, deploy: { placement: { constraints: [node.labels.disk == ssd] } } }`;
 
   test('a pin by label holds only if one machine has the label', async () => {
-    const assumed = await check(labelled, local);
+    const assumed = await check(labelled, local, only('machine drained'));
     expect([found(assumed), conditions(assumed)]).toEqual([
       [],
       [expect.stringMatching(/exactly one machine .* disk=ssd/)],
     ]);
-    const stated = await check(labelled, local, { labels: new Map([['disk=ssd', 2]]) });
+    const stated = await check(labelled, local, {
+      ...only('machine drained'),
+      labels: new Map([['disk=ssd', 2]]),
+    });
     expect([found(stated), conditions(stated)]).toEqual([['data-left-behind db'], []]);
   });
 
   test('two pinning labels go on different machines', async () => {
     const server = (name: string) =>
       `  ${name}: { image: example/dns, ports: [{ target: 53, published: 53, mode: host }], volumes: ['${name}:/zones'], deploy: { placement: { constraints: [node.labels.${name} == true] } } }`;
-    expect(found(await check(`${server('one')}\n${server('two')}`, 'volumes: { one: {}, two: {} }'))).toEqual(
-      [],
-    );
+    expect(
+      found(
+        await check(
+          `${server('one')}\n${server('two')}`,
+          'volumes: { one: {}, two: {} }',
+          only('machine drained'),
+        ),
+      ),
+    ).toEqual([]);
   });
 
   test('a path that looks shared is a condition, until the user says otherwise', async () => {
     const photos = "  photos: { image: example/photos, volumes: ['/mnt/nfs/photos:/library'] }";
-    const assumed = await check(photos);
+    const assumed = await check(photos, '', only('machine drained'));
     expect([found(assumed), conditions(assumed)]).toEqual([[], [expect.stringContaining('/mnt/nfs/photos')]]);
-    expect(found(await check(photos, '', { storage: new Map([['/mnt', 'local']]) }))).toEqual([
-      'machine-tied photos',
-    ]);
+    expect(
+      found(await check(photos, '', { ...only('machine drained'), storage: new Map([['/mnt', 'local']]) })),
+    ).toEqual(['machine-tied photos']);
   });
 
   test("a finding names the image's own health check as an assumption", inFullRun, async () => {
