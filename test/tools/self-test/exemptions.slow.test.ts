@@ -11,6 +11,7 @@ import { exemptionCountsText } from '../../../src/tools/self-test/facts.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
 import { runLines } from '../../lab/properties/run.ts';
+import { inFullRun } from '../../support/tiers.ts';
 
 const folder = new URL('exemptions/', import.meta.url);
 const rules = readdirSync('docs/rules').map((file) => readFileSync(`docs/rules/${file}`, 'utf8'));
@@ -74,20 +75,21 @@ const nearMisses: Record<string, readonly [commands: string, difference: RegExp]
   ],
 };
 
-/** The differences on the way that no exemption allows. */
-async function unexemptedDuring(commands: string): Promise<readonly string[]> {
+/** Expects a difference on the way that no exemption allows. */
+async function expectUnexempted(commands: string, difference: RegExp): Promise<void> {
   const fired = new Set<string>();
   await runLines([['5s', `${commands}; sleep 25`]], {
     workers: 1,
     onSession: ({ swarm }) =>
       swarm.watch({
         handled: () => {
+          if ([...fired].some((text) => difference.test(text))) return;
           for (const found of differencesOf(swarm, workloadDifferences))
             if (!exemptions.some(({ allows }) => allows(found))) fired.add(found.text);
         },
       }),
   });
-  return [...fired];
+  expect([...fired]).toContainEqual(expect.stringMatching(difference));
 }
 
 test('there is a plan for each exemption, and no other', () => {
@@ -106,17 +108,16 @@ describe.each(exemptions)('$name', ({ name, rule, reason }) => {
     expect(await run(selfTestProperty)).toMatchObject({ broken: undefined, exemptions: [name] });
   });
 
-  test("a user's property is not tested", async () => {
+  // All exemptions share the code that gives this verdict.
+  test("a user's property is not tested", name === 'quorum-lost' ? {} : inFullRun, async () => {
     const { broken, exemptions } = await run('all settled within 90s');
     expect(broken).toMatchObject({ verdict: 'not tested', found: expect.stringContaining(reason) });
     expect(exemptions).toBeUndefined();
   });
 
   test('the check still fires without its cause', async () => {
-    const [commands = '', difference] = nearMisses[name] ?? [];
-    expect(await unexemptedDuring(commands)).toContainEqual(
-      expect.stringMatching(difference ?? 'no near miss'),
-    );
+    const [commands = '', difference = /no near miss/] = nearMisses[name] ?? [];
+    await expectUnexempted(commands, difference);
   });
 });
 
@@ -179,9 +180,7 @@ describe('global-task-reaped with a history limit of 1 (O-E119)', () => {
     ['the tasks fail only after their start', `${limit(1)}; ${global} dies; ${drainAndReturn}`, 3],
     ['the nodes have had no task', `${limit(1)}; ${global} gone`, 0],
   ])('the check still fires if %s', async (_, commands, filled) => {
-    expect(await unexemptedDuring(commands)).toContainEqual(
-      expect.stringContaining(`it has tasks in ${filled} of 4 slots`),
-    );
+    await expectUnexempted(commands, new RegExp(`it has tasks in ${filled} of 4 slots`));
   });
 });
 
