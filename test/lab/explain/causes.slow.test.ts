@@ -115,22 +115,21 @@ test('a paused update whose tasks keep crashing suggests the rollback, for the s
 test('a healthy worker that is marked down is traced to the crash of the leader', async () => {
   // Few workers miss their grace period, and they are down only for seconds.
   const explainFirstDown = `for second in $(seq 60); do
-      down=$(ssh manager2 "docker node ls --format '{{.Hostname}} {{.Status}}'" | grep 'worker. Down' | head -n 1 | cut -d ' ' -f 1)
+      down=$(ssh manager2 "docker node ls --format '{{.Hostname}} {{.Status}}'" | grep 'worker.* Down' | head -n 1 | cut -d ' ' -f 1)
       if [ -n "$down" ]; then lab explain --json $down; break; fi
       sleep 1
     done`;
   const output = await firstSeedWith(
     (seed) =>
       runInShell(
-        `lab cluster --managers 3 --workers 9 --seed ${seed}
-        docker service create --name web --replicas 5 --publish 80:80 nginx:1.28
+        `lab cluster --managers 3 --workers 20 --seed ${seed}
         lab wait to 40s; lab crash manager1; sleep 25`,
         explainFirstDown,
       ),
     (explanation) => explanation !== '',
   );
   const why: Explanation = JSON.parse(output);
-  expect(why.line).toMatch(/^worker\d is down/);
+  expect(why.line).toMatch(/^worker\d+ is down/);
   expect(why.chain[0]).toMatchObject({
     at: 40_000_000,
     sentence: 'manager1 loses power: an injected fault.',

@@ -14,7 +14,7 @@ import { sessionAfter } from '../shell/run.ts';
 import { explainIn, play } from './harness.ts';
 import { checkPredictions } from './predictions.ts';
 
-const runs = caseCount(4, 20);
+const runs = caseCount(2, 20);
 const machines = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 
 /** A command line for the machine `%`, and how an explanation names the fault. */

@@ -3,6 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/apps/library/create-lab.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
+import { cases, inBothTiers } from '../../support/tiers.ts';
 
 function labWithWeb(): CreatedLab {
   const lab = createLab({ managers: 3, workers: 2, seed: 1 });
@@ -40,7 +41,7 @@ test('only the record of the last explained lab is kept', () => {
   expect(stepsToExplain(lab, 'web')).toBe(first);
 });
 
-test('an explanation that continues a replay equals one from the start of the run', () => {
+test('an explanation that continues a replay equals one from the start of the run', inBothTiers, () => {
   const lab = labWithWeb();
   const changes = [
     () => lab.fork('deployed'),
@@ -57,7 +58,7 @@ test('an explanation that continues a replay equals one from the start of the ru
     () => lab.loadWorld('deployed'),
     () => lab.docker('service update -q --image web:1 web'),
   ];
-  const subjects = ['web', 'web.1', 'election'];
+  const subjects = cases(['web', 'election'], ['web', 'web.1', 'election']);
   const moments = changes.map((change) => {
     change();
     return { copy: lab.clone(), continued: subjects.map((subject) => lab.explain(subject)) };

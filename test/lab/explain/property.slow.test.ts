@@ -53,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', in
         handled.add(seq);
       }
     }),
-    { numRuns: caseCount(4, 20) },
+    { numRuns: caseCount(2, 20) },
   );
 });
 
@@ -67,7 +67,7 @@ test('every explanation at any time follows the style rules and has a root', inB
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: caseCount(5, 30) },
+    { numRuns: caseCount(2, 30) },
   );
 });
 

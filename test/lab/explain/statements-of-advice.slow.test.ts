@@ -79,13 +79,14 @@ test.each([
 
 test('the trial in a busy swarm says how short it was', async () => {
   const { explain } = await staged(
-    `${create} --replicas 0 app:1
-    docker service create -q -d --name probed --health-cmd true --health-interval 1ms --replicas 10 probed:1`,
+    `lab image probed:1 --healthy-after 1ms; ${create} --replicas 0 app:1
+    docker service create -q -d --name probed --health-interval 1ms probed:1`,
+    '--workers 0',
   );
   const [, seconds] = /the fix was tested for only (\S+) s\.$/.exec(explain('app').youCan ?? '') ?? [];
-  // A trial ends after 100,000 events, and each second has up to 10,000 probes.
-  expect(Number(seconds)).toBeGreaterThan(3);
-  expect(Number(seconds)).toBeLessThan(30);
+  // A trial ends after 100,000 events, and each second has up to 1,000 probes.
+  expect(Number(seconds)).toBeGreaterThan(30);
+  expect(Number(seconds)).toBeLessThan(180);
 });
 
 test('the forecast says when a leader that is cut off steps down', async () => {

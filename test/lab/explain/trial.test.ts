@@ -183,11 +183,9 @@ test.each<[string, readonly string[], boolean]>([
 });
 
 // In system 141, the fix moves a crash loop away from its volume, and the trial ends between two restarts.
-test.each(tierItems([141, ...Array.from({ length: 20 }, (_, i) => i + 1)], { inGate: (_, i) => i < 3 }))(
-  'the advice for generated system %i keeps its word',
-  inBothTiers,
-  (number) => {
-    const lab = brokenSystem(number);
-    expect(lab && followAdvice(lab, 'web', lab.explain('web'))).not.toBeOneOf(['fails', 'harms']);
-  },
-);
+test.each(
+  tierItems([141, ...Array.from({ length: 20 }, (_, i) => i + 1)], { inGate: (_, i) => i === 0 || i === 2 }),
+)('the advice for generated system %i keeps its word', inBothTiers, (number) => {
+  const lab = brokenSystem(number);
+  expect(lab && followAdvice(lab, 'web', lab.explain('web'))).not.toBeOneOf(['fails', 'harms']);
+});

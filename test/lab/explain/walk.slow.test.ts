@@ -32,7 +32,7 @@ test('no explanation contradicts the world after random faults and commands', in
         ).toEqual([]);
       }
     }),
-    { numRuns: caseCount(5, 30) },
+    { numRuns: caseCount(2, 30) },
   );
 });
 

@@ -8,6 +8,7 @@ import { minute } from '../../../src/simulation/model/duration.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import { runTest, type Test } from '../../../src/tools/run/test.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { longWait, scriptOf } from './long-waits.ts';
 
 const cluster = { managers: 1, workers: 2 };
@@ -96,8 +97,11 @@ test('a property that the wait violates gets its verdict', async () => {
   expect(session.properties.failures).toMatchObject([{ property: 'app.running >= 1 within 6m' }]);
 });
 
-test.for(Array.from({ length: 20 }, (_, i) => i + 1))(
+const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
+
+test.for(tierItems(seeds, { inGate: (seed) => seed <= 6 }))(
   'the long wait of seed %i is not cut short',
+  inBothTiers,
   async (seed) => {
     const wait = longWait(seed);
     const [patient, plain] = [await run(scriptOf(wait, '2h')), await run(scriptOf(wait))];

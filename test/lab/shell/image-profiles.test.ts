@@ -29,7 +29,7 @@ test.each([
 ])('%s after `%s` runs %i tasks on a machine that has to pull it', async (image, before, count) => {
   const { out } = await runWith(`lab cluster --managers 1 --workers 1; image=${image}
     { docker service create -q -p 5000:5000 registry:2; ${before}
-      docker service create -d --name app --constraint node.role==worker $image; } >/dev/null
+      docker service create -d --name app --restart-delay 1m --constraint node.role==worker $image; } >/dev/null
     sleep 20; docker service ls -f name=app --format '{{.Replicas}}'; lab explain app`);
   expect(out).toMatch(new RegExp(`^${count}/1\n`));
   expect(/was never pushed to its registry.*`lab image /s.test(out)).toBe(count === 0);
