@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest';
 import { type Lab, toleranceText } from '../../../src/testing.ts';
 import { shortReplay } from '../../../src/tools/report/repeat.ts';
 import { libraryWith } from '../../support/brief-library.ts';
-import { withSteps } from '../../support/report-steps.ts';
 import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';
@@ -244,7 +243,6 @@ test('a repeat command has only the seed and the properties that it needs', asyn
   const lines = [small, create(pinned), create('--mode global -p 80:80').replace('web', 'site')];
   const { out } = await search(lines, {
     property,
-    ...withSteps(),
     seeds: ['1'],
     spare: ['manager1', 'worker2'],
     verbose: false,
@@ -299,7 +297,7 @@ describe('one of two properties is violated', () => {
   });
 
   test('run --keep-going gives the other property its verdict', async () => {
-    const flags = { ...withSteps(), property, faults: 'crash worker1,worker2 for 70s', keepGoing: true };
+    const flags = { property, faults: 'crash worker1,worker2 for 70s', keepGoing: true };
     expect(unwrapped((await run(lines, flags)).text)).toMatch(/ held web\.running .* FAILED, 1 check held/);
     const { properties } = JSON.parse((await run(lines, { ...flags, json: true })).out);
     expect(properties).toMatchObject([{ verdict: 'held' }, { verdict: 'violated' }]);

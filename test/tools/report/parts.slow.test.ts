@@ -55,18 +55,13 @@ describe('a failing campaign', () => {
   });
 
   test('with --bail counts no odds', async () => {
-    const { out } = await campaign(onePinned, {
-      ...crashes,
-      ...withSteps('odds'),
-      bail: true,
-      verbose: true,
-    });
+    const { out } = await campaign(onePinned, { ...crashes, bail: true, verbose: true });
     expect(out).toMatch(/^ +outage /m);
     expect(out).not.toMatch(/^ +odds /m);
   });
 
   test('has its phases and certain odds with --verbose, and prints no line twice', async () => {
-    const { out } = await campaign(onePinned, { ...crashes, ...withSteps('odds'), verbose: true });
+    const { out } = await campaign(onePinned, { ...crashes, verbose: true });
     expect(
       out
         .match(/^ +(fault|odds|repeat) |heartbeats|^Not tried/gm)
