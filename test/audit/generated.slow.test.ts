@@ -9,7 +9,7 @@ import { hasData } from './incident.ts';
 const isOnlyFixes = process.env.ONLY_FIXES !== undefined;
 
 test('few workloads have a false claim, or lack a cause, and no fix does harm', inBothTiers, async () => {
-  const seeds = caseSeeds(1, 200);
+  const seeds = caseSeeds(1, 500);
   const silent = new Map<number, string>();
   const wrong = { incidents: new Map<number, string>(), histories: new Map<number, string>() };
   const checked = new Map<string, number>();

@@ -77,7 +77,7 @@ const partlyCached = {
   seed: 3,
 };
 
-test.each(cases([partlyCached], sample(systems, caseCount(4))))(
+test.each(cases([partlyCached], sample(systems, caseCount(8))))(
   'the search finds what brute force finds: %j',
   inBothTiers,
   async (system) => {
@@ -130,7 +130,7 @@ const nearLimits = fc.record({
   shards: fc.integer({ min: 2, max: 5 }),
 });
 
-test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(2))])(
+test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(3))])(
   'a campaign has the verdict of its merged shards: %j',
   inFullRun,
   async ({ workers, limit, seed, shards }) => {
