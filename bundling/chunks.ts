@@ -9,6 +9,12 @@ const starts = {
   help: ['cli.ts'],
   raft: ['apps/library/raft.ts'],
   lab: ['index.ts'],
+  // What the main entry loads on demand must not share a chunk with modules of Node.js, which a browser lacks.
+  diagnosis: [
+    'tools/diagnosis/find-fix.ts',
+    'tools/diagnosis/history.ts',
+    'lab/explain/raft/election-text.ts',
+  ],
   run: ['apps/cli/run/run.ts'],
   script: ['tools/project/source.ts', 'tools/run/plan.ts'],
   testing: ['testing.ts'],

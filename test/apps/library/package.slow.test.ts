@@ -40,7 +40,7 @@ beforeAll(() => {
   cpSync(join(root, 'package.json'), 'node_modules/swarmlab/package.json');
   for (const name of ['index.js', 'chunks'])
     cpSync(join(dirname(cli), name), `node_modules/swarmlab/dist/${name}`, { recursive: true });
-  for (const name of ['immer', 'seedrandom', 'vite', 'esbuild'])
+  for (const name of ['vite', 'esbuild'])
     symlinkSync(join(root, 'node_modules', name), `node_modules/${name}`, 'junction');
 });
 
