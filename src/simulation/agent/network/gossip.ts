@@ -15,7 +15,7 @@ import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { balancersAreIdle, rebind } from './balancers.ts';
 import { servicesOf } from './endpoint-changes.ts';
-import { gossipTargets, peersOf, sampleHosts, sortedPosition } from './peers.ts';
+import { countMembers, gossipTargets, peersOf, sampleHosts, sortedPosition } from './peers.ts';
 import { type NetworkState, recordOf, recordsOf } from './state.ts';
 
 /** The interval between gossip rounds. */
@@ -147,7 +147,7 @@ export function storeRecord(context: AgentContext, state: AgentState, record: No
   if (!keepsServices || !balancersAreIdle(state.network))
     rebind(state.network, host, liveEndpoints(before), liveEndpoints(record));
   if (roundsLeft[index] === 0) news.push(index);
-  roundsLeft[index] = retransmitRounds(state);
+  roundsLeft[index] = retransmitRounds(context, state);
   startRounds(context, state);
 }
 
@@ -166,13 +166,14 @@ function liveEndpoints(record: NodeEndpoints | undefined): readonly ServiceEndpo
 }
 
 export function spreadSuspicion(context: AgentContext, state: AgentState, suspicion: Suspicion): void {
-  state.network.suspicions.set(suspicion.host, { suspicion, rounds: retransmitRounds(state) });
+  state.network.suspicions.set(suspicion.host, { suspicion, rounds: retransmitRounds(context, state) });
   startRounds(context, state);
 }
 
-function retransmitRounds({ network }: AgentState): number {
+function retransmitRounds(context: AgentContext, state: AgentState): number {
+  const members = countMembers(context, state);
   let rounds = roundsPerDigit;
-  for (let power = 10; power <= network.members.size; power *= 10) rounds += roundsPerDigit;
+  for (let power = 10; power <= members; power *= 10) rounds += roundsPerDigit;
   return rounds;
 }
 

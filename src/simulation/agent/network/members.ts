@@ -19,7 +19,7 @@ import {
   storeRecord,
   syncWith,
 } from './gossip.ts';
-import { contactsAmong, sampleHosts } from './peers.ts';
+import { contactsAmong, countMembers, sampleHosts } from './peers.ts';
 import { recordOf, recordsOf, type Suspected, type Watch } from './state.ts';
 
 export const probeInterval = second;
@@ -248,7 +248,7 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
   } else {
     if (old !== undefined) context.cancel(old.timer);
     // Two confirmations are expected if there are two other nodes to give them.
-    const wanted = network.members.size - 2 < 2 ? 0 : 2;
+    const wanted = countMembers(context, state) - 2 < 2 ? 0 : 2;
     const suspected = { version, since: context.now(), by: new Set([from]), wanted, timer: 0 };
     suspected.timer = startSuspicionTimer(context, state, host, suspected);
     watch.suspected.set(host, suspected);
@@ -265,7 +265,8 @@ function startSuspicionTimer(
   host: string,
   suspected: Suspected,
 ): number {
-  const min = suspicionMultiplier * Math.max(1, decimalLogarithm(state.network.members.size)) * probeInterval;
+  const min =
+    suspicionMultiplier * Math.max(1, decimalLogarithm(countMembers(context, state))) * probeInterval;
   const max = maxSuspicionMultiplier * min;
   const share = suspected.wanted === 0 ? 1 : (confirmationShares[suspected.by.size - 1] ?? 1);
   const wait = Math.round(max - share * (max - min));

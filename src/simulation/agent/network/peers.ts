@@ -1,8 +1,9 @@
 // Which peers a node gossips with and probes.
 
+import { second } from '../../model/duration.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { largeSwarm } from './state.ts';
+import { largeSwarm, recordOf } from './state.ts';
 
 /**
  * The distances from a node to its neighbours on the ring of all live peers, as fractions of the ring. They are
@@ -11,6 +12,18 @@ import { largeSwarm } from './state.ts';
 const neighbourDistances = [0, 0.013, 0.047, 0.109, 0.191, 0.277, 0.367, 0.487, 0.563, 0.691, 0.797, 0.929];
 /** A node that suspects more peers than this may be cut off from its neighbours. */
 const maxSuspectedWithNeighbours = 3;
+
+/** For this long, a failed node still counts as a member (memberlist: `GossipToTheDeadTime`). */
+const failedMemberTime = 30 * second;
+
+/** The size of the swarm, on which the timeouts and retransmissions of gossip depend (R-N3). */
+export function countMembers(context: AgentContext, { network }: AgentState): number {
+  let count = network.liveMembers.length + (network.members.has(context.host) ? 1 : 0);
+  for (const [host, failedAt] of network.watch?.failed ?? [])
+    if (context.now() - failedAt <= failedMemberTime && recordOf(network, host)?.state === 'failed')
+      count += 1;
+  return count;
+}
 
 /** All other nodes that this node knows, failed or not: gossip members and managers. Sorted. */
 export function peersOf(context: AgentContext, state: AgentState): readonly string[] {
