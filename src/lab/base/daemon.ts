@@ -69,11 +69,19 @@ export function stopDaemon(swarm: Swarm, host: string, withSocket: boolean): voi
   if (world.willRestart(host)) swarm.fault({ kind: 'stop', host, exited: true });
 }
 
-/** A connection to `docker.socket` starts a stopped Docker, and waits for it. */
+/** `docker.socket` holds a connection until a daemon answers it, and starts a stopped Docker for it. */
 export function* activateBySocket(swarm: Swarm, host: string): Fiber<void> {
+  if (isBetweenDaemons(swarm, host)) yield* waitForUnit(swarm, host);
   if (stoppedUnit(swarm.world, host) !== 'socket') return;
   startDaemon(swarm, host, 'start');
   yield* waitForUnit(swarm, host);
+}
+
+/** Whether a machine stays on, while its daemon is ending or has yet to be started again. */
+function isBetweenDaemons(swarm: Swarm, host: string): boolean {
+  const memory = swarm.memoryOf(host);
+  if (memory === undefined) return swarm.world.hasExited(host) && swarm.world.willRestart(host);
+  return memory.shutdown !== undefined && !memory.shutdown.machine;
 }
 
 /**

@@ -2,16 +2,19 @@
 // engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
 import { machineNamed } from '../../simulation/cluster/machine-named.ts';
+import type { RequestOutcome } from '../../simulation/cluster/traffic/requests.ts';
 import { FileError } from '../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { ConnectionLost } from '../../simulation/engine/http.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { concat, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { attempt } from '../../simulation/model/failure.ts';
+import { parseIpv4 } from '../../simulation/model/networking/ip.ts';
 import { bodyOf } from '../../simulation/model/networking/traffic.ts';
 import { isWebAddress, usualPort } from '../../simulation/model/networking/web-address.ts';
 import { omissionOf } from '../../simulation/model/not-simulated.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { activateBySocket } from '../base/daemon.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
 import { isSiteHost } from '../observe/addresses.ts';
@@ -125,14 +128,7 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   const here = machineAt(terminal, session);
   const host = machineOf(session, url.hostname, here);
   const isSite = host === undefined && isWebAddress(url.origin) && isSiteHost(session.swarm, url.hostname);
-  if (host === undefined && !isSite && url.hostname.includes('.')) {
-    omit(session, terminal, {
-      what: `the internet is not simulated, so ${url.hostname} is unknown`,
-      remedy: "give a machine's name or address, or let a shell function stand in for curl",
-      subject: url.hostname,
-    });
-  }
-  if (host === undefined && !isSite) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
+  if (host === undefined && !isSite) return yield* missHost(options, session, terminal);
   if (host !== undefined && (socket || enginePorts.has(url.port)))
     return yield* requestEngine(options, session, terminal, host);
   const seconds = Math.floor(options.timeout / 1_000);
@@ -149,15 +145,39 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   yield { until: () => ended() !== undefined, deadline: Number.POSITIVE_INFINITY };
   const { ending, time = 0 } = ended() ?? {};
   assert(ending !== undefined, 'a request that has ended has an outcome');
-  if (ending.kind !== 'response') {
-    const [, code, why = ''] =
-      /^curl: \((\d+)\) (.*)$/.exec(errorText(ending, to, Math.floor(time / 1_000))) ?? [];
-    return { code: Number(code), why };
-  }
+  if (ending.kind !== 'response') return failureOf(ending, to, time);
   const { status, body } = ending;
   if (body === undefined && status >= 400) return { status, headers: new Map(), body: '' };
   const type = body === undefined ? 'text/plain' : 'application/json; charset=utf-8';
   return { status, headers: new Map([['content-type', type]]), body: bodyOf(ending) };
+}
+
+/** A name that no machine has does not resolve. An address needs no lookup, and gets no reply. */
+function* missHost(
+  { url: { hostname }, timeout }: Options,
+  session: Session,
+  terminal: Terminal,
+): Fiber<Failure> {
+  const isAddress = parseIpv4(hostname) !== undefined || hostname.startsWith('[');
+  if (isAddress || hostname.includes('.')) {
+    omit(session, terminal, {
+      what: isAddress
+        ? `no simulated machine has the address ${hostname}`
+        : `the internet is not simulated, so ${hostname} is unknown`,
+      remedy: "give a machine's name or address, or let a shell function stand in for curl",
+      subject: hostname,
+    });
+  }
+  if (!isAddress) return { code: 6, why: `Could not resolve host: ${hostname}` };
+  yield* sleepUntil(session.swarm.world.now + timeout);
+  return failureOf({ kind: 'silent' }, hostname, timeout);
+}
+
+/** @param time how long the request has taken, in microseconds */
+function failureOf(ending: RequestOutcome, to: string, time: number): Failure {
+  const [, code, why = ''] =
+    /^curl: \((\d+)\) (.*)$/.exec(errorText(ending, to, Math.floor(time / 1_000))) ?? [];
+  return { code: Number(code), why };
 }
 
 function* requestEngine(
@@ -172,6 +192,7 @@ function* requestEngine(
   const named = !socket && session.swarm.machines.some((machine) => machine.name === name);
   const endpoint = named ? session.engine(name) : connect(session, `tcp://${host}:2375`);
   if (endpoint === undefined) return { code: 7, why: `Failed to connect to ${url.hostname}` };
+  if (socket) yield* activateBySocket(session.swarm, host);
   const target = `${named ? rest : url.pathname}${url.search}`;
   try {
     const response = yield* endpoint.request({ method, target, headers, body: data });
@@ -209,6 +230,6 @@ function* requestLab(path: string, line: string, session: Session, terminal: Ter
 
 /** Resolves a name or address to a machine; `localhost` is the terminal's machine. */
 function machineOf({ swarm }: Session, name: string, here: string): string | undefined {
-  if (['localhost', '127.0.0.1', '0.0.0.0'].includes(name)) return here;
+  if (/^(?:localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(name)) return here;
   return swarm.world.hasHost(name) ? name : machineNamed(swarm.world, name);
 }

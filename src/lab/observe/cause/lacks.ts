@@ -104,7 +104,7 @@ function holdersOf(swarm: SwarmState, has: (stored: Stored) => boolean): readonl
 function onDisk({ world }: SwarmState, host: string): Stored {
   const stored: Stored = { volumes: new Map(), images: new Map() };
   for (const record of diskContent(world.hostOf(host).disk).flatMap(([, records]) => records)) {
-    if (record.kind === 'volume') stored.volumes.set(record.name, new Map());
+    if (record.kind === 'volume') stored.volumes.set(record.name, new Map(record.entries));
     if (record.kind === 'image') stored.images.set(imageIdOf(record.image.digest), record.image);
   }
   return stored;

@@ -148,14 +148,14 @@ export function endpointAt(
 }
 
 /**
- * The task's networks in DNS search order: internal ones last, otherwise by name. Ingress has no service
- * discovery.
+ * The task's networks in DNS search order: those of the swarm before local ones, then internal ones last, otherwise by
+ * name. Ingress has no service discovery.
  */
 function searchOrder({ network: { known } }: AgentState, task: NetworkMember): readonly string[] {
   const ingress = ingressOf(task);
   const own = task.networks.filter(({ networkId }) => networkId !== ingress);
   const sortKey = ({ networkId, name = '' }: NetworkAttachment) =>
-    `${known.get(networkId)?.spec.internal === true ? 1 : 0}${name} ${networkId}`;
+    `${known.has(networkId) ? 0 : 1}${known.get(networkId)?.spec.internal === true ? 1 : 0}${name} ${networkId}`;
   if (own.length > 1) own.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   return own.map(({ networkId }) => networkId);
 }

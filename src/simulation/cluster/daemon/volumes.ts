@@ -133,11 +133,13 @@ export function writeVolume(
   else files.write(key, value);
 }
 
-/** Whether this file or directory exists, or one below it. */
+/** Whether this file or directory exists, or one below it. A container may have made it in a directory above. */
 export function hasPath({ volumes }: Pick<NodeMemory, 'volumes'>, path: string): boolean {
   const plain = resolveSymlink(path.replace(/\/+$/, ''));
   const known = [...standardPaths, ...[...volumes.keys()].map(resolveSymlink)];
-  return known.some((each) => each.startsWith('/') && (each === plain || each.startsWith(`${plain}/`)));
+  if (known.some((each) => each.startsWith('/') && (each === plain || each.startsWith(`${plain}/`))))
+    return true;
+  return plain.startsWith('/') && entriesUnder(volumes, plain).size > 0;
 }
 
 /** `/var/run` is a link to `/run`. */

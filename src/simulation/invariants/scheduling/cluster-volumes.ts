@@ -52,8 +52,8 @@ export const clusterVolumes: Invariant = {
           if (reactor !== 'scheduler' || scheduler.volumes.size === 0) return;
           for (const { after: task } of updatedTasks(actions)) {
             if (!task.status.err.includes('CSI volume')) continue;
-            const available = [...scheduler.volumes.values()].find(({ volume }) =>
-              isAlwaysAvailableTo(volume, task),
+            const available = [...scheduler.volumes.values()].find(
+              ({ volume }) => manager.store.tables.volume.has(volume.id) && isAlwaysAvailableTo(volume, task),
             );
             assert(
               available === undefined,

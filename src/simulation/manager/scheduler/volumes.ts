@@ -85,7 +85,7 @@ export function volumesWithout(volumes: Volumes, taskId: string): Volumes {
 
 /** The filter: one mount that can be satisfied is enough (R-S31, R-S43). */
 export function hasVolume({ mounts, volumes }: VolumeDemand, node: Node): boolean {
-  return mounts.some((mount) => findVolume(volumes.values(), mount, node) !== undefined);
+  return mounts.some((mount) => findVolume(volumes, volumes.values(), mount, node) !== undefined);
 }
 
 const none: readonly VolumeAttachment[] = [];
@@ -105,7 +105,7 @@ export function chooseVolumes(
   const attachments: VolumeAttachment[] = [];
   let missing: string | undefined;
   for (const { source, target, readOnly } of mounts) {
-    const found = findVolume(inMapOrder(volumes.values(), order), { source, readOnly }, node);
+    const found = findVolume(volumes, inMapOrder(volumes.values(), order), { source, readOnly }, node);
     if (found === undefined) {
       missing = source;
       break;
@@ -191,18 +191,22 @@ export function freeVolumes(volumes: Volumes, tx: Transaction): 'done' | 'again'
   return 'done';
 }
 
-/** `group:` names a group of volumes, any other source a volume (R-S40). */
+/**
+ * `group:` names a group of volumes, any other source the newest volume of that name (R-S40).
+ * @param inOrder the same volumes, in the order in which the members of a group are tried
+ */
 function findVolume(
-  volumes: Iterable<VolumeInfo>,
+  volumes: Volumes,
+  inOrder: Iterable<VolumeInfo>,
   { source, readOnly }: Pick<Mount, 'source' | 'readOnly'>,
   node: Node,
 ): VolumeInfo | undefined {
-  const group = source.startsWith('group:') ? source.slice('group:'.length) : undefined;
-  for (const info of volumes) {
-    const { spec } = info.volume;
-    const isRequested = group === undefined ? spec.name === source : spec.group === group;
-    if (isRequested && fits(info, readOnly, node)) return info;
+  if (!source.startsWith('group:')) {
+    const named = [...volumes.values()].findLast(({ volume }) => volume.spec.name === source);
+    return named !== undefined && fits(named, readOnly, node) ? named : undefined;
   }
+  const group = source.slice('group:'.length);
+  for (const info of inOrder) if (info.volume.spec.group === group && fits(info, readOnly, node)) return info;
   return undefined;
 }
 

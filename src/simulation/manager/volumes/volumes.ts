@@ -96,8 +96,9 @@ function proceed(context: VolumesContext, state: VolumesState, volumeId: string)
 
 /** The next operation for a volume; undefined when nothing is left to do. */
 function nextStep({ pluginVolumeId, pendingDelete, publish }: Volume): Step | undefined {
-  if (pendingDelete === true) return { operation: 'delete' };
+  // A volume is created even if it is marked for removal (R-S46).
   if (pluginVolumeId === '') return { operation: 'create' };
+  if (pendingDelete === true) return { operation: 'delete' };
   for (const { nodeId, state } of publish) {
     if (state === 'pending-publish') return { operation: 'publish', nodeId };
     if (state === 'pending-unpublish') return { operation: 'unpublish', nodeId };
