@@ -214,9 +214,9 @@ async function withReportAsCause(error: unknown): Promise<unknown> {
  * frames would push it off the screen.
  */
 function framelessError(cause: Error, message: string): Error {
-  const error = new Error(message, { cause });
-  // Add the first line of the cause, because Vitest prints errors with equal stacks only once.
-  error.stack = `${error.name}: ${message}\n${cause.message.split('\n')[0]}`;
+  // The first line of the cause names the property, and Vitest prints errors with equal stacks only once.
+  const error = new Error(`${message}\n${cause.message.split('\n')[0]}`, { cause });
+  error.stack = `${error.name}: ${error.message}`;
   return error;
 }
 

@@ -112,7 +112,7 @@ test('holds prints the outage before it fails, and names no generated counterexa
   expect(texts).toContainEqual(
     expect.stringMatching(new RegExp(`^swarmlab: +early runs 0 of 1[\\s\\S]*${upToOutage.source}`, 'm')),
   );
-  expect(message).toMatch(/^Property failed after 1 tests\n\{ seed: 1, .*\}$/);
+  expect(message).toMatch(/^Property failed after 1 tests\n\{ seed: 1, .*\}\n.*$/);
 });
 
 test("a run under --faults leaves out the docker client's countdown", async () => {
