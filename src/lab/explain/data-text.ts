@@ -31,6 +31,8 @@ function sentenceOf(incident: DataIncident, isPast: boolean): Message {
       const start = msg('startsWithoutData', taskName(task, machine), machine, isPast);
       return msg('because', start, fateClause(access, incident.fate));
     }
+    case 'back':
+      return msg('backOnData', access.slot, access.machine, isPast);
     case 'gone':
       return msg('because', msg('dataIsGone', access.slot), fateClause(access, incident.fate));
     case 'writers': {

@@ -223,7 +223,7 @@ export class Monitor {
     this.state.startedAt = now;
     if (this.result.operator === 'eventually') this.#record(false);
     this.#updateDeadline();
-    if (this.result.operator === 'never') this.#setMet(true);
+    if (this.result.operator === 'never' || this.probe.hasHeld) this.#setMet(true);
     const needsNoStartup = hasNoStartup || this.probe.hasNoStartup === true || isOnlyUpperBound(this.result);
     this.state.isStatedLate =
       limitsOutages(this.result) && (needsNoStartup || this.#history?.isPastStartup() === true);

@@ -242,15 +242,19 @@ function addProperty(property: Property | CustomProperty, session: Session): voi
 
 /** Only the end of a workload shows that it states no property, and which of its services have data. */
 function keepDefaults(session: Session): readonly string[] {
-  const { properties, history, swarm } = session;
+  const { properties } = session;
   recordProperty(defaultProperty, session);
   const aboutData = dataProperties(session);
   if (aboutData.length > 0) properties.keepDefault();
-  for (const text of aboutData) {
-    properties.add(parseProperty(text));
-    history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', propertyLine(text));
-  }
+  for (const text of aboutData) addProperty(retroactive(parseProperty(text)), session);
   return [defaultProperty, ...aboutData];
+}
+
+function retroactive(property: Property): Property {
+  const { condition } = property;
+  return condition.kind === 'keeps its data'
+    ? { ...property, condition: { ...condition, isRetroactive: true } }
+    : property;
 }
 
 function recordProperty(property: string, { history, swarm }: Session): void {

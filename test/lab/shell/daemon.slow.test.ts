@@ -139,7 +139,7 @@ describe('a signal to dockerd', () => {
     expect(
       await linesOf(`${pair}
         docker service create -q --name web -p 8080:80 --constraint node.role==worker nginx >/dev/null; sleep 5
-        ssh worker1 'pkill -9 dockerd; pidof dockerd || docker ps 2>&1 | cut -c1-35; systemctl is-active docker'
+        ssh worker1 'pkill -9 dockerd; pidof dockerd || docker -c worker1 ps 2>&1 | cut -c1-35; systemctl is-active docker'
         sleep 1; curl -s manager1:8080 | cut -d. -f1,2
         sleep 30; docker service ps web -f desired-state=shutdown --format '{{.CurrentState}}' | cut -d' ' -f1`),
     ).toEqual([

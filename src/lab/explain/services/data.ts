@@ -9,8 +9,10 @@ import type { DataAccess } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { fateClause, incidentSentences } from '../data-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
+import { isUserCause } from '../explanation.ts';
 import { futureOf } from '../future/look-ahead.ts';
 import { stackOf } from '../network/service-names.ts';
+import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 import { lastReaching } from './circumstances.ts';
@@ -70,12 +72,36 @@ function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Mes
   return msg('startsTaskWithoutData', machine, name, fateClause(home, fate));
 }
 
+/** The chain of a service leads to its last change, which need not be the cause of an earlier loss. */
+function lossSurprise(record: RunRecord, loss: DataLoss, incidents: readonly DataIncident[]): Surprise {
+  const returnOf = ({ slot, path }: DataAccess) =>
+    incidents.find(({ kind, access }) => kind === 'back' && access.slot === slot && access.path === path)
+      ?.access;
+  const isBack = incidents.every(({ kind, access }) => kind !== 'loss' || returnOf(access) !== undefined);
+  const clause = msg('hasLostData', isBack);
+  const lost = lastReaching(record, [loss.task], TaskState.Running);
+  const isLastTask = record.data.homes.lastOf(loss.home.slot)?.task.id === loss.task.id;
+  if (lost === undefined || isLastTask) return { clause, links: [] };
+  const origins = [
+    ...causesOf(record, lost).filter(isUserCause).slice(0, 1),
+    linkAt(lost, 'agent', lossSentence(record, loss)),
+  ];
+  const back = returnOf(loss.home);
+  const returned = back && lastReaching(record, [back.task], TaskState.Running);
+  if (back && returned)
+    origins.push(
+      linkAt(returned, 'agent', msg('startsTaskOnData', back.machine, record.taskName(back.task))),
+    );
+  return { clause, links: [], origins };
+}
+
 /** The incident that keeps a service with all its tasks from being simply converged. */
 export function dataSurprise(record: RunRecord, { id, spec }: Service): Surprise | undefined {
-  for (const incident of incidentsOf(record.data)) {
-    const { task, source, slot, machine, service, needsOwnFiles } = incident.access;
-    if (service !== spec.name) continue;
-    if (incident.kind === 'loss') return { clause: msg('hasLostData'), links: [] };
+  const incidents = incidentsOf(record.data).filter(({ access }) => access.service === spec.name);
+  for (const incident of incidents) {
+    const { task, source, slot, machine, needsOwnFiles } = incident.access;
+    if (incident.kind === 'back') continue;
+    if (incident.kind === 'loss') return lossSurprise(record, incident.loss, incidents);
     if (incident.kind === 'gone') return { clause: msg('hasGoneData'), links: [] };
     const { update } = record.updates.findLast((each) => each.update.service.id === id) ?? {};
     const started = lastReaching(record, [task], TaskState.Running);

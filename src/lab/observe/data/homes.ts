@@ -44,7 +44,7 @@ export class Homes {
   readonly #accesses = new Map<string, DataAccess[]>();
   /** By task ID. */
   readonly #losses = new Map<string, DataLoss[]>();
-  readonly #lastOfSlot = new Map<string, DataAccess>();
+  readonly #accessesOfSlot = new Map<string, DataAccess[]>();
   /** The `useOf` of each access. */
   readonly #uses = new Set<string>();
   /** The `useOf` and the copy of each home. */
@@ -62,7 +62,7 @@ export class Homes {
   /** @param keeps the services whose history continues */
   continueFrom({ accesses, homes, losses }: HomesHistory, keeps = (_service: string) => true): void {
     this.#history = { accesses: [], homes: homes.filter(({ service }) => keeps(service)), losses: [] };
-    for (const index of [this.#accesses, this.#losses, this.#lastOfSlot, this.#uses]) index.clear();
+    for (const index of [this.#accesses, this.#losses, this.#accessesOfSlot, this.#uses]) index.clear();
     this.#indexHomes();
     for (const access of accesses) if (keeps(access.service)) this.#addAccess(access);
     for (const loss of losses) if (keeps(loss.home.service)) this.#addLoss(loss);
@@ -78,7 +78,16 @@ export class Homes {
   }
 
   lastOf(slot: string): DataAccess | undefined {
-    return this.#lastOfSlot.get(slot);
+    return this.#accessesOfSlot.get(slot)?.at(-1);
+  }
+
+  /** The access with which a slot has got its data back after its last loss, unless that data is gone now. */
+  returnAfter({ home, task, at }: DataLoss): DataAccess | undefined {
+    const current = this.#ofSlot.get(home.slot)?.find(({ path }) => path === home.path);
+    if (current === undefined || this.#disks().fateOf(current) !== 'kept') return undefined;
+    return this.#accessesOfSlot
+      .get(home.slot)
+      ?.find((each) => each.copy === current.copy && (each.at > at || each.task.id === task.id));
   }
 
   /** The data that a task has started without. */
@@ -165,7 +174,7 @@ export class Homes {
   #addAccess(access: DataAccess): void {
     this.#history.accesses.push(access);
     addToGroup(this.#accesses, access.task.id, access);
-    this.#lastOfSlot.set(access.slot, access);
+    addToGroup(this.#accessesOfSlot, access.slot, access);
     this.#uses.add(useOf(access));
   }
 

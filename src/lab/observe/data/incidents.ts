@@ -9,6 +9,8 @@ import type { DataAccess, DataObserver, Writers } from './observer.ts';
 /** `access` is one of the accesses involved. `at` is when it began, or for `gone` when the data was first used. */
 export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
   | { readonly kind: 'loss'; readonly loss: DataLoss; readonly fate: DataFate }
+  /** After a loss, `access` has the data of its slot again. */
+  | { readonly kind: 'back' }
   /** The data is gone, and no task has started without it yet. */
   | { readonly kind: 'gone'; readonly fate: DataFate }
   | { readonly kind: 'writers'; readonly writers: Writers; readonly isOver: boolean }
@@ -25,6 +27,12 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
       const { home, at } = loss;
       return { kind: 'loss', access: home, at, loss, fate: observer.fateOf(home) };
     });
+  const back = distinctBy(losses.toReversed(), ({ home }) => [home.slot, home.path]).flatMap(
+    (loss): DataIncident | [] => {
+      const access = observer.homes.returnAfter(loss);
+      return access === undefined ? [] : { kind: 'back', access, at: access.at };
+    },
+  );
   const missed = new Set(losses.map(({ home }) => home));
   const gone = homes.flatMap((home): DataIncident | [] => {
     const fate = observer.fateOf(home);
@@ -56,7 +64,7 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
         : [];
     },
   );
-  const all = [lost, gone, shared, separate].flatMap((some) => some.toReversed());
+  const all = [lost, back.toReversed(), gone, shared, separate].flatMap((some) => some.toReversed());
   return distinctIncidents(all.filter(({ access }) => isWorthKeeping(access)));
 }
 

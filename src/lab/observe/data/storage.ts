@@ -55,7 +55,7 @@ export function storageOf(
   const scope =
     stated ??
     (type === 'bind'
-      ? pathScope(source, settings, folder)
+      ? pathScope(source, settings, folder, !readOnly && isKnownData(target, profile))
       : type === 'cluster'
         ? 'shared'
         : volumeScope(driver, new Map(options), settings));
@@ -87,11 +87,23 @@ const sharedPath =
 const systemPath =
   /^\/(?:dev|proc|sys|run|boot|var\/(?:run|log|lib\/(?:docker|containerd))|lib\/modules|usr\/(?:share|bin))(?:\/|$)|^\/etc\/(?:os-release|lsb-release|machine-id|hostname|hosts|passwd|group|resolv\.conf|ssl\/certs)\/?$/;
 
-/** @param folder that of the stack file. Its name is in the path of a relative mount, but says nothing about it. */
-export function pathScope(path: string, settings: StorageSettings, folder = ''): Storage['scope'] {
+/** Folders that every machine has, and that are there for its users. */
+const userFolder = /^\/(?:home|media|mnt|opt|root|srv)\/*$/;
+
+/**
+ * @param folder that of the stack file. Its name is in the path of a relative mount, but says nothing about it.
+ * @param hasData a server is known to keep its data there, which it can do in any folder
+ */
+export function pathScope(
+  path: string,
+  settings: StorageSettings,
+  folder = '',
+  hasData = false,
+): Storage['scope'] {
   const configured = configuredScope(path, settings);
   if (configured !== undefined) return configured;
-  if (systemPath.test(path) || hasPath({ volumes: new Map() }, path)) return 'system';
+  const isSystem = systemPath.test(path) || (hasPath({ volumes: new Map() }, path) && !userFolder.test(path));
+  if (isSystem && !hasData) return 'system';
   const steps = path.split('/').filter((step, i) => step !== folder.split('/')[i]);
   return sharedPath.test(steps.join('/')) ? 'shared' : 'local';
 }
@@ -135,6 +147,10 @@ function isSettingsDirectory(target: string): boolean {
 
 export function isSettingsFile(target: string): boolean {
   return settingsFile.test(target);
+}
+
+function isKnownData(target: string, { data = [] }: DataProfile): boolean {
+  return data.some((path) => isIn(path, target));
 }
 
 export function isDataTarget(target: string, profile: DataProfile): boolean {

@@ -26,7 +26,8 @@ export type Condition =
       /** Microseconds. */
       readonly window: number;
     } & RequestPath)
-  | { readonly kind: 'keeps its data'; readonly service: string }
+  /** `isRetroactive`: a default property, which is added at the end of the workload and covers all of it. */
+  | { readonly kind: 'keeps its data'; readonly service: string; readonly isRetroactive?: true }
   | { readonly kind: 'has quorum' }
   | { readonly kind: 'converged'; readonly service?: string }
   | { readonly kind: 'all converged' }

@@ -45,12 +45,22 @@ export function dataPropertyProbe(service: string, swarm: Swarm, saved?: DataSta
   return dataProbe(service, swarm, observer, observer.homesFromNow(service, saved?.history), saved);
 }
 
+/** For a property that counts as stated before the first command. Data that has come back was still lost. */
+export function retroactiveDataProbe(service: string, swarm: Swarm, saved?: DataState): Probe {
+  const observer = DataObserver.of(swarm.world);
+  const earlier = observer.history.losses.filter(({ home }) => home.service === service);
+  const probe = dataProbe(service, swarm, observer, observer.homes, saved, earlier);
+  return Object.assign(probe, { hasHeld: observer.homesOf(service).length > 0 });
+}
+
+/** @param earlier losses that count although their tasks have ended */
 export function dataProbe(
   service: string,
   swarm: Swarm,
   observer: DataObserver,
   known: Homes = observer.homes,
   saved: Partial<DataState> = {},
+  earlier: readonly DataLack[] = [],
 ): DataProbe {
   const { world } = swarm;
   const tracker = ContainerTracker.of(swarm);
@@ -111,7 +121,8 @@ export function dataProbe(
     if (version === changes.version + world.struck) return current;
     version = changes.version + world.struck;
     mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
-    const all = known.mayLack ? tracker.list(service).flatMap(({ task }) => known.lacksOf(task)) : [];
+    const lacks = known.mayLack ? tracker.list(service).flatMap(({ task }) => known.lacksOf(task)) : [];
+    const all = [...earlier, ...lacks];
     current = isDescribed() ? describedLosses(all) : all.filter(matters);
     return current;
   };

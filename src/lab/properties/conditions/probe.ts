@@ -60,6 +60,8 @@ export interface Probe {
   readonly caveats?: () => readonly PropertyCaveat[];
   /** Set for an invariant, which must hold from the moment at which it is stated. */
   readonly hasNoStartup?: true;
+  /** Set if the condition is known to have been true before the probe was created. */
+  readonly hasHeld?: boolean;
   /** Ends the grace period for a service that has not started yet. */
   readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */

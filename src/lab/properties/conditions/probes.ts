@@ -12,7 +12,7 @@ import { noteStaleRead } from '../../observe/stale-records.ts';
 import { serviceNames } from '../../observe/views.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
-import { dataHistoryProbe, dataPropertyProbe } from './keeps-data.ts';
+import { dataHistoryProbe, dataPropertyProbe, retroactiveDataProbe } from './keeps-data.ts';
 import { inputsOf, type Probe, type ProbeState, type ProbeUse } from './probe.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
@@ -40,7 +40,7 @@ export function createProbe(
     case 'success':
       return successProbe(condition, swarm, use, saved?.kind === 'success' ? saved : undefined);
     case 'keeps its data':
-      return dataProbe(condition.service, swarm, use, saved);
+      return dataProbe(condition, swarm, use, saved);
     case 'has quorum':
       return quorumProbe(swarm);
     case 'converged':
@@ -66,9 +66,15 @@ export function createProbe(
   }
 }
 
-function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
+function dataProbe(
+  { service, isRetroactive }: Extract<Condition, { readonly kind: 'keeps its data' }>,
+  swarm: Swarm,
+  use: ProbeUse,
+  saved: ProbeState | undefined,
+): Probe {
   if (use === 'command') return dataHistoryProbe(service, swarm);
-  const probe = dataPropertyProbe(service, swarm, saved?.kind === 'data' ? saved : undefined);
+  const state = saved?.kind === 'data' ? saved : undefined;
+  const probe = (isRetroactive ? retroactiveDataProbe : dataPropertyProbe)(service, swarm, state);
   // The probe follows the members of a cluster from the start, although an `eventually` property is evaluated only at the end.
   if (use === 'eventually') swarm.watch({ handled: probe.holds });
   return probe;

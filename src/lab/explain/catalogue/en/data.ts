@@ -15,19 +15,22 @@ export const data = {
       emptied: `${place} was emptied on ${node}`,
       'lost in a crash': `${node} crashed before files of ${place} had reached its disk`,
     })[fate],
+  backOnData: (task: string, node: string, isPast: boolean) =>
+    `${isPast ? 'Now' : 'Then'} ${task} is back on its data, on ${node}.`,
   dataIsGone: (task: string) => `The data of ${task} is gone`,
   twoWriters: (tasks: string, source: string, nodes: string, isPast: boolean) =>
     `${tasks} ${isPast ? 'wrote' : 'write'} to ${source} at once, on ${nodes}`,
   containersOf: (n: number, task: string) => `${n} containers of ${task}`,
   separateCopies: (service: string, source: string, nodes: string, beganEmpty: boolean) =>
     `The replicas of ${service} do not share their data: ${nodes} each have a separate ${source}${beganEmpty ? ', which began empty' : ''}.`,
-  hasLostData: () => 'it has run without its data',
+  hasLostData: (isBack: boolean) => `it has run without its data${isBack ? ', and is back on it' : ''}`,
   hasTwoWriters: (source: string) => `${source} has had two writers at once`,
   hasSeparateCopies: (source: string) => `each machine has a separate ${source}`,
   hasGoneData: () => 'some of its data is gone',
   moreIncidents: (n: number) => `There ${n === 1 ? 'is 1 more such case' : `are ${n} more such cases`}.`,
   startsTaskWithoutData: (node: string, task: string, fate: string) =>
     `The agent of ${node} starts ${task} without its data: ${fate}.`,
+  startsTaskOnData: (node: string, task: string) => `The agent of ${node} starts ${task} on its data again.`,
   volumeIsGone: (name: string, fate: string) => `No machine has ${name}: ${fate}.`,
   volumeOnStoppedMachine: (machine: string, name: string) =>
     `${machine} is down, and has ${name} on its disk.`,

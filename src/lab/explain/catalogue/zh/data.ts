@@ -16,19 +16,22 @@ export const data: typeof english = {
       emptied: zh`${node} 上的 ${place} 已被清空`,
       'lost in a crash': zh`${node} 崩溃时，${place} 中的文件还没有写入磁盘`,
     })[fate],
+  backOnData: (task, node, isPast) =>
+    zh`${task} ${isPast ? '已' : '随后'}在 ${node} 上重新使用它原来的数据。`,
   dataIsGone: (task) => zh`${task} 的数据已不存在`,
   twoWriters: (tasks, source, nodes, isPast) =>
     zh`${tasks} ${isPast ? '曾' : ''}在 ${nodes} 上同时写入 ${source}`,
   containersOf: (n, task) => zh`${task} 的 ${n} 个容器`,
   separateCopies: (service, source, nodes, beganEmpty) =>
     zh`${service} 的副本不共享数据：${nodes} 各有一个独立的 ${source}${beganEmpty ? '，起初是空的' : ''}。`,
-  hasLostData: () => '它曾在没有原来数据的情况下运行',
+  hasLostData: (isBack) => `它曾在没有原来数据的情况下运行${isBack ? '，现在已重新使用原来的数据' : ''}`,
   hasTwoWriters: (source) => zh`${source} 曾同时有两个写入者`,
   hasSeparateCopies: (source) => zh`每台机器各有一个独立的 ${source}`,
   hasGoneData: () => '它的部分数据已不存在',
   moreIncidents: (n) => zh`还有 ${n} 个类似的情况。`,
   startsTaskWithoutData: (node, task, fate) =>
     zh`${node} 的 agent 启动了 ${task}，但没有它原来的数据：${fate}。`,
+  startsTaskOnData: (node, task) => zh`${node} 的 agent 启动了 ${task}，它重新使用原来的数据。`,
   volumeIsGone: (name, fate) => zh`没有机器上还有 ${name}：${fate}。`,
   volumeOnStoppedMachine: (machine, name) => zh`${machine} 已停止运行，它的磁盘上有 ${name}。`,
 };
