@@ -4,6 +4,8 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isDirty } from '../../simulation/manager/orchestrator/dirty.ts';
 import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { mayEnd } from '../../simulation/model/images/jobs.ts';
+import { serviceProfile } from '../../simulation/model/images/service-profile.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
@@ -41,7 +43,7 @@ export function areAllConverged(swarm: Swarm, state: Reader): boolean {
   if (converged?.state === state && converged.handled === world.handled && converged.changes === changes)
     return true;
   const lags = (service: Service): boolean =>
-    !isConverged(world, state, service, cache) && !isOneOff(world, service);
+    !isConverged(world, state, service, cache) && !isOneOff(world, state, service);
   const last = state.get('service', scan.laggingId);
   if (last !== undefined && lags(last)) return false;
   const services = state.list('service');
@@ -104,15 +106,21 @@ function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Tas
   return (
     (paused || !isDirty(state, service, task)) &&
     runsOn(world, host, task.id) &&
-    !isStopping(world, host, task.id)
+    !isEnding(world, host, task.id)
   );
 }
 
-/** A container that has been told to stop can run for its whole grace period. */
-function isStopping(world: SwarmWorld, host: string, taskId: string): boolean {
+/**
+ * A container that has been told to stop can run for its whole grace period. A server that refuses its settings also
+ * counts as running for the managers, until it exits.
+ */
+function isEnding(world: SwarmWorld, host: string, taskId: string): boolean {
   const state = world.stateOf(host);
   if (state?.role !== 'node') return false;
-  return state.shutdown !== undefined || state.agent?.containers.get(taskId)?.stopping !== undefined;
+  const container = state.agent?.containers.get(taskId);
+  return (
+    state.shutdown !== undefined || container?.stopping !== undefined || container?.refusal !== undefined
+  );
 }
 
 /** The desired number of tasks of a replicated or global service. */
@@ -162,6 +170,11 @@ export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonl
 }
 
 /** A job without a job mode stays at 0/1 once it has done its work. */
-function isOneOff(world: SwarmWorld, { jobStatus, spec }: Service): boolean {
-  return jobStatus === undefined && servicePrograms(world).get(spec.name)?.endsAfter !== undefined;
+function isOneOff(world: SwarmWorld, state: Reader, { id, jobStatus, spec }: Service): boolean {
+  if (jobStatus !== undefined) return false;
+  const program = servicePrograms(world).get(spec.name);
+  if (program !== undefined) return program.endsAfter !== undefined;
+  if (!mayEnd(false, spec.task) || !serviceProfile(spec).ends) return false;
+  const tasks = state.tasksOfService(id);
+  return !tasks.some(shouldRun) && tasks.some(({ status }) => status.state === TaskState.Complete);
 }

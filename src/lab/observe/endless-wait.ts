@@ -5,6 +5,7 @@
 // change anything. Without a proof the command waits on, as for a program that fails only at times.
 
 import type { Container } from '../../simulation/agent/container.ts';
+import { isServing } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmState } from '../../simulation/cluster/swarm-view.ts';
 import { agentWaitOf, startWaitsOf, updaterWaitOf } from '../../simulation/cluster/waits.ts';
@@ -22,7 +23,7 @@ import { hostOf } from './cause/outages.ts';
 import { containerOf, hasEndedByItself, machineOf, type ServiceScope } from './cause/slots.ts';
 import { eligibleNodesOf } from './converged.ts';
 import { watchCommits } from './events/change-feed.ts';
-import { FailureLoop, isServing } from './failure-loops.ts';
+import { FailureLoop } from './failure-loops.ts';
 import { isImpaired } from './impairment.ts';
 import { hasStarted } from './programs.ts';
 import { isSetToFail, isUpdating } from './quiescence.ts';

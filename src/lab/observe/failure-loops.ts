@@ -1,6 +1,6 @@
 // Records how the tasks of a service keep ending, and what those failures depend on.
 
-import { argvOf, type Container } from '../../simulation/agent/container.ts';
+import { argvOf, type Container, isServing } from '../../simulation/agent/container.ts';
 import { findImage } from '../../simulation/agent/local-images.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { behaviourOf, type ImageBehaviour } from '../../simulation/model/images/image-behaviour.ts';
@@ -55,11 +55,6 @@ export class FailureLoop {
     this.nodes.add(task.nodeId);
     this.hopes.add(container ? hopeAfterExit(scope, task, container) : hopeAfterRejection(scope, task));
   }
-}
-
-/** False for a program that refuses its settings, or lacks a dependency. */
-export function isServing({ refusal, lacks }: Container): boolean {
-  return refusal === undefined && lacks === undefined;
 }
 
 function hopeAfterExit(scope: ServiceScope, task: Task, container: Container): Hope {

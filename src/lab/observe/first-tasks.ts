@@ -2,30 +2,43 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
-import type { Task } from '../../simulation/model/objects.ts';
+import type { Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
+import { reader } from '../../simulation/store/tables.ts';
 import { watchCommits } from './events/change-feed.ts';
 
 const firstTasks = new WeakMap<Swarm, Map<string, Task>>();
+/** The virtual time at which watching began. */
+const watchedSince = new WeakMap<Swarm, number>();
 
 export function watchFirstTasks(swarm: Swarm): void {
   const tasks = new Map<string, Task>();
   firstTasks.set(swarm, tasks);
-  watchCommits(swarm.world, ({ host, events }) => {
+  watchedSince.set(swarm, swarm.world.now);
+  watchCommits(swarm.world, ({ manager, host, events }) => {
     if (isInOtherSwarm(swarm.world, host)) return;
     for (const event of events) {
       if (event.kind !== 'task' || event.action !== 'update') continue;
       const task = event.after;
-      if (task.status.state === TaskState.Running && !tasks.has(taskName(task)))
-        tasks.set(taskName(task), task);
+      if (task.status.state !== TaskState.Running || tasks.has(taskName(task))) continue;
+      const machine = reader(manager.store).get('node', task.nodeId)?.description?.hostname ?? '';
+      if (!refusesToStart(swarm, machine, task)) tasks.set(taskName(task), task);
     }
   });
+}
+
+/** The managers briefly list such a task as running. A server that waits for a lock may still start. */
+function refusesToStart({ world }: Swarm, machine: string, { id }: Task): boolean {
+  const memory = world.hasHost(machine) ? world.stateOf(machine) : undefined;
+  const refusal = memory?.role === 'node' ? memory.daemon.containers.get(id)?.refusal : undefined;
+  return refusal !== undefined && refusal.reason !== 'locked';
 }
 
 /** Gives a copy of a swarm, which is watched already, the first tasks of its original. */
 export function copyFirstTasks(original: Swarm, copy: Swarm): void {
   for (const [name, task] of firstTasks.get(original) ?? []) firstTasks.get(copy)?.set(name, task);
+  watchedSince.set(copy, watchedSince.get(original) ?? copy.world.now);
 }
 
 /** The first one with this task's name since `watchFirstTasks`, also of an earlier service of the same name. */
@@ -36,4 +49,9 @@ export function firstTaskLike(swarm: Swarm, task: Task): Task | undefined {
 /** Whether a task of the service has run since `watchFirstTasks`. */
 export function hasFirstTask(swarm: Swarm, serviceId: string): boolean {
   return [...(firstTasks.get(swarm)?.values() ?? [])].some((task) => task.serviceId === serviceId);
+}
+
+/** False for a service that is older than `watchFirstTasks`, as in a loaded session: its past is not known. */
+export function hasNeverRun(swarm: Swarm, { id, meta }: Service): boolean {
+  return meta.createdAt >= (watchedSince.get(swarm) ?? Number.POSITIVE_INFINITY) && !hasFirstTask(swarm, id);
 }

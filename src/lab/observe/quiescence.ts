@@ -233,9 +233,13 @@ function isStarting({ desiredState, status: { state } }: Task): boolean {
   return state >= TaskState.Assigned && state < TaskState.Running;
 }
 
-function isChanging({ phase, stopped, healthCheck, health }: Container): boolean {
+function isChanging({ phase, stopped, refusal, healthCheck, health }: Container): boolean {
   if (phase !== 'running') return phase === 'starting';
-  return stopped || (healthCheck !== undefined && (health.failures > 0 || health.hungAt !== undefined));
+  return (
+    stopped ||
+    refusal !== undefined ||
+    (healthCheck !== undefined && (health.failures > 0 || health.hungAt !== undefined))
+  );
 }
 
 /** The image's behaviour says in advance whether a container will exit or become unhealthy. */

@@ -2,6 +2,7 @@
 // agent. program.ts simulates the program inside a container.
 
 import { hex16 } from '../model/encoding/hex.ts';
+import { memoryUse } from '../model/images/heap.ts';
 import {
   type ImageBehaviour,
   imageDigest,
@@ -9,8 +10,10 @@ import {
   repositoryOf,
 } from '../model/images/image-behaviour.ts';
 import { type ImageConfig, imageConfig, serverOf, withServerCommand } from '../model/images/image-config.ts';
+import { mayEnd } from '../model/images/jobs.ts';
 import { runsOn } from '../model/images/platforms.ts';
 import type { StartRefusal } from '../model/images/refusals.ts';
+import { serviceProfile } from '../model/images/service-profile.ts';
 import { type ProgramInput, programBehaviour } from '../model/images/service-program.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
@@ -62,7 +65,10 @@ export interface Container extends ContainerRun {
   /** The ID of the image that it was created from. */
   readonly imageId: string;
   readonly image: ImageConfig;
-  readonly behaviour: ImageBehaviour;
+  /** Only the end of a job is added later. */
+  behaviour: ImageBehaviour;
+  /** It is a job that the user has not described: it ends by itself if its program is not simulated. */
+  readonly isJob?: true;
   /** Its image is a well-known server, neither rebuilt nor described by the user, so the table says what it does. */
   readonly isOriginal?: boolean;
   /** This and the next three are the config's values with the defaults applied. */
@@ -156,7 +162,7 @@ export interface ContainerRun {
    * When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due.
    */
   killAt: number | undefined;
-  /** Why its well-known server exits at its start. */
+  /** Why its well-known server exits at its start, or still waits for the lock of its data. */
   refusal?: StartRefusal | undefined;
   /** How many requests the program has accepted. */
   served?: number | undefined;
@@ -168,16 +174,15 @@ export interface ContainerRun {
 
 /**
  * A container that is created but not started.
- * @param taskId empty for a standalone container
- * @param fileTargets the targets of its configs and secrets
+ * @param task undefined for a standalone container
  */
 export function createContainer(
   context: AgentContext,
   config: ContainerConfig,
-  taskId: string,
+  task: Task | undefined,
   id = randomContainerId(context),
-  fileTargets: readonly string[] = [],
 ): Container {
+  const taskId = task?.id ?? '';
   const local = context.findImage(config.image);
   const image = imageConfig(local ?? { name: imageName(config.image) });
   const described = context.behaviour(config.image);
@@ -185,16 +190,18 @@ export function createContainer(
   const builtCheck = local?.built && image.healthCheck?.test[0] !== 'NONE' ? image.healthCheck : undefined;
   const script = builtCheck && described.healthCheck ? { ...described, healthCheck: builtCheck } : described;
   const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
+  const isDescribed = isStandIn(
+    described,
+    context.hasProfile(config.image) || (image.server !== undefined && context.hasProfile(image.server)),
+  );
+  const isOriginal =
+    image.server !== undefined && local?.built === undefined && !program?.alwaysWorks && !isDescribed;
+  const inferred = program === undefined && !isDescribed ? task : undefined;
   const behaviour =
     foreignBehaviour(context, { config, image }, script) ??
     (program === undefined
-      ? script
-      : programBehaviour(program, invocationOf(config, image, fileTargets), script));
-  const isOriginal =
-    image.server !== undefined &&
-    local?.built === undefined &&
-    !program?.alwaysWorks &&
-    !isStandIn(described, context.hasProfile(config.image) || context.hasProfile(image.server));
+      ? withHeap(script, inferred)
+      : programBehaviour(program, invocationOf(config, image, task), script));
   const healthCheck = effectiveHealthCheck(
     config.healthCheck,
     builtCheck ?? scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
@@ -209,6 +216,7 @@ export function createContainer(
     image,
     behaviour,
     isOriginal,
+    ...(inferred && isEndingJob(inferred) && { isJob: true }),
     healthCheck,
     // By default the engine takes the first digits of the ID.
     hostname: config.hostname === '' ? id.slice(0, 12) : config.hostname,
@@ -236,6 +244,19 @@ export function createContainer(
     timers: new Map(),
     ...newRun({ behaviour, healthCheck }),
   };
+}
+
+function isEndingJob(task: Task): boolean {
+  return mayEnd(task.jobIteration !== undefined, task.spec) && serviceProfile(task).ends;
+}
+
+/** A program that takes its whole heap at its start does not survive a lower memory limit. */
+function withHeap(script: ImageBehaviour, task: Task | undefined): ImageBehaviour {
+  const limit = task?.spec.limits.memoryBytes;
+  const use = task && limit ? memoryUse(serviceProfile(task), task.spec.container) : undefined;
+  return use && limit && !use.isGuessed && use.bytes > limit
+    ? { ...script, usage: { memoryBytes: use.bytes } }
+    : script;
 }
 
 /** A description of only an image's pull, its platforms or its one-off commands says nothing about its server. */
@@ -322,14 +343,7 @@ export function newRun({
  * @throws ParseFailure for an unknown placeholder
  */
 export function createTaskContainer(context: AgentContext, task: Task, id?: string): Container {
-  const { configs, secrets } = task.spec.container;
-  return createContainer(
-    context,
-    configOfTask(task, context.description()),
-    task.id,
-    id,
-    [...configs, ...secrets].map(({ target }) => target),
-  );
+  return createContainer(context, configOfTask(task, context.description()), task, id);
 }
 
 /** Whether the container was created through the Engine API, and not for a task. */
@@ -339,6 +353,11 @@ export function isStandalone({ taskId }: Pick<Container, 'taskId'>): boolean {
 
 export function isUp({ phase }: Container): boolean {
   return phase === 'starting' || phase === 'running';
+}
+
+/** False for a program that refuses its settings, or lacks a dependency. */
+export function isServing({ refusal, lacks }: Container): boolean {
+  return refusal === undefined && lacks === undefined;
 }
 
 /** Whether a task is attached to a network other than `bridge`, and so may be known to load balancers. */
@@ -460,11 +479,9 @@ export function ownerOf({ config, taskId }: Pick<Container, 'config' | 'taskId'>
   return taskId === '' ? name : name.slice(0, name.lastIndexOf('.', name.lastIndexOf('.') - 1));
 }
 
-function invocationOf(
-  config: ContainerConfig,
-  image: ImageConfig,
-  fileTargets: readonly string[],
-): ProgramInput {
+function invocationOf(config: ContainerConfig, image: ImageConfig, task: Task | undefined): ProgramInput {
+  const { configs = [], secrets = [] } = task?.spec.container ?? {};
+  const fileTargets = [...configs, ...secrets].map(({ target }) => target);
   const { env, mounts, healthCheck } = config;
   const argv = argvOf({ config, image });
   const hasSettings = fileTargets.length + argv.length + env.length + mounts.length > 0;

@@ -82,6 +82,8 @@ export type ContainerMoment =
   /** The kernel kills the program, because it has reached its limit or the machine is full. */
   | 'memory-limit'
   | 'machine-memory'
+  /** A server tries again to lock its data. */
+  | 'lock'
   /** The program has found a dependency unavailable. */
   | 'lacks'
   /** The stop signal is due. */

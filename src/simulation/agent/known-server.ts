@@ -1,87 +1,155 @@
-// The start of a well-known server: it checks its settings, and creates its data. It says in its log why it exits, or why
+// The start of a well-known server: it checks its settings, and locks, opens or creates its data. It says in its log why it exits, or why
 // it refuses a connection.
 
-import { parseImage } from '../model/images/image.ts';
+import { withDataDirectory } from '../model/images/data-directory.ts';
+import { dataVersionOf, versionsAfterStart } from '../model/images/data-versions.ts';
 import { imageDigest, imageName } from '../model/images/image-behaviour.ts';
 import { serverOf } from '../model/images/image-config.ts';
-import { dataDirectories, isIn, optionValue, rowOfImage } from '../model/images/known-images.ts';
+import { profileOf, rowOf } from '../model/images/image-profile.ts';
+import { type Build, isIn, isInitialFile, optionValue, rowOfImage } from '../model/images/known-images.ts';
+import { mayConfigurePorts } from '../model/images/open-ports.ts';
 import { refusalTexts } from '../model/images/refusal-text.ts';
-import { type ClosedPort, refusalsOf, type StartRefusal, startsServer } from '../model/images/refusals.ts';
+import {
+  type ClosedPort,
+  hasServerArguments,
+  lockedRefusal,
+  refusalsOf,
+  type StartRefusal,
+  versionTag,
+} from '../model/images/refusals.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Mount } from '../model/spec.ts';
 import { cleanPath } from '../model/volume-options.ts';
-import { mayConfigurePorts } from './commands/listening.ts';
 import type { Container } from './container.ts';
 import type { AgentContext } from './context.ts';
 import { imageIdOf } from './local-images.ts';
 import { folderMark, isSimulatedPath, mountFiles } from './mounts.ts';
+import type { AgentState } from './state.ts';
 
 /** A mount that outlives the container, with the path of the data directory in it: empty, or ending in a slash. */
 interface DataMount {
   readonly mount: Mount;
   readonly prefix: string;
+  /** The mount has the whole data directory. Any other only has a part of the data, or may have it. */
+  readonly isWhole: boolean;
 }
 
 /** Whether a container runs the server of a well-known image, and no other command. */
 export function runsKnownServer({ isOriginal, image, config }: Container): boolean {
   const build = isOriginal && config.entrypoint.length === 0 ? serverOf(image) : undefined;
-  return build !== undefined && startsServer(build, config.cmd);
+  return build !== undefined && hasServerArguments(build, config.cmd);
 }
 
 /**
  * Runs the entrypoint of a well-known server, which initialises an empty data directory.
- * @returns why it exits instead
+ * @returns why it exits instead, or waits for a lock
  */
-export function startKnownServer(context: AgentContext, container: Container): StartRefusal | undefined {
-  const { image, imageId, config, env, mounts, files } = container;
+export function startKnownServer(
+  context: AgentContext,
+  state: AgentState,
+  container: Container,
+): StartRefusal | undefined {
+  const { image, imageId, config, env } = container;
   const { server } = image;
   const build = runsKnownServer(container) ? serverOf(image) : undefined;
-  if (server === undefined || build === undefined || (build.requires ?? build.refuses) === undefined)
-    return undefined;
+  if (server === undefined || build === undefined) return undefined;
+  if ((build.requires ?? build.refuses ?? build.dataFile ?? build.lock) === undefined) return undefined;
   // The digest of a tag names today's version. Any other digest may be of an older one.
   const reference =
     imageId === imageIdOf(imageDigest(server)) ? server : `${server.split('@')[0]}@${imageId}`;
-  const targets = [...mounts.map(({ target }) => target), ...files.map(({ path }) => path)];
-  const data = dataMounts(container, server, targets);
-  const refusal = refusalsOf(reference, { argv: config.cmd, env, mounts: targets }).find(
+  const data = dataMounts(container);
+  const refusal = refusalsOf(reference, { argv: config.cmd, env, mounts: targetsOf(container) }).find(
     ({ isOnlyWithoutData, refuses }) =>
       !isOnlyWithoutData ||
       !data.some((each) => !refuses.includes(cleanPath(each.mount.target)) && mayHaveData(context, each)),
   );
-  const [first] = data;
-  if (refusal === undefined && build.dataFile && first && !data.some((each) => mayHaveData(context, each)))
-    mountFiles(context, first.mount)?.write(first.prefix + build.dataFile, '');
-  return refusal;
+  return (
+    refusal ?? lockRefusal(state, container) ?? openData(context, build, versionTag(reference, build), data)
+  );
 }
 
-function dataMounts(
-  { config, env, mounts }: Container,
-  server: string,
-  targets: readonly string[],
-): readonly DataMount[] {
+function targetsOf({ mounts, files }: Container): readonly string[] {
+  return [...mounts.map(({ target }) => target), ...files.map(({ path }) => path)];
+}
+
+/** The locks of a file server may or may not reach other machines, so only this machine's containers count. */
+function lockRefusal({ containers }: AgentState, container: Container): StartRefusal | undefined {
+  const lock = serverOf(container.image)?.lock;
+  const path = lockedPath(container);
+  if (lock === undefined || path === undefined) return undefined;
+  const holdsLock = (other: Container): boolean =>
+    other !== container &&
+    other.phase === 'running' &&
+    other.refusal === undefined &&
+    lockedPath(other) === path;
+  return [...containers.values()].some(holdsLock) ? lockedRefusal(lock) : undefined;
+}
+
+/** The file on the machine that the server of a container locks, if it takes a lock and others can reach that file. */
+function lockedPath(container: Container): string | undefined {
+  const { image, config, env } = container;
+  const lock = runsKnownServer(container) ? serverOf(image)?.lock : undefined;
+  if (lock === undefined || lock.unless?.test([...config.cmd, ...env].join(' '))) return undefined;
+  const { mount, prefix } = dataMounts(container).find(({ isWhole }) => isWhole) ?? {};
+  return mount && cleanPath(`${mount.source}/${mount.volume?.subpath ?? ''}/${prefix}${lock.file}`);
+}
+
+/** Creates the server's `dataFile` in an empty data directory, or checks the versions that the file lists. */
+function openData(
+  context: AgentContext,
+  { dataFile, dataVersions }: Build,
+  tag: string,
+  data: readonly DataMount[],
+): StartRefusal | undefined {
+  const home = data.find(({ isWhole }) => isWhole) ?? data[0];
+  if (dataFile === undefined || home === undefined) return undefined;
+  const [files, key] = [mountFiles(context, home.mount), home.prefix + dataFile];
+  const own = dataVersions && home.isWhole ? dataVersionOf(dataVersions, tag) : undefined;
+  if (!data.some((each) => mayHaveData(context, each))) files?.write(key, own ?? '');
+  const written = files?.read(key)?.trim();
+  if (dataVersions === undefined || written === undefined || !isInitialFile(key, written)) return undefined;
+  const versions = versionsAfterStart(dataVersions, written, own);
+  if (versions === undefined) {
+    const refuses = written.split(' ').slice(-1);
+    return {
+      reason: 'other version',
+      refuses,
+      requires: [],
+      isOnlyWithoutData: false,
+      exitCode: dataVersions.exitCode,
+    };
+  }
+  if (versions !== written) files?.write(key, versions);
+  return undefined;
+}
+
+function dataMounts(container: Container): readonly DataMount[] {
+  const { image, config, env, mounts } = container;
   const lasting = config.mounts.filter(
     ({ type, source, readOnly }) => type !== 'tmpfs' && source !== '' && !readOnly,
   );
-  if (lasting.length === 0) return [];
-  const row = rowOfImage(server);
-  const { path, tag = '' } = parseImage(server);
-  const moved = row.dataOptions && optionValue([...config.cmd, ...env].join(' '), row.dataOptions);
-  const directories = moved ? [cleanPath(moved)] : (dataDirectories(row, path, tag) ?? []);
-  const found = directories.flatMap((directory) => {
+  if (lasting.length === 0 || image.server === undefined) return [];
+  const profile = withDataDirectory(
+    profileOf(image.server),
+    { command: [], args: config.cmd, env, mounts },
+    false,
+  );
+  const found = (profile.data ?? []).map(cleanPath).flatMap((directory) => {
     const [inner] = mounts
       .filter(({ target }) => isIn(directory, target))
       .sort((a, b) => b.target.length - a.target.length);
     return lasting.flatMap((mount) => {
-      if (isIn(mount.target, directory)) return { mount, prefix: '' };
-      const prefix = `${directory.slice(cleanPath(mount.target).length + 1)}/`;
-      return mount.target === inner?.target ? { mount, prefix } : [];
+      const rest = directory.slice(cleanPath(mount.target).length + 1);
+      if (mount.target === inner?.target) return { mount, prefix: rest && `${rest}/`, isWhole: true };
+      return isIn(mount.target, directory) ? { mount, prefix: '', isWhole: false } : [];
     });
   });
   // A settings file may have moved the data to any volume.
-  const { settingsDirectory } = row;
-  const mayBeMoved = settingsDirectory && targets.some((target) => isIn(target, settingsDirectory));
+  const { settingsDirectory } = rowOf(profile);
+  const mayBeMoved =
+    settingsDirectory && targetsOf(container).some((target) => isIn(target, settingsDirectory));
   if (found.length > 0 || !mayBeMoved) return found;
-  return lasting.flatMap((mount) => (mount.type === 'volume' ? { mount, prefix: '' } : []));
+  return lasting.flatMap((mount) => (mount.type === 'volume' ? { mount, prefix: '', isWhole: false } : []));
 }
 
 /** Any file in the data directory counts as data of the server. */
@@ -98,13 +166,12 @@ function hasKnownFiles(context: AgentContext, { type, source }: Mount): boolean 
 
 /** Whether a well-known server keeps its data at the usual path, in files that are simulated. */
 export function hasKnownStorage(context: AgentContext, container: Container): boolean {
-  const { image, config, env, mounts, files } = container;
+  const { image, config, env, mounts } = container;
   if (image.server === undefined || !container.isOriginal || config.cmd.length > 0) return false;
   const { dataOptions, statelessWith, data = [] } = rowOfImage(image.server);
   const options = env.join(' ');
   if (statelessWith?.test(options) || (dataOptions && optionValue(options, dataOptions))) return false;
-  if (mayConfigurePorts([...mounts.map(({ target }) => target), ...files.map(({ path }) => path)], []))
-    return false;
+  if (mayConfigurePorts(targetsOf(container), [])) return false;
   return mounts.every(
     (mount) => hasKnownFiles(context, mount) || !data.some((directory) => isIn(directory, mount.target)),
   );

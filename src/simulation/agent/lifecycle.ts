@@ -103,7 +103,7 @@ export function handleTimer(
   else if (what === 'attach') refuse(container, networkingFailure + attachTimeoutError);
   else if (container.paused !== undefined && !stopMoments.includes(what)) container.paused.due.push(what);
   else if (what === 'commands') runCommands(context, state, container);
-  else handleContainerTimer(context, container, what);
+  else handleContainerTimer(context, state, container, what);
   if (what !== 'started') return;
   claimMemory(context, state, container);
   const closed = container.refusal === undefined ? wrongTargetPort(state, container) : undefined;

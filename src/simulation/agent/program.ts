@@ -18,10 +18,17 @@ import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import { runsSimulatedCommand } from './commands/listening.ts';
-import { assumeOneOffExit, isOneOff } from './commands/one-off.ts';
+import { assumeJobEnd, assumeOneOffExit, isOneOff } from './commands/one-off.ts';
 import { exitCodeOfError, startMainCommand, startProbe } from './commands/start.ts';
 import { type Commands, probeSession } from './commands/state.ts';
-import { type Container, diskKey, isStandalone, type KeptContainer, killedExitCode } from './container.ts';
+import {
+  type Container,
+  diskKey,
+  isServing,
+  isStandalone,
+  type KeptContainer,
+  killedExitCode,
+} from './container.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
 import {
   applyProbeResult,
@@ -32,6 +39,7 @@ import {
   recordProbe,
 } from './health.ts';
 import { refusalLines, startKnownServer } from './known-server.ts';
+import type { AgentState } from './state.ts';
 
 /** The exit code of a program whose dependency is unavailable. */
 export const dependencyExitCode = 1;
@@ -41,6 +49,7 @@ export const drainTime = 2 * second;
 const execTime = millisecond;
 /** The entrypoint of a well-known server takes this long to find that it cannot start. */
 const entrypointTime = 100 * millisecond;
+const lockRetryDelay = second;
 /** A container keeps this many of its last lines. */
 const logLimit = 1_000;
 /** The delay before a program first calls its dependencies, and between retries. */
@@ -150,13 +159,17 @@ export function hangContainer(context: AgentContext, container: Container): void
 /** Handles a timer of a container. */
 export function handleContainerTimer(
   context: AgentContext,
+  state: AgentState,
   container: Container,
   what: Exclude<ContainerMoment, 'restart' | 'attach' | 'commands'>,
 ): void {
   container.timers.delete(what);
   switch (what) {
     case 'started':
-      started(context, container);
+      started(context, state, container);
+      break;
+    case 'lock':
+      retryLock(context, state, container);
       break;
     case 'ended': {
       const { run } = container.behaviour;
@@ -212,9 +225,9 @@ export function handleContainerTimer(
   }
 }
 
-function started(context: AgentContext, container: Container): void {
-  const { start, run } = container.behaviour;
-  const refusal = startKnownServer(context, container);
+function started(context: AgentContext, state: AgentState, container: Container): void {
+  const { start } = container.behaviour;
+  const refusal = startKnownServer(context, state, container);
   const error =
     start?.kind === 'error' ? start.text : refusal ? undefined : startMainCommand(context, container);
   if (error !== undefined) {
@@ -227,11 +240,12 @@ function started(context: AgentContext, container: Container): void {
   container.pid = 1_000 + context.random(`container/${context.host}`, 31_000);
   if (container.commands !== undefined) wakeCommands(context, container, execTime);
   scheduleOutput(context, container);
-  if (refusal !== undefined) {
-    // It is on its way out: it accepts no connection, and a signal changes nothing.
-    container.refusal = refusal;
+  container.refusal = refusal;
+  if (refusal?.reason === 'locked') setTimer(context, container, 'lock', lockRetryDelay);
+  else if (refusal !== undefined) {
+    // It is on its way out, so a signal changes nothing.
     container.signalled = true;
-    container.quitCode = 1;
+    container.quitCode = refusal.exitCode ?? 1;
     writeLines(context, container, refusalLines(container, refusal));
     setTimer(context, container, 'quit', entrypointTime);
     return;
@@ -240,10 +254,25 @@ function started(context: AgentContext, container: Container): void {
     container.quitCode = assumeOneOffExit(context, container);
     setTimer(context, container, 'quit', execTime);
   }
+  if (!runsSimulatedCommand(container)) assumeJobEnd(context, container);
+  const { run } = container.behaviour;
   if (run !== undefined && run.kind !== 'forever') setTimer(context, container, 'ended', run.after);
   if (container.healthCheck !== undefined) scheduleProbe(context, container, container.healthCheck);
   if (container.lacks !== undefined) scheduleDependencyCalls(context, container);
   scheduleFirstPoll(context, container, container.behaviour.serves?.after ?? 0);
+}
+
+/** The server starts once the lock is free, and exits if that takes longer than it waits. */
+function retryLock(context: AgentContext, state: AgentState, container: Container): void {
+  const refusal = startKnownServer(context, state, container);
+  container.refusal = refusal;
+  if (refusal === undefined) return;
+  const waited = context.now() - container.startedAt;
+  const timeout = refusal.reason === 'locked' ? (serverOf(container.image)?.lock?.timeout ?? 0) * second : 0;
+  if (waited < 2 * lockRetryDelay || timeout === 0)
+    writeLines(context, container, refusalLines(container, refusal));
+  if (waited < timeout) setTimer(context, container, 'lock', lockRetryDelay);
+  else endContainer(context, container, refusal.exitCode ?? 1);
 }
 
 function scheduleFirstPoll(context: AgentContext, { key, behaviour }: Container, delay: number): void {
@@ -413,22 +442,14 @@ function probe(context: AgentContext, container: Container): void {
     }
     return;
   }
-  const result =
-    container.lacks === undefined ? probeResult(behaviour, health, startedAt, context.now()) : 'fails';
+  const result = isServing(container) ? probeResult(behaviour, health, startedAt, context.now()) : 'fails';
   if (result === 'hangs') setTimer(context, container, 'probe-timeout', healthCheck.timeout);
   else finishProbe(context, container, result === 'passes' ? 'passed' : 'failed');
 }
 
 /** Whether the check's command decides. An image's profile or a fault decides for a check that tests the program. */
-function runsProbeCommand({
-  behaviour,
-  config,
-  health,
-  healthCheck,
-  image,
-  lacks,
-  probes,
-}: Container): boolean {
+function runsProbeCommand(container: Container): boolean {
+  const { behaviour, config, health, healthCheck, image, probes } = container;
   if (mistakeIn(healthCheck?.test) !== undefined) return true;
   if (probes.isScripted || health.hungAt !== undefined) return false;
   const isAssumedToWork = behaviour.health !== undefined && behaviour.healthCheck === undefined;
@@ -439,7 +460,7 @@ function runsProbeCommand({
     isOfServer ||
     behaviour.health !== undefined ||
     (behaviour.healthCheck !== undefined && !config.healthCheck?.test.length);
-  return !isScripted && lacks === undefined;
+  return !isScripted && isServing(container);
 }
 
 function endProbeCommand(context: AgentContext, container: Container): void {

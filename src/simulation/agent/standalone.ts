@@ -33,7 +33,7 @@ export function createStandalone(
   const container = createContainer(
     context,
     { ...config, name: config.name || generateName(context, state) },
-    '',
+    undefined,
   );
   const error = createAnonymousVolumes(context, container);
   if (error !== undefined) return error;
@@ -86,7 +86,7 @@ function loadContainer(context: AgentContext, record: ContainerRecord): Containe
   const { kind: _, phase, ...fields } = record;
   const starts = phase === 'created' ? 0 : 1;
   return {
-    ...createContainer(context, record.config, '', record.id),
+    ...createContainer(context, record.config, undefined, record.id),
     ...fields,
     networked: record.networks.some(({ attachmentId }) => attachmentId !== undefined),
     // The machine went down under a container that the disk calls running.

@@ -2,8 +2,12 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { configuredScope } from '../../lab/observe/data/storage.ts';
+import { pathOnEachMachine } from '../../lab/observe/simplifications/containers.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
+import { untagged } from '../../simulation/model/images/image.ts';
+import { rowOf } from '../../simulation/model/images/image-profile.ts';
+import { jobTime } from '../../simulation/model/images/jobs.ts';
 import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
 import type { MachineSize } from './cluster/resources.ts';
 import type { Settings } from './load/settings.ts';
@@ -11,8 +15,7 @@ import type { StackFile } from './load/stack-file.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
 import { routingAssumptions } from './routes/routes.ts';
-import { ends, jobTime } from './services/behaviour.ts';
-import { rowOf, untagged } from './services/images.ts';
+import { ends } from './services/behaviour.ts';
 import { memoryOf } from './services/memory.ts';
 import { definesHealthCheck, localData, type StackService } from './services/services.ts';
 
@@ -223,7 +226,7 @@ function serviceAssumptions(
         if (type === 'bind' && scope === 'local' && new Set(service.hosts).size > 1)
           return [
             {
-              id: 'path-on-each-machine',
+              id: pathOnEachMachine.id,
               subject: name,
               about: 'path',
               text: msg('ownPath', service.name, name),

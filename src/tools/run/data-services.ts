@@ -1,8 +1,9 @@
 // The services of a script or scenario whose data a test should keep. A project says so in their programs.
 
 import { compareNames } from '../../lab/base/name-order.ts';
-import { dataMountsOf, describedData, needsOwnFiles, needsVolume } from '../../lab/observe/data/mounts.ts';
+import { dataMountsOf, describedData, needsOwnFiles } from '../../lab/observe/data/mounts.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { serviceProfile } from '../../simulation/model/images/service-profile.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 
@@ -17,7 +18,7 @@ export function canLoseData(spec: ServiceSpec, { swarm, subjects }: Session): bo
   if (describedData(swarm.world, name).length > 0) return true;
   // A global service has its own files on each machine by design, unless it is a database.
   if (subjects.state.described.has(name) || (mode.kind === 'global' && !needsOwnFiles(owner))) return false;
-  return needsVolume(task.container.image) || local.some(({ source }) => source !== '');
+  return serviceProfile(spec).needsVolume || local.some(({ source }) => source !== '');
 }
 
 /** The default properties about data, for a test that states none. */

@@ -2,6 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import { pathOnEachMachine } from '../../lab/observe/simplifications/containers.ts';
 import { assumedTime } from '../../lab/properties/assumed-boots.ts';
 import { raceLine } from '../../lab/session/races.ts';
 import { lateRegistration } from '../../simulation/manager/dispatcher/sessions.ts';
@@ -66,7 +67,9 @@ export function caveatsOf(
   const triesLosses = properties.some(({ obligations }) =>
     obligations?.some((each) => isMachineLoss(each) && each.isMet),
   );
-  const entries = notSimulated.filter(({ id }) => !triesLosses || id !== lateRegistration.id);
+  const entries = notSimulated
+    .filter(({ id }) => !triesLosses || id !== lateRegistration.id)
+    .filter(({ id, subject }) => !guesses.some((guess) => guess.id === id && guess.subject === subject));
   return [
     ...guesses.map(caveatOfGuess),
     ...bootCaveats(properties),
@@ -89,7 +92,7 @@ function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
   const { kind, subject, id = `unsimulated-${kind.replace(' ', '-')}` } = entry;
   return {
     id,
-    kind: 'not simulated',
+    kind: id === pathOnEachMachine.id ? 'condition' : 'not simulated',
     ...(subject !== undefined && { subject }),
     text: notSimulatedText(entry),
     ...(remedy !== undefined && { remedy }),

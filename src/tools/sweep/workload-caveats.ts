@@ -15,6 +15,7 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
 import { lostData, needsIgnoredByRequests } from './ignored.ts';
+import { servicesThatNeverRan } from './never-ran.ts';
 import { hasChecks, sessionCaveats } from './unused-settings.ts';
 
 export function workloadCaveats({
@@ -27,6 +28,7 @@ export function workloadCaveats({
     ...laterFailures(session),
     ...laterExits(session),
     ...stuckJobs(session),
+    ...(hasChecks(session) ? servicesThatNeverRan(session) : []),
     ...sessionCaveats(session),
     ...assertionCaveats(session),
     // A property has this caveat itself.

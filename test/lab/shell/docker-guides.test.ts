@@ -105,7 +105,8 @@ test('the guide to secrets', async () => {
         --mount type=volume,source=wpdata,destination=/var/www/html --secret source=mysql_password,target=wp_db_password \\
         -e WORDPRESS_DB_HOST=mysql:3306 wordpress:latest
       replicas; curl http://localhost:30000/
-      quiet docker service update --secret-rm mysql_password mysql
+      # The guide waits for this update, but today's entrypoint exits until the secret is back.
+      quiet docker service update -d --secret-rm mysql_password mysql
       quiet docker service update --secret-add source=mysql_password,target=old_mysql_password \\
         --secret-add source=mysql_password_v2,target=mysql_password mysql
       quiet docker service update --secret-rm mysql_password --secret-add source=mysql_password_v2,target=wp_db_password wordpress

@@ -110,7 +110,7 @@ test('only the declared volumes that hold data count for `keeps its data`', asyn
 test.each([
   ['/data bitnami/postgresql:16', '/bitnami/postgresql/data'],
   ['/data grafana/grafana', '/var/lib/grafana'],
-  ['/data timescale/timescaledb:2.17.2-pg16', '/var/lib/postgresql/data'],
+  ['/data -e POSTGRES_PASSWORD=x timescale/timescaledb:2.17.2-pg16', '/var/lib/postgresql/data'],
   ['/bitnami bitnami/postgresql:16', undefined],
   ['/data -e GF_PATHS_DATA=/data grafana/grafana', undefined],
   ['/data -e GF_DATABASE_HOST=db grafana/grafana', undefined],

@@ -112,7 +112,7 @@ test.each([
     docker network create -d overlay net >/dev/null
     labels=(routers.w.rule='Host("a.test")' services.w.loadbalancer.{server.port=80,healthcheck.{path=/,interval=60s}})
     docker service create -q --name web --network net "\${labels[@]/#/--label=traefik.http.}" app >/dev/null
-    docker service create -q --name edge --network net -p 80:80 traefik ${flag} >/dev/null
+    docker service create -q --name edge --network net -p 80:80 traefik:v${product.slice(-1)} ${flag} >/dev/null
     for wait in 5 70; do sleep $wait; curl -s -o /dev/null -w '%{http_code} ' http://a.test; done`);
   expect(out).toBe(`${status} 503 `);
 });

@@ -56,8 +56,6 @@ test.each([
   ['error', 'several services', {}, site('services.x.loadbalancer.server.port=81')],
   ['error', 'cannot parse', {}, site("routers.w.rule=Host('a.test')")],
   ['error', 'no Docker socket', { volumes: [] }, site()],
-  ['error', 'swarmMode', { image: 'traefik:v2.11' }, site()],
-  ['error', 'tag latest', { image: 'traefik', command: ['--providers.docker.swarmmode'] }, site()],
   ['error', 'API 1.24', { image: 'traefik:v3.6.0' }, site()],
   [
     'error',
@@ -71,6 +69,15 @@ test.each([
   expect(result.findings[0]?.why).toContain(why);
   expect(rowOf(result)).toMatch(/^http:\/\/a.test \| fails without a fault/);
 });
+
+test.each([{ image: 'traefik:v2.11' }, { image: 'traefik', command: ['--providers.docker.swarmmode'] }])(
+  '$image exits with the provider of another version',
+  async (proxy) => {
+    const result = await check(load({ edge: { ...edge, ...proxy }, web: site() }), 'deploy');
+    expect(graded(result)).toEqual(['error never-comes-up edge']);
+    expect(result.findings[0]?.why).toContain('an option of another major version');
+  },
+);
 
 test.each([
   ['v3.6', 29],

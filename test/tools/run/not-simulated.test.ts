@@ -99,7 +99,9 @@ test('a health check that was not run is listed, until a profile describes it', 
 
 test('a job that never ends is listed, and the command that waits for it says so at once', async () => {
   const create = 'timeout 30 docker service create --name migrate --mode replicated-job';
-  const { all, notSimulated } = await runWith(`${oneNode}${create} example/migrate`);
+  const { all, notSimulated } = await runWith(
+    `${oneNode}lab image example/migrate; ${create} example/migrate`,
+  );
   expect(notSimulated).toMatchObject([{ kind: 'job' }]);
   expect(all).toMatch(/swarmlab: a job never ends.*`lab image example\/migrate:latest --exit 0 --after 5s`/);
   expect(

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { changeLines } from '../../../src/lab/fixes/yaml-fragment.ts';
+import { profileOf } from '../../../src/simulation/model/images/image-profile.ts';
 import { readDockerfile } from '../../../src/tools/project/load/dockerfile.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
-import { profileOf } from '../../../src/tools/project/services/images.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';

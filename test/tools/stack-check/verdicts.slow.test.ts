@@ -148,7 +148,7 @@ describe('data', () => {
     const result = await check(
       `
   bitnami: { image: bitnami/postgresql:16, volumes: ['rows:/var/lib/postgresql/data'], ${on('manager1')} }
-  timescale: { image: 'timescale/timescaledb:latest-pg16', volumes: ['other:/backups'], ${on('manager1')} }
+  timescale: { image: 'timescale/timescaledb:latest-pg16', environment: [POSTGRES_PASSWORD=x], volumes: ['other:/backups'], ${on('manager1')} }
   redis: { image: redis, command: redis-server --appendonly yes }`,
       'volumes: { rows: {}, other: {} }',
       only('new image'),

@@ -12,7 +12,6 @@ import { updateVerdictOf } from '../../../simulation/cluster/waits.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
-import { unmountedData } from '../../../simulation/model/images/known-images.ts';
 import type { ClosedPort } from '../../../simulation/model/images/refusals.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
@@ -23,6 +22,7 @@ import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
+import { unmountedPath } from '../data/mounts.ts';
 import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { isHealthy, runningContainersOn } from '../running.ts';
 import type {
@@ -120,7 +120,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
       service.spec.task.container.healthCheck !== undefined ||
       containers.some(({ health }) => health.status !== 'none'),
   };
-  if (about === 'data') return { ...count, kind: 'data lost', ...unmountedPath(scope) };
+  if (about === 'data') return { ...count, kind: 'data lost', ...unmountedMember(scope) };
   const unreported = findUnreported(scope, slots.flat());
   if (isJob(service.spec.mode))
     return { ...count, ...(unreported ?? unfinishedJob(scope, slots) ?? { kind: 'unknown' }) };
@@ -456,9 +456,7 @@ export function balancerWithDeadBackend({
   return undefined;
 }
 
-function unmountedPath({ service }: ServiceScope): { readonly unmounted?: string } {
-  const { image, command, args, env, mounts } = service.spec.task.container;
-  const targets = mounts.map(({ target }) => target);
-  const unmounted = unmountedData(image, [...command, ...args, ...env], targets);
+function unmountedMember({ service }: ServiceScope): { readonly unmounted?: string } {
+  const unmounted = unmountedPath(service.spec);
   return unmounted === undefined ? {} : { unmounted };
 }

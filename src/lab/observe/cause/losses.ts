@@ -49,13 +49,13 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   }
   const fault = faultLoss(scope, task);
   if (fault?.why === 'restart') return fault;
+  if (container?.refusal !== undefined) return { ...base, kind: 'refusal', refusal: container.refusal };
   // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
   if (container?.health.status === 'unhealthy') {
     const check = wouldHavePassed(container) ? container.healthCheck : undefined;
     const early = check && { shortStartPeriod: check.startPeriod };
     return { ...base, kind: 'unhealthy', ...healthTestOf(task, container), ...early, lacks: container.lacks };
   }
-  if (container?.refusal !== undefined) return { ...base, kind: 'refusal', refusal: container.refusal };
   const lack = lackOf(scope, task);
   if (container?.outOfMemory)
     return lack ? { ...base, kind: 'lack', lack } : { ...base, kind: 'out of memory' };

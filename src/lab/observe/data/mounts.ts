@@ -1,23 +1,22 @@
 // Where a container keeps its data. A program that `lab program --data` or a project has described says so itself.
-// For any other, the mounts and the table of well-known images decide, by the rules that projects use (storage.ts).
+// For any other, its mounts and its profile decide, by the rules that projects use (storage.ts).
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { parseImage } from '../../../simulation/model/images/image.ts';
+import { settingsFileOf, settingsOf } from '../../../simulation/model/images/data-directory.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { peerOptions } from '../../../simulation/model/images/known-images.ts';
+import { unkeptData, unkeptPath } from '../../../simulation/model/images/persistence.ts';
 import {
-  buildOf,
-  dataDirectories,
-  movesData,
-  peerOptions,
-  rowOfImage,
-  sideVolumes,
-  unmountedData,
-} from '../../../simulation/model/images/known-images.ts';
+  type ServiceProfile,
+  serviceProfile,
+  type TaskOfService,
+} from '../../../simulation/model/images/service-profile.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
-import type { ContainerSpec, Mount } from '../../../simulation/model/spec.ts';
+import type { ContainerSpec, Mount, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { servicePrograms } from '../programs.ts';
-import { type DataProfile, isIn, storageOf } from './storage.ts';
+import { isIn, type Storage, storageOf } from './storage.ts';
 
 /** A path in a container whose files a later task may miss. */
 export interface DataMount {
@@ -43,15 +42,16 @@ export function describedData(world: SwarmWorld, service: string): readonly stri
 /** @param actual the mounts of the container, which has the volumes of its image too, and whose templates are expanded */
 export function dataMountsOf(
   world: SwarmWorld,
-  { spec, serviceId, serviceAnnotations: { name } }: Pick<Task, 'spec' | 'serviceId' | 'serviceAnnotations'>,
+  task: TaskOfService & Pick<Task, 'serviceId'>,
   actual: readonly Mount[],
   memory: NodeMemory | undefined,
 ): readonly DataMount[] {
-  const { image, command, args, env, configs, mounts: declared } = spec.container;
+  const { spec, serviceId } = task;
+  const { name } = task.serviceAnnotations;
+  const declared = spec.container.mounts;
   const described = describedData(world, name);
-  if (described.length + actual.length === 0 && !needsVolume(image)) return [];
-  const options = [...command, ...args, ...env];
-  const profile = profileOf(image, options);
+  const profile = serviceProfile(task);
+  if (described.length + actual.length === 0 && !profile.needsVolume) return [];
   // An existing volume keeps the options of its creation.
   const mounts = actual.map((mount): Mount => {
     const { driver, options } = memory?.volumeInfo.get(mount.source) ?? mount;
@@ -63,9 +63,7 @@ export function dataMountsOf(
     return backingOf(mount).kind !== 'tmpfs' || isMountedByOther(world, serviceId, source);
   };
   const { sharedData = [], peers = [] } = servicePrograms(world).get(name) ?? {};
-  const hasPeers = peers.length > 0 || (described.length === 0 && profile.hasPeers);
-  const storageAt = (mount: Mount) =>
-    storageOf(mount, { name: mount.source, isExternal: false }, profile, new Map());
+  const hasPeers = peers.length > 0 || (described.length === 0 && namesPeers(profile, spec.container));
   const at = (path: string, isEssential: boolean, isShared: boolean): DataMount => {
     const [mount] = mounts
       .filter(({ target }) => isIn(path, target))
@@ -83,86 +81,52 @@ export function dataMountsOf(
   };
   if (described.length > 0) return described.map((path) => at(path, true, sharedData.includes(path)));
 
-  const side = sideVolumes(image, options).filter((path) => !declared.some(({ target }) => target === path));
-  // An anonymous volume hides the part of another mount that lies below it.
-  const anonymous = mounts.filter(
-    (each) =>
-      each.type === 'volume' &&
-      !outlivesContainer(each) &&
-      !side.includes(each.target) &&
-      !declared.some(({ target }) => target === each.target),
+  // An image also declares volumes for something other than its data, such as logs.
+  const side = (profile.build?.volumes ?? []).filter(
+    (volume) =>
+      !profile.data?.some((path) => isIn(path, volume)) && !declared.some(({ target }) => target === volume),
   );
-  const lasting = mounts
-    .filter((each) => outlivesContainer(each) && !anonymous.some(({ target }) => isIn(target, each.target)))
-    .map(({ target }) => target);
-  const unkept = unmountedData(image, options, lasting);
-  const needsUnkept = unkept !== undefined && runsServer(spec.container) && !profile.isFollower;
+  const storage = mounts.filter(outlivesContainer).flatMap((mount) => storageAt(mount, profile) ?? []);
+  const unkept = unkeptPath({ spec: { task: spec }, profile, storage });
   const found = mounts.flatMap((mount) => {
     const { type, target, readOnly } = mount;
-    const { holdsData = false, scope } = storageAt(mount) ?? {};
-    if (type === 'volume' ? profile.isKnown && side.includes(target) : !holdsData) return [];
+    const { holdsData = false, scope } = storageAt(mount, profile) ?? {};
+    if (type === 'volume' ? profile.kind !== undefined && side.includes(target) : !holdsData) return [];
     // The volume that the image of a cache declares is no sign that the user wants to keep its files.
-    const isWanted = needsUnkept || declared.some((each) => each.target === target);
+    const isWanted = unkept !== undefined || declared.some((each) => each.target === target);
     return at(target, holdsData && isWanted && !readOnly, scope === 'shared');
   });
-  // A config or a bind mount may have settings that move the data directory.
-  const mayBeMoved = configs.length > 0 || mounts.some(({ type }) => type === 'bind');
-  if (
-    unkept === undefined ||
-    mayBeMoved ||
-    found.some(({ path }) => isIn(unkept, path) || isIn(path, unkept))
-  )
+  if (unkept === undefined || found.some(({ isEssential, source }) => isEssential && source === ''))
     return found;
-  // A tmpfs mount says that the data is disposable.
-  return [...found, at(unkept, needsUnkept && !mounts.some(({ target }) => isIn(unkept, target)), false)];
+  // A settings file may have moved the data directory to another mount.
+  const file = profile.lacksNodeName ? undefined : settingsFileOf(profile, spec.container);
+  const mayBeMoved =
+    file !== undefined &&
+    storage.some(({ readOnly, scope, target }) => !readOnly && scope !== 'system' && !isIn(file, target));
+  return mayBeMoved ? found : [...found, at(unkept, true, false)];
+}
+
+function storageAt(mount: Mount, profile: ServiceProfile): Storage | undefined {
+  return storageOf(mount, { name: mount.source, isExternal: false }, profile, new Map());
+}
+
+/** The directory in which a server has the only copy of its data, if no mount keeps it. */
+export function unmountedPath(spec: ServiceSpec): string | undefined {
+  const profile = serviceProfile(spec);
+  const storage = spec.task.container.mounts.flatMap((mount) => storageAt(mount, profile) ?? []);
+  return unkeptData({ spec, profile, storage })?.path;
 }
 
 /** Whether the program corrupts its files if a second process writes to them. */
-export function needsOwnFiles({ spec: { container } }: Pick<Task, 'spec'>): boolean {
-  return (rowOfImage(container.image).writer ?? 'any') !== 'any' && runsServer(container);
+export function needsOwnFiles(task: TaskOfService): boolean {
+  return serviceProfile(task).writer !== 'any';
 }
 
-/** The image of a database can run a client instead. Its server gets only flags, or starts as in the image. */
-function runsServer({ image, command, args }: ContainerSpec): boolean {
-  const [program = '-'] = [...command, ...args];
-  const { entrypoint = [], cmd = [] } = buildOf(image) ?? {};
+function namesPeers(profile: ServiceProfile, container: ContainerSpec): boolean {
+  const options = settingsOf(container);
   return (
-    program.startsWith('-') ||
-    entrypoint.length + cmd.length === 0 ||
-    [...entrypoint, ...cmd].includes(program)
+    profile.isClustered && [peerOptions, rowOf(profile).clusteredWith].some((each) => each?.test(options))
   );
-}
-
-function profileOf(
-  image: string,
-  options: readonly string[],
-): DataProfile & Readonly<Record<'isKnown' | 'hasPeers' | 'isFollower', boolean>> {
-  const { path, tag = 'latest' } = parseImage(image);
-  const row = rowOfImage(image);
-  const { writer = 'any', isProxy = false, embeddedDatabase } = row;
-  const has = (option: RegExp | undefined): boolean => option?.test(options.join(' ')) === true;
-  return {
-    data: movesData(row, options) || has(row.dataWith?.[0]) ? undefined : dataDirectories(row, path, tag),
-    writer,
-    isProxy,
-    embeddedDatabase,
-    isKnown: row.names !== undefined,
-    hasPeers: has(row.clusteredWith) || (row.isClustered === true && has(peerOptions) && !has(row.aloneWith)),
-    isFollower: has(row.followerWith),
-  };
-}
-
-/** By image. The table is searched with many patterns, and most containers have no data. */
-const imagesWithData = new Map<string, boolean>();
-
-export function needsVolume(image: string): boolean {
-  let needs = imagesWithData.get(image);
-  if (needs === undefined) {
-    const { isDatabase, needsVolume, persistsWith } = rowOfImage(image);
-    needs = isDatabase === true || needsVolume === true || persistsWith !== undefined;
-    imagesWithData.set(image, needs);
-  }
-  return needs;
 }
 
 /** A volume in memory keeps its files only while another container mounts it. */

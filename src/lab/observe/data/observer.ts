@@ -271,8 +271,8 @@ export class DataObserver {
     if (body.kind === 'agent.container') {
       const { daemon, agent } = memoryOf(this.#world, to) ?? {};
       const container = daemon?.containers.get(body.taskId);
-      if (container?.phase !== 'running' || container.refusal !== undefined || body.what !== 'started')
-        return;
+      const mayStart = body.what === 'started' || body.what === 'lock';
+      if (container?.phase !== 'running' || container.refusal !== undefined || !mayStart) return;
       const task = agent?.tasks.get(container.taskId)?.task;
       if (task !== undefined && this.#noteStart(task, to, container.mounts))
         this.#count(this.accessesOf(task));

@@ -1,19 +1,13 @@
 // Classifies mounts: whether every machine sees the same files, and whether they hold data.
 
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
-import { knownImages, type Writer } from '../../../simulation/model/images/known-images.ts';
+import type { ImageProfile } from '../../../simulation/model/images/image-profile.ts';
+import { knownImages } from '../../../simulation/model/images/known-images.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 
 /** What is known about the files of a program. */
-export interface DataProfile {
-  /** The data directories. Undefined if unknown: then every writable mount may hold data. */
-  readonly data: readonly string[] | undefined;
-  readonly writer: Writer;
-  /** The file or directory of its SQLite database, or of a similar one. `/` if it may be in any mount. */
-  readonly embeddedDatabase?: string | undefined;
-  readonly isProxy: boolean;
-}
+export type DataProfile = Pick<ImageProfile, 'data' | 'writer' | 'embeddedDatabase' | 'isProxy'>;
 
 /** Whether it keeps data for other services, as a database or a queue does. */
 export function isStore({ writer, embeddedDatabase }: DataProfile): boolean {

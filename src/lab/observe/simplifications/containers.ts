@@ -1,12 +1,13 @@
 // The simplifications that let a running container do better than a real one would (docs/reference/caveats.md).
 
-import type { Container } from '../../../simulation/agent/container.ts';
+import { type Container, ownerOf } from '../../../simulation/agent/container.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../../simulation/cluster/types.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
-import { buildOf } from '../../../simulation/model/images/known-images.ts';
+import { buildOf, isIn } from '../../../simulation/model/images/known-images.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
+import { scriptFolder } from '../../base/script-folder.ts';
 
 export interface Site {
   readonly swarm: Swarm;
@@ -18,7 +19,7 @@ export interface Site {
 type Check = (site: Site) => Simplification | undefined;
 
 /** For a container that has just started. */
-export const startChecks: readonly Check[] = [foreignPlatform, remoteLogs, missingSubpath];
+export const startChecks: readonly Check[] = [foreignPlatform, remoteLogs, missingSubpath, scriptFolderMount];
 /** For such a container too, and for every container after a change of the network. */
 export const networkChecks: readonly Check[] = [unreachableShare, movedMachine];
 
@@ -75,6 +76,25 @@ function missingSubpath({ swarm, memory, container }: Site): Simplification | un
       };
   }
   return undefined;
+}
+
+/** The condition on which a bind mount works on several machines. Projects state it too. */
+export const pathOnEachMachine = {
+  id: 'path-on-each-machine',
+  text: (service: string, path: string): string => `every machine that runs ${service} has its own ${path}`,
+} as const;
+
+/** All simulated machines share the script's folder, but only the real machine that runs the script has it. */
+function scriptFolderMount({ swarm, host, container }: Site): Simplification | undefined {
+  const mount = container.mounts.find(({ type, source }) => type === 'bind' && isIn(source, scriptFolder));
+  if (mount === undefined || host === swarm.machines[0]?.name) return undefined;
+  const path = `.${mount.source.slice(scriptFolder.length)}`;
+  return {
+    id: pathOnEachMachine.id,
+    subject: path,
+    isIncidental: true,
+    what: pathOnEachMachine.text(ownerOf(container), path),
+  };
 }
 
 export const isolatedFileServer: Simplification = {

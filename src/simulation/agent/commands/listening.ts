@@ -3,7 +3,8 @@
 import { echoPort } from '../../container/host.ts';
 import { mainSession } from '../../container/system.ts';
 import { serverOf } from '../../model/images/image-config.ts';
-import { type ClosedPort, programPath } from '../../model/images/refusals.ts';
+import { openPorts } from '../../model/images/open-ports.ts';
+import type { ClosedPort } from '../../model/images/refusals.ts';
 import type { PublishedPort } from '../../model/networking/traffic.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
@@ -45,7 +46,7 @@ export function servesPort(state: AgentState, container: Container, port: number
 export function isClosedPort(state: AgentState, container: Container, port: number): boolean {
   if (!container.isOriginal || container.image.exposedPorts.includes(`${port}/tcp`)) return false;
   return (
-    knownPorts(container) !== undefined &&
+    knownPorts(container)?.includes(port) === false &&
     !publishedPorts(state, container).some((each) => each.targetPort === port && each.protocol !== 'tcp')
   );
 }
@@ -75,25 +76,14 @@ function publishedPorts({ tasks }: AgentState, { key, config }: Container): read
 /** The ports of a well-known server; undefined for another program, or if something may configure them. */
 function knownPorts(container: Container): readonly number[] | undefined {
   const { isOriginal, config, image, behaviour, files, mounts, layer } = container;
-  if (!isOriginal || behaviour.proxy !== undefined || config.cmd.length + config.entrypoint.length > 0)
-    return undefined;
+  if (!isOriginal || behaviour.proxy !== undefined) return undefined;
   const written = [...(layer?.get('/')?.keys() ?? [])].map((path) => `/${path}`);
   const paths = [...mounts.map(({ target }) => target), ...files.map(({ path }) => path), ...written];
-  return mayConfigurePorts(paths, config.env) ? undefined : serverOf(image)?.ports;
-}
-
-const settingsPath =
-  /conf|\/etc(?!\/(?:localtime|timezone)$)(?:\/|$)|entrypoint\.d|^\/(?:opt|usr\/local)(?:\/[^/]+)?\/?$|\.(?:cfg|cnf|ini|ya?ml|toml|properties)$/;
-/** `PGPORT` may move a port, but `SUPPORT_EMAIL` does not. */
-const portVariable =
-  /^(?:TRAEFIK_|[^=]*(?:(?<!SUP|RE|IM|EX|PASS)PORT|ADDR|LISTEN|BIND|CONF|PLUGIN|OPTS|OPTIONS|ARGS))/;
-
-/** @param paths the files and folders that the image does not have, or has with other contents */
-export function mayConfigurePorts(paths: readonly string[], env: readonly string[]): boolean {
-  return (
-    paths.some((path) => settingsPath.test(path) || programPath.test(path)) ||
-    env.some((entry) => portVariable.test(entry))
-  );
+  return openPorts(serverOf(image), {
+    argv: [...config.entrypoint, ...config.cmd],
+    env: config.env,
+    mounts: paths,
+  });
 }
 
 /** The request IDs of commands lie between the positive IDs of clients and the IDs of dependency calls. */

@@ -1,9 +1,11 @@
 // A one-off container, such as a migration: `docker run --rm IMAGE PROGRAM`, whose client waits for its end. If we
-// cannot run its program, we assume that it exits with 0. Any other container keeps running, because it may
-// be a server.
+// cannot run its program, we assume that it exits with 0. The same holds for the task of a job. Any other container
+// keeps running, because it may be a server.
 
+import { parseDuration } from '../../model/duration.ts';
+import { jobSucceeds, jobTime } from '../../model/images/jobs.ts';
 import { buildOf } from '../../model/images/known-images.ts';
-import { argvOf, type Container } from '../container.ts';
+import { argvOf, type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 
 export const oneOffCaveat = 'one-off-command';
@@ -40,4 +42,26 @@ export function assumeOneOffExit(context: AgentContext, container: Container): n
     remedy: `make it fail with \`lab image ${config.image} --one-off-exit 1\`, or confirm it with 0`,
   });
   return 0;
+}
+
+/**
+ * Gives a job an end, once its program has turned out not to be simulated.
+ * @returns the time until that end; undefined for another container
+ */
+export function assumeJobEnd(context: AgentContext, container: Container): number | undefined {
+  const { isJob, behaviour, config, startedAt } = container;
+  if (!isJob || behaviour.run !== undefined) return undefined;
+  const time = parseDuration(jobTime);
+  container.behaviour = {
+    ...behaviour,
+    run: { kind: 'exit', after: context.now() - startedAt + time, code: 0 },
+  };
+  context.note({
+    kind: 'not-simulated',
+    id: 'job-succeeds',
+    subject: ownerOf(container),
+    what: jobSucceeds(jobTime, ownerOf(container)),
+    remedy: `say what it does with \`lab image ${config.image.replace(/@.*/, '')} --exit CODE --after TIME\``,
+  });
+  return time;
 }

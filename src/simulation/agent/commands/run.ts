@@ -13,12 +13,19 @@ import { killSignal } from '../../model/signal.ts';
 import { argvOf, type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { probeResult } from '../health.ts';
-import { endContainer, finishProbe, signalContainer, wakeCommands, writeLines } from '../program.ts';
+import {
+  endContainer,
+  finishProbe,
+  setTimer,
+  signalContainer,
+  wakeCommands,
+  writeLines,
+} from '../program.ts';
 import type { AgentState } from '../state.ts';
 import { fileSystemOf } from './files.ts';
 import { interfacesOf } from './interfaces.ts';
 import { hasRoute, resolve, sendRequest } from './network.ts';
-import { assumeOneOffExit, isOneOff } from './one-off.ts';
+import { assumeJobEnd, assumeOneOffExit, isOneOff } from './one-off.ts';
 import { noteNotSimulated, noteRefused } from './start.ts';
 import { type Commands, probeSession } from './state.ts';
 
@@ -170,6 +177,8 @@ class ContainerHost implements Host {
       return;
     }
     noteNotSimulated(this.#context, container, 'command', what);
+    const jobTime = assumeJobEnd(this.#context, container);
+    if (jobTime !== undefined) setTimer(this.#context, container, 'ended', jobTime);
     // The default for a program that has been told to stop.
     if (container.signalled && container.behaviour.stop === undefined) this.#exit(0);
   }

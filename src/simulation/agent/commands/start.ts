@@ -179,9 +179,9 @@ export function noteNotSimulated(
   role: Role,
   what: string,
 ): void {
-  const { key, behaviour } = container;
-  // The image's profile stands for the command.
-  if (role === 'command' && behaviour.run !== undefined) return;
+  const { key, behaviour, isJob } = container;
+  // The image's profile stands for the command, and a job has a note of its own.
+  if (role === 'command' && (behaviour.run !== undefined || isJob)) return;
   context.note({ kind: 'container.not-simulated', container: key, name: ownerOf(container), role, what });
 }
 

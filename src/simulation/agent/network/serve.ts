@@ -142,9 +142,10 @@ export function refusalReason(
   client: string,
   isPortOpen: boolean,
 ): RefusalReason | undefined {
-  const { phase, startedAt, behaviour, signalled, lacks } = container;
+  const { phase, startedAt, behaviour, signalled, lacks, refusal } = container;
   // A program that obeys its stop signal accepts no new connections.
-  if (phase !== 'running' || (signalled && behaviour.stop?.kind !== 'ignore')) return 'stopped';
+  if (phase !== 'running' || refusal !== undefined || (signalled && behaviour.stop?.kind !== 'ignore'))
+    return 'stopped';
   if (!hasServer(container)) return 'no-server';
   if (!isPortOpen) return 'port';
   if (behaviour.serves?.loopback && !isLoopback(client)) return 'loopback';

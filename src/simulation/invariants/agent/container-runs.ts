@@ -65,7 +65,8 @@ export const containerRuns: Invariant = {
     ): string | undefined {
       const { run } = container.behaviour;
       let expected: Exit | undefined;
-      if (isOwnEnd && container.refusal !== undefined) expected = refusalExit;
+      if (isOwnEnd && container.refusal !== undefined)
+        expected = { code: container.refusal.exitCode ?? 1, after: refusalTime };
       else if (isOwnEnd && run !== undefined && run.kind !== 'forever')
         expected = { code: run.kind === 'exit' ? run.code : killedExitCode, after: [run.after, run.after] };
       else if (stoppedAt !== undefined && stoppedAt > since) expected = exitOnStop(container);
@@ -114,6 +115,8 @@ export const containerRuns: Invariant = {
       timer: string | undefined,
     ): string | undefined {
       const { phase, stopping, probes, behaviour } = container;
+      // The other containers decide what a server does that waits for a lock.
+      if (container.refusal?.reason === 'locked') runs.delete(container);
       let run = runs.get(container);
       if (run === undefined) {
         if (phase !== 'starting' || container.starts > 1 || skipped.has(container)) return undefined;
@@ -201,8 +204,8 @@ interface Exit {
   readonly after: Span;
 }
 
-/** The exit of a well-known server that refuses its settings. */
-const refusalExit: Exit = { code: 1, after: [100 * millisecond, 100 * millisecond] };
+/** How long a well-known server runs if it refuses its settings. */
+const refusalTime: Span = [100 * millisecond, 100 * millisecond];
 
 /** How a running program ends when its task stops it; undefined if it is unhealthy, and so may not react. */
 function exitOnStop({ behaviour: { stop }, grace, networked, health }: Container): Exit | undefined {

@@ -1,7 +1,15 @@
 // Rows of the table of well-known images: databases and object stores.
 
-import { mariadbRefusals, mongoRefusals, mysqlRefusals, postgresRefusals } from './refusals.ts';
-import { type Build, bitnami, healthCheck, member, type Rows, usualEntrypoint } from './row.ts';
+import { mongoRefusals, mysqlRefusals, postgresRefusals } from './refusals.ts';
+import {
+  type Build,
+  bitnami,
+  type DataLock,
+  healthCheck,
+  member,
+  type Rows,
+  usualEntrypoint,
+} from './row.ts';
 
 const database = { writer: 'single', isDatabase: true } as const;
 const databaseMember = { ...member, isDatabase: true } as const;
@@ -19,23 +27,21 @@ const mysql = {
 };
 const mysqlPasswords = 'MYSQL_ROOT_PASSWORD MYSQL_ALLOW_EMPTY_PASSWORD MYSQL_RANDOM_ROOT_PASSWORD';
 const galeraOptions = /wsrep[-_]cluster/i;
-const percona: Build = { volumes: ['/var/lib/mysql', '/var/log/mysql'] };
+const mysqlFiles = 'MYSQL_ROOT_PASSWORD MYSQL_PASSWORD MYSQL_USER MYSQL_DATABASE MYSQL_ROOT_HOST';
+/** InnoDB tries once a second (mysql/mysql-server: storage/innobase/os/os0file.cc). */
+const innodbLock: DataLock = { file: 'ibdata1', timeout: 100, unless: /--innodb[-_]read[-_]only/ };
+/** mongodb/mongo: src/mongo/db/storage/storage_engine_lock_file_posix.cpp. */
+const mongoLock: DataLock = { file: 'mongod.lock', timeout: 1, exitCode: 100 };
+const percona: Build = { volumes: ['/var/lib/mysql', '/var/log/mysql'], lock: innodbLock };
 
 /** From version 18 on, the data is in a directory per version, so the volume belongs one level higher. */
 const postgresData = { before18: '/var/lib/postgresql/data', since18: '/var/lib/postgresql' };
 const officialPostgres = (tag: string): RegExp =>
   new RegExp(`^(?:library|postgis|pgvector|tensorchord|timescale)/[^:]*:${tag}`);
-const postgresVolumes: NonNullable<Build['variants']> = [
-  [/^(?:9|1[0-7])\b/, { volumes: [postgresData.before18] }],
-  [/^(?:1[89]|[2-8]\d|latest$|alpine$|$)/, { volumes: [postgresData.since18] }],
-];
-/** An image that is built on the official one, and has its version in the tag as in `2.17.2-pg16`. */
-const postgresExtension: Build = {
-  variants: [
-    [/pg(?:9|1[0-7])/, { volumes: [postgresData.before18] }],
-    [/pg\d/, { volumes: [postgresData.since18] }],
-  ],
-};
+/** @param tag by default, the version is in the tag as in `2.17.2-pg16` */
+function onPostgres(tag = /(?<=pg)(?:9\.\d|\d\d)/): Build {
+  return { entrypointOf: { repository: 'library/postgres', tag } };
+}
 const postgresPrograms = {
   serverPrograms: 'postgres',
   tools: 'pg_*',
@@ -101,24 +107,42 @@ export const databases: Rows = {
         entrypoint: usualEntrypoint,
         cmd: ['postgres'],
         ports: [5432],
-        requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD',
+        requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD=trust',
+        fileVariables: 'POSTGRES_PASSWORD POSTGRES_USER POSTGRES_DB POSTGRES_INITDB_ARGS',
         dataFile: 'PG_VERSION',
+        // postgres/postgres: src/backend/utils/init/miscinit.c. It has no `lock`: `postmaster.pid` names a process and
+        // shared memory, and a second container sees neither.
+        dataVersions: { pattern: /^(?:9\.\d|\d\d)(?!\d)/ },
         refuses: postgresRefusals,
         healthCommand: 'pg_isready -h 127.0.0.1 -p {port}',
         variants: [
-          // Images from before 2020 start without a password. An exact version may be that old.
+          // Images from before February 2020 start without a password.
           [
-            /^(?:9\.[0-3]\b|9\.\d\.|1[01]\.|12\.[01]\b)/,
-            { volumes: [postgresData.before18], requires: undefined },
+            /^(?:9\.[0-3]\b|9\.\d\.|10\.(?:\d|1[01])\b|11\.[0-6]\b|12\.[01]\b)/,
+            { volumes: [postgresData.before18], requires: undefined, readsFilesOnce: true },
           ],
-          ...postgresVolumes,
+          [/^(?:9|1[0-7])\b/, { volumes: [postgresData.before18] }],
+          [/^(?:1[89]|[2-8]\d|latest$|alpine$|$)/, { volumes: [postgresData.since18] }],
         ],
       },
-      'postgis/postgis': { refuses: postgresRefusals, variants: postgresVolumes },
-      'pgvector/pgvector': { ...postgresExtension, refuses: postgresRefusals },
-      'tensorchord/pgvecto-rs': postgresExtension,
-      'timescale/timescaledb': postgresExtension,
-      'citusdata/citus': { healthCheck: healthCheck('./pg_healthcheck', { interval: 4, startPeriod: 6 }) },
+      'postgis/postgis': onPostgres(/^(?:9\.\d|\d\d|latest$|$)/),
+      'pgvector/pgvector': onPostgres(),
+      'tensorchord/pgvecto-rs': {
+        ...onPostgres(),
+        cmd: ['postgres', '-c', 'shared_preload_libraries=vectors.so'],
+      },
+      'timescale/timescaledb': {
+        ...onPostgres(),
+        variants: [
+          [/bitnami/, { entrypointOf: undefined }],
+          [/^[01]\./, { requires: undefined, readsFilesOnce: true }],
+        ],
+      },
+      'citusdata/citus': {
+        ...onPostgres(),
+        healthCheck: healthCheck('./pg_healthcheck', { interval: 4, startPeriod: 6 }),
+        variants: [[/^[5-9]\b/, { requires: undefined, readsFilesOnce: true }]],
+      },
     },
   },
   mongo: {
@@ -148,10 +172,22 @@ export const databases: Rows = {
         cmd: ['mongod'],
         ports: [27_017],
         volumes: ['/data/configdb', '/data/db'],
+        fileVariables: 'MONGO_INITDB_ROOT_USERNAME MONGO_INITDB_ROOT_PASSWORD',
+        dataFile: 'WiredTiger',
+        // The data keeps its `featureCompatibilityVersion` until a client raises it, which may have happened.
+        dataVersions: {
+          pattern: /^(?:3\.6|4\.[024]|[5-8])\b/,
+          upgrades: '3.6 4.0 4.2 4.4 5 6 7 8',
+          staysCompatible: true,
+          exitCode: 62,
+        },
+        lock: mongoLock,
         refuses: mongoRefusals,
         healthTool: 'bash',
+        // The entrypoint has had its checks since May 2017, when 3.4 was current.
+        variants: [[/^(?:[0-2]|3\.[0-5])\b/, { fileVariables: undefined, refuses: undefined }]],
       },
-      'percona/percona-server-mongodb': { volumes: ['/data/db'] },
+      'percona/percona-server-mongodb': { volumes: ['/data/db'], lock: mongoLock },
     },
   },
   mysql: {
@@ -175,9 +211,21 @@ export const databases: Rows = {
         ports: [3306, 33_060],
         volumes: mysql.data,
         requires: mysqlPasswords,
+        fileVariables: mysqlFiles,
         dataFile: 'ibdata1',
+        // It converts the data of the previous long-term release, and refuses every downgrade.
+        dataVersions: {
+          pattern: /^(?:5\.[67]|8\.[04]|8(?!\.|-debian)|9)\b/,
+          aliases: { 8: '8.4' },
+          upgrades: '5.6 5.7 8.0 8.4 9',
+        },
+        lock: innodbLock,
         refuses: mysqlRefusals,
         healthCommand: 'mysqladmin ping -h 127.0.0.1 -P {port}',
+        // Before October 2019.
+        variants: [
+          [/^(?:5\.5|5\.6\.\d+|5\.7\.(?:1?\d|2[0-7])|8\.0\.(?:\d|1[0-7]))\b/, { readsFilesOnce: true }],
+        ],
       },
       'library/percona': percona,
       'percona/percona-server': percona,
@@ -185,6 +233,7 @@ export const databases: Rows = {
         entrypoint: ['/entrypoint.sh'],
         cmd: ['mysqld'],
         ports: [3306, 33_060, 33_061],
+        lock: innodbLock,
         healthCheck: healthCheck('/healthcheck.sh'),
       },
     },
@@ -201,12 +250,19 @@ export const databases: Rows = {
       'library/mariadb': {
         entrypoint: usualEntrypoint,
         cmd: ['mariadbd'],
+        alias: 'mysqld',
         ports: [3306],
         volumes: mysql.data,
         requires: `MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_HASH MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD ${mysqlPasswords}`,
+        backupPath: /^\/docker-entrypoint-initdb\.d(?:\/?$|\/.*\.tar\.)/,
+        fileVariables: `${mysqlFiles} ${mysqlFiles.replaceAll('MYSQL', 'MARIADB')}`,
+        // It has no `dataVersions`: it opens all older data, and some newer data.
         dataFile: 'ibdata1',
-        refuses: mariadbRefusals,
+        // MariaDB/server: storage/maria/ma_control_file.c.
+        lock: { file: 'aria_log_control', timeout: 30 },
         healthTool: 'bash',
+        // Older tags may ignore the names with MARIADB, and may be from before November 2019.
+        variants: [[/^(?:5|10\.[0-5])\b/, { fileVariables: mysqlFiles, readsFilesOnce: true }]],
       },
     },
   },
@@ -263,7 +319,9 @@ export const databases: Rows = {
         // CouchDB stores its administrator in its settings, not in its data, so it always needs this.
         requires: 'COUCHDB_PASSWORD',
         requiresAlways: true,
-        variants: [[/^[12]\b/, { requires: undefined }]],
+        refuses: [{ reason: 'unpaired', settings: 'COUCHDB_PASSWORD', unless: 'COUCHDB_USER' }],
+        settingsPath: '/opt/couchdb/etc',
+        variants: [[/^[12]\b/, { requires: undefined, refuses: undefined }]],
       },
     },
   },
@@ -282,7 +340,13 @@ export const databases: Rows = {
     data: ['/var/lib/clickhouse'],
     ...databaseMember,
     recognizedBy: /^\/var\/lib\/clickhouse\b/,
-    builds: { 'clickhouse/clickhouse-server': { volumes: ['/var/lib/clickhouse'] } },
+    builds: {
+      'clickhouse/clickhouse-server': {
+        volumes: ['/var/lib/clickhouse'],
+        // ClickHouse/ClickHouse: src/Common/StatusFile.cpp.
+        lock: { file: 'status', timeout: 1, exitCode: 76 },
+      },
+    },
   },
   cassandra: {
     names: 'cassandra scylla',

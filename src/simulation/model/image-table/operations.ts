@@ -67,6 +67,8 @@ export const operations: Rows = {
         cmd: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
         ports: [9090],
         volumes: ['/prometheus'],
+        // prometheus/prometheus: tsdb/tsdbutil/dir_locker.go.
+        lock: { file: 'lock', timeout: 1, unless: /no-lockfile(?!=false)/ },
       },
     },
   },
@@ -96,7 +98,14 @@ export const operations: Rows = {
     ...durable,
     dataOptions: 'GF_PATHS_DATA',
     statelessWith: /GF_DATABASE_(?:HOST|URL|TYPE=(?!sqlite))/i,
-    builds: { 'grafana/grafana': { entrypoint: ['/run.sh'], ports: [3000], healthTool: 'bash' } },
+    builds: {
+      'grafana/grafana': {
+        entrypoint: ['/run.sh'],
+        ports: [3000],
+        settingsPath: '/usr/share/grafana/conf',
+        healthTool: 'bash',
+      },
+    },
   },
   loki: {
     names: 'loki',
@@ -206,7 +215,13 @@ export const operations: Rows = {
     ...durable,
     dataOptions: '--data',
     builds: {
-      'portainer/portainer-ce': { entrypoint: ['/portainer'], ports: [8000, 9000, 9443], volumes: ['/data'] },
+      'portainer/portainer-ce': {
+        entrypoint: ['/portainer'],
+        ports: [8000, 9000, 9443],
+        volumes: ['/data'],
+        // portainer/portainer: api/database/boltdb/db.go.
+        lock: { file: 'portainer.db', timeout: 1 },
+      },
     },
   },
   registry: {
@@ -222,11 +237,12 @@ export const operations: Rows = {
         entrypoint: ['/entrypoint.sh'],
         cmd: ['/etc/distribution/config.yml'],
         ports: [5000],
+        otherPorts: [5001],
         volumes: ['/var/lib/registry'],
         requestLog: `${commonLog} "" "{agent}"`,
         repositories: '/var/lib/registry/docker/registry/v2/repositories',
         healthTool: 'nc',
-        variants: [[/^2\b/, { cmd: ['/etc/docker/registry/config.yml'] }]],
+        variants: [[/^2\b/, { cmd: ['/etc/docker/registry/config.yml'], otherPorts: [] }]],
       },
     },
   },

@@ -18,12 +18,11 @@ export type BaseImage = 'alpine' | 'old-alpine' | 'busybox';
 
 /** Settings with which a server exits at its start. */
 export interface RefusalRule {
-  /** `also in a file`: the server exits only if `NAME_FILE` is set too. */
   readonly reason:
     | 'removed'
     | 'version 1'
+    | 'other provider'
     | 'root user'
-    | 'also in a file'
     | 'unpaired'
     | 'old data directory';
   /** Space-separated, and one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
@@ -34,17 +33,56 @@ export interface RefusalRule {
   readonly tags?: RegExp;
   /** The server accepts the settings if it has data from an earlier run. */
   readonly isOnlyWithoutData?: true;
+  /** The server rejects the settings before it reads a settings file, which would otherwise replace them. */
+  readonly isCheckedFirst?: true;
+}
+
+/** Which versions of a server can open each other's data. The server notes its version in its `dataFile`. */
+export interface DataVersions {
+  /** Matches the version at the start of a tag. A server with another tag opens any data. */
+  readonly pattern: RegExp;
+  /** The versions that short tags stand for. */
+  readonly aliases?: Readonly<Record<string, string>>;
+  /** Space-separated versions, each of which also opens the data of the one before it. */
+  readonly upgrades?: string;
+  /** After such an upgrade, the earlier version may still open the data. */
+  readonly staysCompatible?: true;
+  /** Default: 1. */
+  readonly exitCode?: number;
+}
+
+/** A lock that the kernel holds for a server, and that keeps a second one on the same machine off its data. */
+export interface DataLock {
+  /** Its name in the data directory. */
+  readonly file: string;
+  /** The seconds from the start of the second server until it gives up. It starts if the lock is released before. */
+  readonly timeout: number;
+  /** Default: 1. */
+  readonly exitCode?: number;
+  /** The options with which it takes no lock. */
+  readonly unless?: RegExp;
 }
 
 /** The facts about the images of one repository. */
 export interface Build {
+  /**
+   * The image is built on this one, and keeps its entrypoint. It has all of its facts, unless it states others.
+   * `tag` matches the part of the image's own tag that is the tag of that base.
+   */
+  readonly entrypointOf?: { readonly repository: string; readonly tag: RegExp } | undefined;
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
   /** The command is a shell or an interpreter, and is simulated. A server's command is only displayed. */
   readonly runsCommand?: boolean;
+  /** A second name of the server's program, which the entrypoint treats like the one in `cmd`. */
+  readonly alias?: string;
   readonly contents?: BaseImage;
   /** The TCP ports of `EXPOSE`. */
   readonly ports?: readonly number[];
+  /** The TCP ports that its default settings open without `EXPOSE`. */
+  readonly otherPorts?: readonly number[];
+  /** The directory of its settings. A mount that contains it may change its ports, and what it requires. */
+  readonly settingsPath?: string;
   /** The paths of `VOLUME`, sorted. */
   readonly volumes?: readonly string[];
   /** Its `HEALTHCHECK`. The command is only shown: it passes once the program responds. */
@@ -56,13 +94,24 @@ export interface Build {
   readonly requestLog?: string | undefined;
   /** It is an image registry, which keeps its tags below this directory. */
   readonly repositories?: string;
-  /** Space-separated variables. Without data from an earlier run, it exits unless one of them is set. */
+  /** Space-separated `NAME` or `NAME=VALUE`. Without data from an earlier run, it exits unless one of them is set. */
   readonly requires?: string | undefined;
   /** The server needs one of the variables in `requires` even if it has data. */
   readonly requiresAlways?: true;
+  /** A mount at such a path may have a backup, which the server restores without `requires`. */
+  readonly backupPath?: RegExp;
+  /**
+   * Space-separated variables that the entrypoint reads from the file in `NAME_FILE`, at every start. It exits if that
+   * file is missing, or if `NAME` is set too.
+   */
+  readonly fileVariables?: string | undefined;
+  /** An older entrypoint, which reads those files only if it has no data. */
+  readonly readsFilesOnce?: true;
   /** A file that the server creates in its data directory at its first start. */
   readonly dataFile?: string;
-  readonly refuses?: readonly RefusalRule[];
+  readonly dataVersions?: DataVersions;
+  readonly lock?: DataLock;
+  readonly refuses?: readonly RefusalRule[] | undefined;
   /** Overrides `persistsWith` of the row. */
   readonly persistsWith?: RegExp;
   /**

@@ -25,6 +25,8 @@ const traefikTags = {
   version1: /^v?1\b/,
   version2: /^v?2\b/,
   before3_2_2: /^v?3\.(?:[01]|2\.[01])\b/,
+  /** The first betas of version 3 still had `swarmMode`. */
+  fromVersion3: /^(?:v?[3-9](?!.*beta)|latest$)/,
   fromVersion2: /^(?:v?[2-9]|latest$)/,
   /** Before 2.11.31 and 3.6.1, it always asks for API 1.24, whatever the engine offers. */
   withFixedApi: /^v?(?:1|2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/,
@@ -88,12 +90,26 @@ export const webServers: Rows = {
         cmd: ['traefik'],
         ports: [80],
         healthTool: 'nc',
-        // Later versions exit if they get the flags of version 1.
+        settingsPath: '/etc/traefik',
         refuses: [
           {
             reason: 'version 1',
-            settings: '--docker --docker.swarmMode --docker.swarmmode --docker.watch --docker.domain --web',
+            settings: '--docker --docker.swarmMode --docker.watch --docker.domain --web',
             tags: traefikTags.fromVersion2,
+          },
+          // traefik/traefik: pkg/cli/deprecation.go.
+          {
+            reason: 'other provider',
+            settings: '--providers.docker.swarmMode TRAEFIK_PROVIDERS_DOCKER_SWARMMODE',
+            tags: traefikTags.fromVersion3,
+            isCheckedFirst: true,
+          },
+          {
+            reason: 'other provider',
+            settings: ['', '.endpoint', '.exposedByDefault', '.network']
+              .map((key) => `--providers.swarm${key}`)
+              .join(' '),
+            tags: traefikTags.version2,
           },
         ],
         variants: [[traefikTags.withoutShell, { entrypoint: ['/traefik'], cmd: [], healthTool: undefined }]],

@@ -115,3 +115,8 @@ function isDigest(text: string): boolean {
 export function tagOf(image: string): string {
   return tryParseImage(image)?.tag ?? '';
 }
+
+/** Removes the tag and the digest, but not the port of a registry. */
+export function untagged(image: string): string {
+  return image.replace(/@.*$/, '').replace(/:[^:/]*$/, '');
+}

@@ -9,7 +9,15 @@ import type { Build, ImageKind } from '../image-table/row.ts';
 import { webServers } from '../image-table/web.ts';
 import { parseImage } from './image.ts';
 
-export type { BaseImage, Build, ImageKind, RefusalRule, Writer } from '../image-table/row.ts';
+export type {
+  BaseImage,
+  Build,
+  DataLock,
+  DataVersions,
+  ImageKind,
+  RefusalRule,
+  Writer,
+} from '../image-table/row.ts';
 
 /** By kind. The first match wins, so that `postgres-exporter` is no database. */
 export const knownImages: ReadonlyMap<string, ImageKind> = new Map(
@@ -35,9 +43,20 @@ const builds: ReadonlyMap<string, Build> = new Map(
  */
 export function buildOf(image: string): Build | undefined {
   const { path, tag = '' } = parseImage(image);
-  const build = builds.get(path);
-  const variant = build?.variants?.find(([tags]) => tags.test(tag));
-  return variant === undefined ? build : { ...build, ...variant[1] };
+  return buildAt(path, tag);
+}
+
+function buildAt(repository: string, tag: string): Build | undefined {
+  const general = builds.get(repository);
+  const variant = general?.variants?.find(([tags]) => tags.test(tag));
+  const build = variant === undefined ? general : { ...general, ...variant[1] };
+  if (build?.entrypointOf === undefined) return build;
+  return { ...buildAt(build.entrypointOf.repository, serverTag(build, tag)), ...build };
+}
+
+/** The tag that says which version of the server an image has: its own, or that of the image that it is built on. */
+export function serverTag({ entrypointOf }: Build, tag: string): string {
+  return entrypointOf === undefined ? tag : (entrypointOf.tag.exec(tag)?.[0] ?? 'unknown');
 }
 
 const dataFiles: ReadonlySet<string> = new Set(
@@ -46,7 +65,7 @@ const dataFiles: ReadonlySet<string> = new Set(
 
 /** Whether a file of a volume is the one that a database creates at its first start, which is none of the user's data. */
 export function isInitialFile(path: string, text: string): boolean {
-  return text === '' && dataFiles.has(path.slice(path.lastIndexOf('/') + 1));
+  return dataFiles.has(path.slice(path.lastIndexOf('/') + 1)) && /^[\d. ]*$/.test(text);
 }
 
 /** The row of an image. Empty for an unknown one. */
@@ -58,18 +77,6 @@ export function rowOfImage(image: string): Partial<ImageKind> {
 export function optionValue(settings: string, options: string): string | undefined {
   const names = options.replaceAll('.', '\\.').replaceAll(' ', '|');
   return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
-}
-
-/**
- * The volumes that a server's image declares for something other than its data, such as logs.
- * @param options its arguments and variables. One that moves the data directory leaves all of them unused.
- */
-export function sideVolumes(image: string, options: readonly string[]): readonly string[] {
-  const known = rowOfImage(image);
-  const { data = [], dataOf = [] } = known;
-  const paths = movesData(known, options) ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
-  const holdsData = (volume: string): boolean => paths.some((path) => isIn(path, volume));
-  return buildOf(image)?.volumes?.filter((volume) => !holdsData(volume)) ?? [];
 }
 
 /** The data directories of an image of a kind, unless its options move them. Undefined if they are not known. */
@@ -84,35 +91,6 @@ export function dataDirectories(
   const mayDiffer =
     repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
   return mayDiffer ? undefined : known.data;
-}
-
-/**
- * The directory in which a server has the only copy of its data, if it is in the container's own files.
- * @param options its arguments and variables
- * @param targets the paths of its mounts
- */
-export function unmountedData(
-  image: string,
-  options: readonly string[],
-  targets: readonly string[],
-): string | undefined {
-  const { path, tag = 'latest' } = parseImage(image);
-  const known = knownImages.get(kindOf(path) ?? '');
-  const text = options.join(' ');
-  if (!known?.isDatabase && !known?.needsVolume && !known?.persistsWith?.test(text)) return undefined;
-  const isElsewhere =
-    [known.statelessWith, known.storedElsewhereWith, known.dataWith?.[0]].some((each) => each?.test(text)) ||
-    movesData(known, options);
-  const paths = isElsewhere ? [] : (dataDirectories(known, path, tag) ?? []);
-  const isMounted = (data: string): boolean =>
-    targets.some((target) => isIn(data, target) || isIn(target, data));
-  return paths.some(isMounted) ? undefined : paths[0];
-}
-
-export function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly string[]): boolean {
-  return options.some(
-    (option) => dataOptions !== '' && dataOptions.split(' ').includes(option.split('=')[0] ?? ''),
-  );
 }
 
 export function isIn(path: string, directory: string): boolean {

@@ -14,6 +14,9 @@ export const refusalTexts = {
       'missing secret': `${image} cannot read the secret that ${refuses[0]} names`,
       removed: `${image} no longer accepts ${refuses.join(', ')}`,
       'version 1': `${image} is version 2 or later, and exits with options of version 1: ${refuses.join(', ')}`,
+      'other provider': `${image} exits with ${refuses[0]}, which is an option of another major version`,
+      'other version': `${image} cannot open the data that version ${refuses[0]} has written`,
+      locked: `${image} cannot lock ${refuses[0]}, because another server on its machine uses the same data`,
       'root user': `${image} does not create its data with ${refuses[0]}`,
       'also in a file': `${image} accepts ${refuses[0]} or ${refuses[0]}_FILE, but not both`,
       unpaired: `${image} accepts ${refuses.join(', ')} only together with ${requires[0]}`,
@@ -26,6 +29,10 @@ export const refusalTexts = {
       removed: `remove ${refuses.join(', ')}, and use what this version has instead, such as its settings file`,
       'version 1':
         'give Traefik the tag of the version that its options and labels are written for, or convert them',
+      'other provider':
+        'use --providers.docker.swarmMode with Traefik 2, and --providers.swarm with Traefik 3',
+      'other version': `go back to version ${refuses[0]}, and then upgrade the data as the server's manual says, or restore a dump into a new volume`,
+      locked: 'run one server on each volume, and update it with the order stop-first',
       'root user': `remove ${refuses[0]}, or name another user. root exists anyway`,
       'also in a file': `remove ${refuses.join(', ')}, and keep the variable that ends in _FILE`,
       unpaired: `set ${requires[0]}, or remove ${refuses.join(', ')}`,

@@ -3,17 +3,33 @@
 
 import type { ContainerSpec } from '../spec.ts';
 import { parseImage, tagOf } from './image.ts';
-import { type Build, buildOf, isIn, type RefusalRule, rowOfImage } from './known-images.ts';
+import {
+  type Build,
+  buildOf,
+  type DataLock,
+  isIn,
+  type RefusalRule,
+  rowOfImage,
+  serverTag,
+} from './known-images.ts';
 import { hasSetting, type Settings } from './service-program.ts';
 
 export interface StartRefusal {
-  readonly reason: RefusalRule['reason'] | 'missing' | 'missing secret';
-  /** The settings that the server rejects. */
+  readonly reason:
+    | RefusalRule['reason']
+    | 'missing'
+    | 'missing secret'
+    | 'also in a file'
+    | 'other version'
+    | 'locked';
+  /** The settings that the server rejects, the version of its data, or the file that is locked. */
   readonly refuses: readonly string[];
   /** The variables that it lacks. Setting one of them is enough. */
   readonly requires: readonly string[];
   /** The server starts if it has data from an earlier run. */
   readonly isOnlyWithoutData: boolean;
+  /** Default: 1. */
+  readonly exitCode?: number | undefined;
 }
 
 /** A port on which a well-known server does not listen, and those on which it does. */
@@ -23,38 +39,57 @@ export interface ClosedPort {
 }
 
 /** Whether a mount at this path replaces a program of the image. */
-export const programPath = /entrypoint(?:\.sh)?$|\/s?bin(?:\/|$)/;
+export const programPath = /entrypoint(?:\.sh)?$|\/s?bin(?:\/|$)|^\/usr(?:\/local)?\/?$/;
 
 /**
  * Why the image's own entrypoint would exit.
  * @param settings `argv` has the arguments of that entrypoint, and `mounts` also the targets of configs and secrets
- * @param isSet whether a variable has a value, or may have one. Default: whether it or `NAME_FILE` has one in `settings`
+ * @param mayBeSet whether a variable may have a value that `settings` lacks
  */
 export function refusalsOf(
   image: string,
   settings: Settings,
-  isSet = (name: string): boolean => hasSetting(settings, name) || hasSetting(settings, `${name}_FILE`),
+  mayBeSet = (_name: string): boolean => false,
 ): readonly StartRefusal[] {
   const build = buildOf(image);
-  if (build === undefined || (build.requires ?? build.refuses) === undefined) return [];
-  if (!startsServer(build, settings.argv)) return [];
+  if (build === undefined || (build.requires ?? build.refuses ?? build.fileVariables) === undefined)
+    return [];
+  const { argv, mounts } = settings;
+  if (!hasServerArguments(build, argv) || mounts.some((target) => programPath.test(target))) return [];
   const { settingsFile } = rowOfImage(image);
-  if (settings.mounts.some((target) => programPath.test(target) || settingsFile?.test(target))) return [];
-  const requires = build.requires?.split(' ') ?? [];
+  const hasSettingsFile =
+    mounts.some((target) => settingsFile?.test(target)) || mountsSettings(build, mounts);
+  const isSet = (name: string): boolean =>
+    (build.fileVariables === undefined ? [name] : [name, `${name}_FILE`]).some(
+      (each) => hasSetting(settings, each) || mayBeSet(each),
+    );
+  const mayRestore = mounts.some((target) => build.backupPath?.test(target));
+  const requires = hasSettingsFile || mayRestore ? [] : (build.requires?.split(' ') ?? []);
   const missing: StartRefusal = {
     reason: 'missing',
     refuses: [],
     requires,
     isOnlyWithoutData: !build.requiresAlways,
   };
-  const rules = (build.refuses ?? []).filter(({ tags }) => tags?.test(versionOf(image)) ?? true);
+  const tag = versionTag(image, build);
+  const rules = (build.refuses ?? []).filter(
+    ({ tags, unless, isCheckedFirst }) =>
+      (tags?.test(tag) ?? true) && (isCheckedFirst || !hasSettingsFile) && !(unless && isSet(unless)),
+  );
   return [
     ...(requires.length === 0 || requires.some(isSet) ? [] : [missing]),
-    ...rules.flatMap((rule) =>
-      rule.unless !== undefined && isSet(rule.unless) ? [] : (brokenRule(rule, settings) ?? []),
-    ),
-    ...rules.flatMap((rule) => missingSecret(rule, settings) ?? []),
+    ...fileRefusals(build, settings),
+    ...rules.flatMap((rule) => brokenRule(rule, settings) ?? []),
   ];
+}
+
+/** Whether a mount contains the directory from which the server reads its settings. */
+export function mountsSettings({ settingsPath }: Build, targets: readonly string[]): boolean {
+  return settingsPath !== undefined && targets.some((target) => isIn(settingsPath, target));
+}
+
+export function lockedRefusal({ file, exitCode }: DataLock): StartRefusal {
+  return { reason: 'locked', refuses: [file], requires: [], isOnlyWithoutData: false, exitCode };
 }
 
 export function startSettings({ args, env, mounts, configs, secrets }: ContainerSpec): Settings {
@@ -65,43 +100,46 @@ export function startSettings({ args, env, mounts, configs, secrets }: Container
 export const helpFlag = /^(?:-[?V]|--(?:help|version|describe-config|print-defaults))$/;
 
 /** An entrypoint checks its settings only before it starts the server. */
-export function startsServer({ cmd }: Build, args: readonly string[]): boolean {
+export function hasServerArguments({ cmd, alias }: Build, args: readonly string[]): boolean {
   const [first] = args;
-  const isServer = first === undefined || first.startsWith('-') || first === cmd?.[0];
+  const isServer = first === undefined || first.startsWith('-') || first === cmd?.[0] || first === alias;
   return isServer && !args.some((word) => helpFlag.test(word));
 }
 
-/** The image's tag. Empty for a digest with a tag such as `latest`, which may have named any version. */
-function versionOf(image: string): string {
+/** The tag of its server. Empty for a digest with a tag such as `latest`, which may have named any version. */
+export function versionTag(image: string, build: Build): string {
   const tag = tagOf(image);
-  if (parseImage(image).digest !== undefined) return /\d/.test(tag) ? tag : '';
-  return tag || 'latest';
+  const isPinned = parseImage(image).digest !== undefined;
+  return isPinned && !/\d/.test(tag) ? '' : serverTag(build, tag || 'latest');
 }
 
 function brokenRule(rule: RefusalRule, settings: Settings): StartRefusal | undefined {
   const { reason, unless, isOnlyWithoutData = false } = rule;
-  const refuses = rule.settings
-    .split(' ')
-    .filter((setting) => hasSetting(settings, setting))
-    .filter((setting) => reason !== 'also in a file' || hasSetting(settings, `${setting}_FILE`));
+  const refuses = rule.settings.split(' ').filter((setting) => hasSetting(settings, setting));
   if (refuses.length === 0) return undefined;
   return { reason, refuses, requires: unless === undefined ? [] : [unless], isOnlyWithoutData };
 }
 
 const secretsFolder = '/run/secrets/';
 
-/** An entrypoint that reads `NAME_FILE` fails if that file is missing. No image has files in the folder of secrets. */
-function missingSecret(rule: RefusalRule, { env, mounts }: Settings): StartRefusal | undefined {
-  if (rule.reason !== 'also in a file') return undefined;
+/** Only a file in the folder of secrets is known to be missing, because no image has files there. */
+function fileRefusals({ fileVariables, readsFilesOnce }: Build, settings: Settings): readonly StartRefusal[] {
+  const { env, mounts } = settings;
+  const names = fileVariables?.split(' ').filter((name) => hasSetting(settings, `${name}_FILE`)) ?? [];
   const targets = mounts.map((target) => (target.startsWith('/') ? target : secretsFolder + target));
-  const refuses = rule.settings
-    .split(' ')
-    .map((name) => `${name}_FILE`)
-    .filter((name) => {
-      const path = env.findLast((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
-      return path?.startsWith(secretsFolder) && !targets.some((target) => isIn(path, target));
-    });
-  if (refuses.length === 0) return undefined;
-  // Docker's guide to rotating a secret restarts MySQL, with its data, after it has removed the secret.
-  return { reason: 'missing secret', refuses, requires: [], isOnlyWithoutData: true };
+  const isMissing = (variable: string): boolean => {
+    const path = env.findLast((entry) => entry.startsWith(`${variable}=`))?.slice(variable.length + 1) ?? '';
+    return path.startsWith(secretsFolder) && !targets.some((target) => isIn(path, target));
+  };
+  const refusal = (reason: StartRefusal['reason'], refuses: readonly string[]): readonly StartRefusal[] =>
+    refuses.length === 0
+      ? []
+      : [{ reason, refuses, requires: [], isOnlyWithoutData: readsFilesOnce === true }];
+  return [
+    ...refusal(
+      'also in a file',
+      names.filter((name) => hasSetting(settings, name)),
+    ),
+    ...refusal('missing secret', names.map((name) => `${name}_FILE`).filter(isMissing)),
+  ];
 }

@@ -88,15 +88,17 @@ function refusesToStart({ requires, refuses }: ServiceProgram, settings: Setting
   return refuses?.some((each) => hasSetting(settings, each)) ?? requires.length > 0;
 }
 
-/** Whether there is an entry for `NAME` or `NAME_FILE`, even without a value. */
-export function namesVariable(env: readonly string[], name: string): boolean {
-  return env.some((entry) => [name, `${name}_FILE`].includes(entry.replace(/=.*/s, '')));
+/** Whether there is an entry for `NAME` or `NAME_FILE`, even without a value, or the entry `NAME=VALUE`. */
+function namesVariable(env: readonly string[], name: string): boolean {
+  return env.some((entry) => entry === name || [name, `${name}_FILE`].includes(entry.replace(/=.*/s, '')));
 }
 
 /** @param setting `NAME` for any value but an empty one, `NAME=VALUE`, `--flag`, or the target of a mount */
 export function hasSetting({ argv, env, mounts }: Settings, setting: string): boolean {
   if (setting.startsWith('/')) return mounts.some((target) => target.replace(/\/+$/, '') === setting);
-  if (setting.startsWith('-')) return argv.some((word) => word.replace(/=.*/s, '') === setting);
+  // Traefik, whose flags have dots, ignores their case.
+  const plain = (flag: string): string => (flag.includes('.') ? flag.toLowerCase() : flag);
+  if (setting.startsWith('-')) return argv.some((word) => plain(word.replace(/=.*/s, '')) === plain(setting));
   return env.some((entry) => (setting.includes('=') ? entry : /^([^=]+)=./s.exec(entry)?.[1]) === setting);
 }
 

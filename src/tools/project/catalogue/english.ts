@@ -2,6 +2,8 @@
 
 import { count } from '../../../lab/base/wording.ts';
 import { common } from '../../../lab/explain/catalogue/en/common.ts';
+import { pathOnEachMachine } from '../../../lab/observe/simplifications/containers.ts';
+import { jobSucceeds } from '../../../simulation/model/images/jobs.ts';
 import { loading } from './en/loading.ts';
 
 export const english = {
@@ -16,8 +18,7 @@ export const english = {
     `every machine has enough memory for ${names} (to test that, set memory: in swarmlab.yml)`,
   checkPasses: (names: string) =>
     `a health check that needs the real image passes once the program responds: ${names}`,
-  jobSucceeds: (time: string, names: string) =>
-    `a job that needs the real image succeeds after ${time}: ${names}`,
+  jobSucceeds,
   labelled: (machines: number, label: string) =>
     `${machines === 1 ? 'one machine has' : `${machines} machines have`} the label ${label}`,
   exactlyLabelled: (labelled: string, names: string) =>
@@ -27,7 +28,7 @@ export const english = {
   onlyForContainers: (names: string) => `not set, and read only by containers: ${names}`,
   sharedDriver: (driver: string) => `the volume driver ${driver} gives every machine the same files`,
   sharedPath: (path: string) => `every machine mounts the same file system at ${path}`,
-  ownPath: (name: string, path: string) => `every machine that runs ${name} has its own ${path}`,
+  ownPath: pathOnEachMachine.text,
   pathOnFirstMachines: (path: string) => `${path} exists only on the machines where it is first mounted`,
   disposableFiles: (name: string, target: string) => `${name} can lose the files in ${target}`,
   mayStartEmpty: (name: string) => `${name} has no volume for its data, and is allowed to start empty`,

@@ -14,10 +14,11 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import { profileOf, rowOf } from '../../../simulation/model/images/image-profile.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
+import { settingsOfImage } from '../services/images.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
 import { isManagerName, machinesFor, type Placement, platformsFor } from './machines.ts';

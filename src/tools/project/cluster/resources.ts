@@ -11,10 +11,11 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { parseBytes } from '../../../simulation/model/encoding/size.ts';
+import { memoryUse } from '../../../simulation/model/images/heap.ts';
+import { profileOf } from '../../../simulation/model/images/image-profile.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
-import { profileOf, settingsOfImage } from '../services/images.ts';
-import { memoryUse } from '../services/memory.ts';
+import { settingsOfImage } from '../services/images.ts';
 
 /** The resources that each generated machine gets. */
 export interface MachineSize {

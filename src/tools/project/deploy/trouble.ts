@@ -6,12 +6,15 @@ import { serviceCause } from '../../../lab/observe/cause/cause-of.ts';
 import type { Wait } from '../../../lab/observe/outages/phases.ts';
 import { waitsOf } from '../../../lab/observe/outages/waits.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { StartRefusal } from '../../../simulation/model/images/refusals.ts';
 
 export interface Trouble {
   /** Why the next task does not serve, such as `no node`. */
   readonly obstacle?: Obstacle;
   /** Why the previous task ended, such as `unhealthy`. Absent if there was none. */
   readonly loss?: Loss['kind'];
+  /** Why its well-known server has exited. */
+  readonly refusal?: StartRefusal;
   /** What that task is waiting for, if a setting decides how long. */
   readonly wait?: Pick<Wait, 'kind' | 'setting' | 'value'>;
   /** The error of the waiting task, or else of the previous task. Empty if neither has an error. */
@@ -28,7 +31,13 @@ export function troubleOf(swarm: Swarm, serviceId: string): Trouble {
   const wait = waitsOf(swarm, { service: cause.service.spec.name }).find(
     ({ setting, isLasting }) => setting && !isLasting,
   );
-  return { obstacle, ...(wait && { wait }), ...(loss && { loss: loss.kind }), error: error ?? '' };
+  return {
+    obstacle,
+    ...(wait && { wait }),
+    ...(loss && { loss: loss.kind }),
+    ...(loss?.kind === 'refusal' && { refusal: loss.refusal }),
+    error: error ?? '',
+  };
 }
 
 export function isIngressFull({ obstacle }: Trouble): boolean {

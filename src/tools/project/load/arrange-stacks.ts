@@ -9,9 +9,9 @@ import {
   stringAt,
   stringsAt,
 } from '../../../simulation/docker/compose/read.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
 import { list, msg } from '../catalogue/message.ts';
 import { neededFrom } from '../cluster/externals.ts';
-import { untagged } from '../services/images.ts';
 import type { Opened, Rejected } from './open-stacks.ts';
 import type { SkippedStack } from './skipped.ts';
 import type { OpenStack } from './stack-file.ts';

@@ -3,8 +3,8 @@
 
 import { parseDocument } from 'yaml';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
-import { untagged } from '../services/images.ts';
 import { expanded } from './env-file.ts';
 import type { OpenStack } from './stack-file.ts';
 import { writtenImage } from './written.ts';

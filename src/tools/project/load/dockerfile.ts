@@ -7,7 +7,7 @@ import {
 } from '../../../simulation/engine/build/dockerfile.ts';
 import { expandWord, splitWords } from '../../../simulation/engine/build/words.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
-import type { ImageSettings } from '../services/images.ts';
+import type { ImageSettings } from '../../../simulation/model/images/image-profile.ts';
 
 interface Stage extends Pick<ImageSettings, 'base' | 'hasHealthCheck' | 'programs'> {
   readonly name: string | undefined;

@@ -11,7 +11,12 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import { type ImageProfile, type ImageSettings, profileOf, settingsOfImage } from '../services/images.ts';
+import {
+  type ImageProfile,
+  type ImageSettings,
+  profileOf,
+} from '../../../simulation/model/images/image-profile.ts';
+import { settingsOfImage } from '../services/images.ts';
 import { imageVariableOf } from '../services/names.ts';
 import { healthTimeout } from '../services/timing.ts';
 import type { Settings } from './settings.ts';

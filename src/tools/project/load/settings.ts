@@ -17,10 +17,10 @@ import type { PathScope, StorageSettings } from '../../../lab/observe/data/stora
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { checkEngine } from '../../../lab/setup/cluster.ts';
 import { exitCode } from '../../../lab/setup/program.ts';
+import type { ImageSettings } from '../../../simulation/model/images/image-profile.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { sizeLimits } from '../../../simulation/model/limits.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
-import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import { caveatAcceptanceOf } from './caveat-acceptance.ts';
 import { currentSettings } from './current-settings.ts';

@@ -12,9 +12,9 @@ import { type DockerHost, emptyConfig } from '../../../simulation/docker/process
 import { ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
 import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
+import type { ImageSettings } from '../../../simulation/model/images/image-profile.ts';
 import { placeholder, secretName } from '../../io/hiding/rules.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
-import type { ImageSettings } from '../services/images.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
 import { resolveVariables, type UnsetVariable } from './variables.ts';
 import { namesIn, type Source } from './written.ts';

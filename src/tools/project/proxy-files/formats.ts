@@ -1,6 +1,7 @@
 // Which images take routes from files, and which of their mounts may be such files.
 
-import { type ImageProfile, profileOf, rowOf, untagged } from '../services/images.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
+import { type ImageProfile, profileOf, rowOf } from '../../../simulation/model/images/image-profile.ts';
 
 export type Format = 'traefik' | 'nginx' | 'caddy' | 'other';
 

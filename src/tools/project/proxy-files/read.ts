@@ -7,11 +7,11 @@ import { isExternal } from '../../../simulation/docker/compose/convert/namespace
 import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
+import { profileOf } from '../../../simulation/model/images/image-profile.ts';
 import { placeholder } from '../../io/hiding/rules.ts';
 import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { wordOf } from '../load/variables.ts';
-import { profileOf } from '../services/images.ts';
 import { readCaddyfile } from './caddy/read.ts';
 import { copiedFiles } from './copied.ts';
 import { type Format, formatOf, mayHaveRoutes } from './formats.ts';

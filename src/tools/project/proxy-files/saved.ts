@@ -2,8 +2,8 @@
 
 import { hostNamesOf } from '../../../lab/setup/real-swarm/content.ts';
 import type { InspectOutput } from '../../../lab/setup/real-swarm/read.ts';
+import { profileOf } from '../../../simulation/model/images/image-profile.ts';
 import { optionsIn } from '../../../simulation/model/proxy/traefik.ts';
-import { profileOf } from '../services/images.ts';
 import { formatOf, mayHaveRoutes } from './formats.ts';
 import { officialImage, readSettingsFiles } from './read.ts';
 import type { ProxyFiles } from './types.ts';

@@ -4,11 +4,11 @@
 import { tcpPortsOf } from '../../../lab/observe/addresses.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { stringAt } from '../../../simulation/docker/compose/read.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import { listIn } from '../../../simulation/model/proxy/options.ts';
 import { soundsSecure } from '../../../simulation/model/proxy/traefik-corrections.ts';
 import { openStack } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
-import { rowOf } from '../services/images.ts';
 import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
 import { looksLikeProxy } from './proxies.ts';
 

@@ -4,6 +4,7 @@
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type Site, shareNetwork, tcpPortsOf } from '../../../lab/observe/addresses.ts';
+import { stackOf } from '../../../simulation/model/images/service-profile.ts';
 import { anyHost } from '../../../simulation/model/networking/web-address.ts';
 import { serviceAtHost } from '../../../simulation/model/proxy/references.ts';
 import { bestRoute, fixedRule } from '../../../simulation/model/proxy/table.ts';
@@ -11,7 +12,6 @@ import type { FixedRoute, ServerName } from '../../../simulation/model/proxy/typ
 import { formatOf, isGateway, mayHaveRoutes } from '../proxy-files/formats.ts';
 import { samplePaths } from '../proxy-files/patterns.ts';
 import { type FileRoute, unreadFile } from '../proxy-files/types.ts';
-import { stackOf } from '../services/dependencies.ts';
 import { isLongRunning, type StackService } from '../services/services.ts';
 import type { ServiceNeed } from './needs.ts';
 

@@ -5,11 +5,13 @@
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { isStore } from '../../../lab/observe/data/storage.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
+import { profileOf, rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { stackOf } from '../../../simulation/model/images/service-profile.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
-import { type Dependency, stackOf } from '../services/dependencies.ts';
-import { profileOf, rowOf, untagged } from '../services/images.ts';
+import type { Dependency } from '../services/dependencies.ts';
 import { clusterOf, isLongRunning, isPinned, type StackService } from '../services/services.ts';
 import { serviceInSettings } from './setting-names.ts';
 

@@ -13,7 +13,8 @@ import {
   tcpPortsOf,
 } from '../../../lab/observe/addresses.ts';
 import { isApiRefused } from '../../../simulation/agent/proxy/poll.ts';
-import { tagOf } from '../../../simulation/model/images/image.ts';
+import { tagOf, untagged } from '../../../simulation/model/images/image.ts';
+import { hasSettingsFile, profileOf, rowOf } from '../../../simulation/model/images/image-profile.ts';
 import {
   anyHost,
   parseWebAddress,
@@ -38,7 +39,6 @@ import {
 } from '../../../simulation/model/proxy/wanted.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { hasSettingsFile, profileOf, rowOf, untagged } from '../services/images.ts';
 import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
 
 export interface ProjectProxy {

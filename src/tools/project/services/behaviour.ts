@@ -2,16 +2,16 @@
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { settingsOf } from '../../../simulation/model/images/data-directory.ts';
+import { jobTime } from '../../../simulation/model/images/jobs.ts';
+import type { DataLock } from '../../../simulation/model/images/known-images.ts';
+import { unkeptPath } from '../../../simulation/model/images/persistence.ts';
 import { refusalsOf, startSettings } from '../../../simulation/model/images/refusals.ts';
 import { routingScript } from '../routes/routes.ts';
 import { memoryOf } from './memory.ts';
-import { unkeptPath } from './persistence.ts';
-import { certainRefusal } from './refusals.ts';
+import { certainRefusal, hasOldDataMount } from './refusals.ts';
 import { clusterOf, isLongRunning, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';
-
-/** How long a job is assumed to run. */
-export const jobTime = '5s';
 
 export function programOf(service: StackService, all: readonly StackService[]): ProgramScript {
   const { profile, storage, role } = service;
@@ -43,6 +43,16 @@ export function standIns(all: readonly StackService[]): ReadonlySet<string> {
   return new Set(all.filter(needsStandIn).map(({ image }) => image));
 }
 
+/** The lock with which its simulated server keeps a second one off its volume. A stand-in takes none. */
+export function dataLockOf(service: StackService): DataLock | undefined {
+  const { profile, spec, storage } = service;
+  const { lock } = profile.build ?? {};
+  const isSimulated = !needsStandIn(service) && !profile.stated.alwaysWorks;
+  const isTaken =
+    storage.some(({ holdsData }) => holdsData) && !lock?.unless?.test(settingsOf(spec.task.container));
+  return isSimulated && isTaken ? lock : undefined;
+}
+
 /** Whether the real service may have an image, variables or data that its simulated container lacks. */
 function needsStandIn(service: StackService): boolean {
   const { image, profile, spec, hasEnvFile, hasLocalImage } = service;
@@ -72,9 +82,8 @@ export function mayStayStopped(service: StackService, all: readonly StackService
   return needsFailureToRestart(service) && (service.profile.stated.stopCode ?? 0) === 0 && isFast;
 }
 
-/** A job that swarm starts again and again is left running, so that the swarm comes to rest. */
-export function ends({ role, spec: { mode, task } }: StackService): boolean {
-  return role === 'job' && (mode.kind.endsWith('-job') || (task.restart?.condition ?? 'any') !== 'any');
+export function ends({ role, profile }: StackService): boolean {
+  return role === 'job' && profile.ends;
 }
 
 /**
@@ -83,8 +92,9 @@ export function ends({ role, spec: { mode, task } }: StackService): boolean {
  */
 export function dataPaths(service: StackService, all: readonly StackService[]): readonly string[] {
   if (certainRefusal(service) !== undefined && !service.profile.stated.alwaysWorks) return [];
+  const unkept = hasOldDataMount(service) ? undefined : unkeptPath(service);
   const local = service.storage.filter(
     (mount) => mount.scope === 'local' && (mount.holdsData || volumeSharers(service, mount, all).length > 0),
   );
-  return [unkeptPath(service) ?? [], local.map(({ target }) => target)].flat();
+  return [unkept ?? [], local.map(({ target }) => target)].flat();
 }

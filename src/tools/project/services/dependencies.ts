@@ -4,6 +4,7 @@
 import { hostsIn } from '../../../lab/base/host-names.ts';
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { stringsOf } from '../../../simulation/agent/config.ts';
+import { stackOf } from '../../../simulation/model/images/service-profile.ts';
 import { addressInHosts } from '../../../simulation/model/networking/hosts-file.ts';
 import type { Network } from '../../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
@@ -124,8 +125,4 @@ function ambiguityOf(
     if (answering.length > 0) break;
   }
   return undefined;
-}
-
-export function stackOf({ labels }: ServiceSpec): string | undefined {
-  return new Map(labels).get('com.docker.stack.namespace');
 }

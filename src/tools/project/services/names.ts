@@ -1,8 +1,8 @@
 // The names of a project's services.
 
+import { untagged } from '../../../simulation/model/images/image.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { namesIn } from '../load/written.ts';
-import { untagged } from './images.ts';
 
 export interface ServiceNames {
   /** The name in reports: `key` in a project of one stack, and otherwise `fullName`. */

@@ -1,22 +1,19 @@
 // Finds the ports of a service on which its well-known image does not listen.
 
-import { mayConfigurePorts } from '../../../simulation/agent/commands/listening.ts';
+import { openPorts } from '../../../simulation/model/images/open-ports.ts';
 import { type ClosedPort, startSettings } from '../../../simulation/model/images/refusals.ts';
 import type { StackService } from './services.ts';
 
 /** Undefined for an unknown image, or if something may configure its ports. */
 export function usualPorts(service: StackService): readonly number[] | undefined {
   const { profile, spec, hasEnvFile, hasLocalImage } = service;
-  const { argv, env, mounts } = startSettings(spec.task.container);
-  const isConfigured =
-    hasEnvFile ||
-    hasLocalImage ||
-    profile.isRebuilt ||
-    profile.stated.base !== undefined ||
-    profile.stated.alwaysWorks ||
-    spec.task.container.command.length + argv.length > 0 ||
-    mayConfigurePorts(mounts, env);
-  return isConfigured ? undefined : profile.build?.ports;
+  const { container } = spec.task;
+  const { base, alwaysWorks } = profile.stated;
+  if (hasEnvFile || hasLocalImage || base !== undefined || alwaysWorks) return undefined;
+  return openPorts(profile.build, {
+    ...startSettings(container),
+    argv: [...container.command, ...container.args],
+  });
 }
 
 /** The port to which its test requests go, if it refuses them all. */

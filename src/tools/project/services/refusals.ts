@@ -3,11 +3,10 @@
 
 import { isIn, type Storage } from '../../../lab/observe/data/storage.ts';
 import { isMapping, isSequence, type Mapping, printValue } from '../../../simulation/docker/compose/value.ts';
+import type { ImageProfile } from '../../../simulation/model/images/image-profile.ts';
 import { refusalsOf, type StartRefusal, startSettings } from '../../../simulation/model/images/refusals.ts';
-import { namesVariable } from '../../../simulation/model/images/service-program.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
 import type { ProxyFiles, SettingsMistake } from '../proxy-files/types.ts';
-import type { ImageProfile } from './images.ts';
 
 export type Refusal = (
   | StartRefusal
@@ -47,22 +46,29 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
   // The rules describe the original entrypoint, which a Dockerfile or `entrypoint:` (`command`) may replace.
   if (profile.build === undefined || profile.stated.base !== undefined || container.command.length > 0)
     return undefined;
-  const written = definitions.flatMap(writtenVariables);
+  const written = definitions.flatMap(writtenVariables).filter((entry) => entry.includes('='));
   const certain = {
     ...startSettings(container),
     env: container.env.filter((entry) => written.includes(entry)),
   };
-  // Count every listed variable as set, because it may get its value only when the stack is deployed.
-  const refusals = refusalsOf(image, certain, (name) => hasEnvFile || namesVariable(container.env, name)).map(
-    (refusal) => {
-      // Existing data may let the image start, but not if it is in a mount that the rule rejects.
-      const data = storage.find(
-        ({ holdsData, target }) => holdsData && !refusal.refuses.some((path) => isIn(target, path)),
-      );
-      return { ...refusal, unlessDataIn: refusal.isOnlyWithoutData ? data?.name : undefined };
-    },
-  );
+  // Any other listed variable may get its value only when the stack is deployed.
+  const uncertain = container.env.filter((entry) => !written.includes(entry)).map(nameOf);
+  const refusals = refusalsOf(
+    image,
+    certain,
+    (setting) => hasEnvFile || uncertain.includes(nameOf(setting)),
+  ).map((refusal) => {
+    // Existing data may let the image start, but not if it is in a mount that the rule rejects.
+    const data = storage.find(
+      ({ holdsData, target }) => holdsData && !refusal.refuses.some((path) => isIn(target, path)),
+    );
+    return { ...refusal, unlessDataIn: refusal.isOnlyWithoutData ? data?.name : undefined };
+  });
   return refusals.find(({ unlessDataIn }) => unlessDataIn === undefined) ?? refusals[0];
+}
+
+function nameOf(variable: string): string {
+  return variable.replace(/=.*/s, '');
 }
 
 /**
@@ -72,11 +78,16 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
 function writtenVariables(definition: Mapping): readonly string[] {
   const environment = definition.get('environment');
   if (isMapping(environment))
-    return [...environment].map(([name, value]) => `${name}=${printValue(value ?? '')}`);
+    return [...environment].map(([name, value]) => (value === null ? name : `${name}=${printValue(value)}`));
   return isSequence(environment) ? environment.map(printValue) : [];
 }
 
 /** The service's refusal, unless existing data in a mount could let the image start. */
 export function certainRefusal({ refusal }: { readonly refusal: Refusal | undefined }): Refusal | undefined {
   return refusal?.unlessDataIn === undefined ? refusal : undefined;
+}
+
+/** Such a mount keeps the server from starting, which is the one cause to report, although it also misses the data. */
+export function hasOldDataMount(service: { readonly refusal: Refusal | undefined }): boolean {
+  return certainRefusal(service)?.reason === 'old data directory';
 }

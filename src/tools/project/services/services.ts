@@ -8,9 +8,20 @@ import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
-import { knownImages } from '../../../simulation/model/images/known-images.ts';
+import { holdsEmbeddedDatabase } from '../../../simulation/model/images/embedded-database.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
+import { columnOf } from '../../../simulation/model/images/image-profile.ts';
+import { mayEnd } from '../../../simulation/model/images/jobs.ts';
+import {
+  nameInStack,
+  type ServiceProfile,
+  serviceProfile,
+  stackOf,
+  withoutServer,
+} from '../../../simulation/model/images/service-profile.ts';
+import { isJob } from '../../../simulation/model/job.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
@@ -18,36 +29,19 @@ import type { OpenStack } from '../load/stack-file.ts';
 import { definitionsOf, writtenSource } from '../load/written.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { Routing } from '../routes/routes.ts';
-import { settingsOf } from './data-directory.ts';
-import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
-import { holdsEmbeddedDatabase } from './embedded-database.ts';
-import {
-  columnOf,
-  type ImageProfile,
-  type ImageSettings,
-  profileOf,
-  rowOf,
-  settingsOfImage,
-  untagged,
-} from './images.ts';
+import { type Dependency, dependencyFinder } from './dependencies.ts';
+import { settingsOfImage } from './images.ts';
 import { imageVariableOf, type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { type Refusal, refusalOf } from './refusals.ts';
-import {
-  clusterIdentity,
-  type InferredRole,
-  inferRole,
-  roleBy,
-  serviceProfile,
-  withoutServer,
-} from './roles.ts';
+import { clusterIdentity, type InferredRole, inferRole, type Role, roleBy } from './roles.ts';
 
 export interface StackService extends InferredRole, ServiceNames {
   readonly id: string;
   readonly spec: ServiceSpec;
   /** As written in the stack file. */
   readonly image: string;
-  /** What is known or assumed about the image, such as its startup time and its data directories. */
-  readonly profile: ImageProfile;
+  /** What is known or assumed about its program, such as its startup time and its data directories. */
+  readonly profile: ServiceProfile;
   /** The desired number of tasks. */
   readonly replicas: number;
   /** The first published port, preferably TCP. */
@@ -108,14 +102,9 @@ export function servicesOf(
     const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
     const definition = stack?.config.services.get(key) ?? new Map();
     const hasEnvFile = stringsAt(definition, 'env_file').length > 0;
-    const inferred = serviceProfile(
-      profileWithProxy(image, settingsOfImage(image, settings.images), container),
-      key,
-      spec,
-      hasEnvFile,
-    );
-    const profile =
-      settings.roles.get(name) === 'stateless' ? { ...withoutServer(inferred), data: [] } : inferred;
+    const stated = settingsOfImage(image, settings.images);
+    const inferred = serviceProfile(spec, { image, stated, hasEnvFile });
+    const profile = withStatedRole(inferred, settings.roles.get(name), spec);
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
     const storage = container.mounts.flatMap((mount) => {
       const written = stack && writtenSource(stack.contents, key, mount.target);
@@ -175,7 +164,7 @@ export function servicesOf(
     return {
       ...service,
       ...(role === undefined
-        ? inferRole({ name: service.key, spec, profile, writesTo, members })
+        ? inferRole({ spec, profile, writesTo, members })
         : roleBy(role, msg('roleInSettings'))),
       probe:
         port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
@@ -183,10 +172,10 @@ export function servicesOf(
   });
 }
 
-/** The name that a running service has in its stack file, if it has one. */
-function keyIn(spec: ServiceSpec): string {
-  const prefix = `${stackOf(spec)}_`;
-  return spec.name.startsWith(prefix) ? spec.name.slice(prefix.length) : spec.name;
+/** The role in `swarmlab.yml` overrides what the spec shows. */
+function withStatedRole(profile: ServiceProfile, role: Role | undefined, spec: ServiceSpec): ServiceProfile {
+  if (role === 'job') return { ...profile, ends: mayEnd(isJob(spec.mode), spec.task) };
+  return role === 'stateless' ? { ...withoutServer(profile), data: [], lacksNodeName: false } : profile;
 }
 
 function deployedServices(
@@ -197,7 +186,7 @@ function deployedServices(
   const named =
     stacks.length > 0
       ? serviceNamesIn(stacks)
-      : Array.from(byName, ([name, { spec }]) => ({ name, key: keyIn(spec), fullName: name }));
+      : Array.from(byName, ([name, { spec }]) => ({ name, key: nameInStack(spec), fullName: name }));
   return named.flatMap((names) => {
     const service = byName.get(names.fullName);
     return service === undefined ? [] : { ...names, service };
@@ -271,12 +260,6 @@ export function isPinned({ spec }: StackService): boolean {
   );
 }
 
-/** Whether it is a server that keeps its data under its hostname, which changes with each container. */
-export function lacksNodeName({ profile, spec: { task } }: StackService): boolean {
-  const isNamed = rowOf(profile).namedByHostUnless?.test(settingsOf(task.container)) ?? true;
-  return profile.isClustered && !isNamed && task.container.hostname === '';
-}
-
 export function hasHostPort({ spec, usesHostNetwork }: StackService): boolean {
   return usesHostNetwork || (spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') ?? false);
 }
@@ -329,26 +312,4 @@ export function localData({ spec, storage }: StackService): readonly Storage[] {
 /** Without an assumed proxy. */
 export function ownServices(all: readonly StackService[]): readonly StackService[] {
   return all.filter(({ isAssumed }) => !isAssumed);
-}
-
-/**
- * The profile of an image, or that of the proxy which this container shows it to be. A proxy's image may have
- * another name, because plugins and settings files are usually built into one's own image.
- */
-function profileWithProxy(
-  image: string,
-  stated: ImageSettings | undefined,
-  container: ContainerSpec,
-): ImageProfile {
-  const profile = profileOf(image, stated);
-  if (profile.kind !== undefined && !(profile.isProxy && profile.isRebuilt)) return profile;
-  const hasSocket = container.mounts.some(({ source }) => source.endsWith('/docker.sock'));
-  const names = hasSocket ? [image, stated?.base ?? ''].map(untagged) : [];
-  const [kind] =
-    [...knownImages].find(
-      ([, { customBuild }]) =>
-        customBuild?.options.test(settingsOf(container)) ||
-        names.some((name) => customBuild?.name.test(name)),
-    ) ?? [];
-  return kind === undefined ? profile : profileOf(image, stated, kind);
 }

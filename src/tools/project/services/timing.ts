@@ -1,8 +1,8 @@
 // How long the containers of a service take to start and to stop, in microseconds.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { immediateStartup } from '../../../simulation/model/images/image-profile.ts';
 import type { HealthCheck } from '../../../simulation/model/spec.ts';
-import { immediateStartup } from './images.ts';
 import { hasHealthCheck, type StackService } from './services.ts';
 
 export function startupTime({ profile }: StackService): number {

@@ -1,17 +1,21 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
 import { isDataTarget, isIn, type Storage } from '../../../lab/observe/data/storage.ts';
-import { backingOf } from '../../../simulation/model/volume-options.ts';
-import { settingsFileOf } from '../../project/services/data-directory.ts';
-import { holdsEmbeddedDatabase, knownDatabasePath } from '../../project/services/embedded-database.ts';
-import { rowOf } from '../../project/services/images.ts';
+import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
+import {
+  holdsEmbeddedDatabase,
+  knownDatabasePath,
+} from '../../../simulation/model/images/embedded-database.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import {
   hidingVolume,
   losesNodeName,
   mountNear,
   unkeptData,
   unkeptPath,
-} from '../../project/services/persistence.ts';
+} from '../../../simulation/model/images/persistence.ts';
+import { backingOf } from '../../../simulation/model/volume-options.ts';
+import { hasOldDataMount } from '../../project/services/refusals.ts';
 import {
   hasOneAddress,
   localData,
@@ -62,7 +66,7 @@ function whyNotPersisted(subject: ServiceTrial): Reason | undefined {
       cause: ['hostname'],
     };
   const unkept = unkeptData(service);
-  if (unkept === undefined) return undefined;
+  if (unkept === undefined || hasOldDataMount(service)) return undefined;
   const { path } = unkept;
   const inMemory = service.spec.task.container.mounts.find(
     (mount) => backingOf(mount).kind === 'tmpfs' && path !== undefined && isIn(path, mount.target),

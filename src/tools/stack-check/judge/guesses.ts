@@ -9,11 +9,11 @@ import type { Storage } from '../../../lab/observe/data/storage.ts';
 import type { Content } from '../../../lab/observe/service-settings.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { untagged } from '../../../simulation/model/images/image.ts';
+import { stackOf } from '../../../simulation/model/images/service-profile.ts';
 import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
 import type { FindingName } from '../../project/load/finding-records.ts';
 import type { Settings } from '../../project/load/settings.ts';
-import { stackOf } from '../../project/services/dependencies.ts';
-import { untagged } from '../../project/services/images.ts';
 import { memoryOf } from '../../project/services/memory.ts';
 import {
   hasHealthCheck,

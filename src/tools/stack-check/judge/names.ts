@@ -2,12 +2,12 @@
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { isStore } from '../../../lab/observe/data/storage.ts';
+import { stackOf } from '../../../simulation/model/images/service-profile.ts';
 import {
   type Ambiguity,
   type Dependency,
   hostNamesOf,
   referencesOf,
-  stackOf,
 } from '../../project/services/dependencies.ts';
 import { clusterOf, isLongRunning, type StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';

@@ -3,11 +3,11 @@
 
 import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { settingsOf } from '../../../simulation/model/images/data-directory.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import type { Correction, RouterMistake } from '../../../simulation/model/proxy/types.ts';
 import { keepsTaskAddresses } from '../../project/routes/file-routes.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
-import { settingsOf } from '../../project/services/data-directory.ts';
-import { rowOf } from '../../project/services/images.ts';
 import { certainRefusal } from '../../project/services/refusals.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';

@@ -109,6 +109,13 @@ function notRecovered(subject: ServiceTrial): Judgement {
       cause: settingThatLimits(obstacle),
       guesses: roomGuess(subject, 'no-room', obstacle),
     };
+  if (shortfall.refusal?.reason === 'locked')
+    return {
+      ...symptom,
+      name: 'never-back',
+      why: msg('whyImageExits', service.image, shortfall.refusal),
+      cause: ['deploy', 'replicas'],
+    };
   const refusal = obstacle?.kind === 'not restarted' ? obstacle.refusal : undefined;
   const policy = ['deploy', 'restart_policy'];
   const neverBack = { ...symptom, name: 'never-back' } as const;

@@ -1,8 +1,8 @@
 // Violations of servers with several replicas. Protocols are not simulated, so they follow from the deployment.
 
+import { settingsFileOf, settingsOf } from '../../../simulation/model/images/data-directory.ts';
 import { peerOptions } from '../../../simulation/model/images/known-images.ts';
-import { settingsFileOf, settingsOf } from '../../project/services/data-directory.ts';
-import { isReadReplica } from '../../project/services/roles.ts';
+import { isReadReplica } from '../../../simulation/model/images/service-profile.ts';
 import { clusterOf, hasOneAddress } from '../../project/services/services.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';

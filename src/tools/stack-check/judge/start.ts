@@ -53,6 +53,13 @@ export function neverUp(service: StackService, trouble: Trouble, swarm: Surround
       cause: ['healthcheck'],
     };
   }
+  if (trouble.refusal?.reason === 'locked')
+    return {
+      ...symptom,
+      name: 'never-comes-up',
+      why: msg('whyImageExits', service.image, trouble.refusal),
+      cause: ['deploy', 'replicas'],
+    };
   const refusal = certainRefusal(service);
   if (refusal !== undefined && (loss === 'refusal' || loss === 'error'))
     return {

@@ -3,6 +3,8 @@
 // `seen.shortfall` is set if the service did not recover by itself. In a violation, `breaks` is the symptom,
 // and `cause` is the path of the stack file key at fault. A bare `{ reason }` means "not tested".
 
+import { lockedRefusal } from '../../../simulation/model/images/refusals.ts';
+import { dataLockOf } from '../../project/services/behaviour.ts';
 import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -45,6 +47,14 @@ function incomplete(subject: ServiceTrial): Violation | undefined {
   if (update === 'completed') return undefined;
   if (update !== 'updating') {
     const breaks = msg('updateStops', service.name, update === 'paused');
+    const lock = startsFirst(service) && !rejection ? dataLockOf(service) : undefined;
+    if (lock !== undefined)
+      return {
+        ...stuck,
+        breaks,
+        why: msg('whyImageExits', service.image, lockedRefusal(lock)),
+        cause: [...updateConfig, 'order'],
+      };
     return { ...stuck, breaks, why: rejection || msg('newTaskFails'), cause: updateConfig };
   }
   const breaks = msg('updateNeverEnds', service.name);

@@ -3,9 +3,9 @@
 
 import { isSettingsFile } from '../../../lab/observe/data/storage.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { requiredPaths } from '../../../simulation/model/images/persistence.ts';
 import { healthTest } from '../../project/services/health-tests.ts';
-import { rowOf } from '../../project/services/images.ts';
-import { requiredPaths } from '../../project/services/persistence.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -23,6 +23,7 @@ import { allStoppedFirst } from '../judge/update.ts';
 export function startAdvice({ refusal, spec }: StackService, cause: Finding['cause']): Message | undefined {
   if (cause.includes('test'))
     return msg(mistakeIn(spec.task.container.healthCheck?.test) ? 'testForms' : 'correctTest');
+  if (cause.includes('replicas')) return msg('oneContainer');
   const isSetting = ['environment', 'command', 'volumes'].includes(cause[0] ?? '');
   return isSetting ? refusal && refusalAdvice(refusal) : undefined;
 }

@@ -10,17 +10,16 @@ import { isExternal } from '../../../simulation/docker/compose/convert/namespace
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
+import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
+import { rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { requiredPaths } from '../../../simulation/model/images/persistence.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable, writtenTest } from '../../project/load/written.ts';
-import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { healthTest } from '../../project/services/health-tests.ts';
-import { rowOf } from '../../project/services/images.ts';
-import { requiredPaths } from '../../project/services/persistence.ts';
 import {
   canOverlap,
   hasHealthCheck,
-  lacksNodeName,
   needsExclusiveAccess,
   type StackService,
   startsFirst,
@@ -264,7 +263,8 @@ export function persistence(context: FixContext): Option {
   const { name, fullName, spec, profile } = service;
   const tradeOff = msg('startsEmptyOnce', name);
   if (!hasOneReplica(context)) return false;
-  const hostname = lacksNodeName(service) && edited(service, edits.hostname(name.replace(/[_.]/g, '-')));
+  const hostname =
+    service.profile.lacksNodeName && edited(service, edits.hostname(name.replace(/[_.]/g, '-')));
   if (hostname && service.storage.some(({ holdsData }) => holdsData))
     return { ...hostname, ...withTradeOff(tradeOff) };
   const [path, ...others] = requiredPaths(profile) ?? [];

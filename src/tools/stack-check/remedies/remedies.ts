@@ -1,7 +1,8 @@
 // What can be done about each finding: the fixes to try, and the advice if none of them is verified.
 
+import { untagged } from '../../../simulation/model/images/image.ts';
 import type { FindingName } from '../../project/load/finding-records.ts';
-import { untagged } from '../../project/services/images.ts';
+import { dataLockOf } from '../../project/services/behaviour.ts';
 import { canOverlap, type StackService } from '../../project/services/services.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
@@ -113,7 +114,8 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   'no-room': { advice: () => msg('addMachine') },
   'update-stuck': {
     fixes: ({ service }, cause) => [cause.includes('order') && stopFirst(service)],
-    advice: (_, cause) => (cause.includes('order') ? msg('makeRoom') : undefined),
+    advice: (service, cause) =>
+      cause.includes('order') ? msg(dataLockOf(service) ? 'oneContainer' : 'makeRoom') : undefined,
   },
   'bad-image-spreads': { fixes: (context) => saferUpdates(context, false), advice: updateAdvice },
   'update-loses': { fixes: (context) => saferUpdates(context, true), advice: updateAdvice },

@@ -6,12 +6,12 @@ import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { raceLine } from '../../../lab/session/races.ts';
 import { programLine } from '../../../lab/setup/program.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import { tagOf } from '../../../simulation/model/images/image.ts';
+import { tagOf, untagged } from '../../../simulation/model/images/image.ts';
+import type { ImageProfile } from '../../../simulation/model/images/image-profile.ts';
 import type { RaceName } from '../../../simulation/model/races.ts';
 import { pushLine } from '../../project/deploy/lines.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
-import { programOf } from '../../project/services/behaviour.ts';
-import { type ImageProfile, untagged } from '../../project/services/images.ts';
+import { dataLockOf, programOf } from '../../project/services/behaviour.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { TrialGroup } from '../result.ts';
@@ -106,7 +106,9 @@ function nextImage(image: string, suffix: string): string {
 function updateLines(services: readonly StackService[], tag: string): readonly TrialAction[] {
   const lineOf = tag === badTag ? badImageLine : pushLine;
   const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
-  const pushes = new Set(images.map(({ service, image }) => lineOf(image, service.profile)));
+  // A stand-in would ignore the lock that the old container holds.
+  const described = images.filter(({ service }) => tag === badTag || dataLockOf(service) === undefined);
+  const pushes = new Set(described.map(({ service, image }) => lineOf(image, service.profile)));
   return [
     ...Array.from(pushes, (type) => ({ type })),
     ...images.map(({ service: { fullName }, image }) => ({

@@ -3,9 +3,9 @@
 import type { Call, ShellProgram } from '../../../../lab/bash/shell.ts';
 import type { Fiber } from '../../../../simulation/engine/fiber.ts';
 import { attempt } from '../../../../simulation/model/failure.ts';
+import { untagged } from '../../../../simulation/model/images/image.ts';
 import { ToolFailure } from '../../../../simulation/text/failure.ts';
 import { Options, optionTable, parseOptions } from '../../../../simulation/text/options.ts';
-import { untagged } from '../../services/images.ts';
 import { readValues } from '../env-beside.ts';
 import { withSameEnd } from '../folder.ts';
 import { scriptHost } from '../stack-file.ts';

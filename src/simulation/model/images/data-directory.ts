@@ -1,12 +1,13 @@
 // Where a service keeps its data, as far as its command, environment and mounts show.
 
-import { isDataTarget } from '../../../lab/observe/data/storage.ts';
-import { optionValue } from '../../../simulation/model/images/known-images.ts';
-import type { ContainerSpec } from '../../../simulation/model/spec.ts';
-import { type ImageProfile, rowOf } from './images.ts';
+import type { ContainerSpec } from '../spec.ts';
+import { type ImageProfile, rowOf } from './image-profile.ts';
+import { isIn, optionValue } from './known-images.ts';
+
+type Options = Pick<ContainerSpec, 'command' | 'args' | 'env'>;
 
 /** The command and the environment as one string. Flags come first, because they override variables. */
-export function settingsOf({ command, args, env }: ContainerSpec): string {
+export function settingsOf({ command, args, env }: Options): string {
   return [...command, ...args, ...env].join(' ');
 }
 
@@ -16,7 +17,7 @@ export function settingsOf({ command, args, env }: ContainerSpec): string {
  */
 export function withDataDirectory(
   profile: ImageProfile,
-  container: ContainerSpec,
+  container: Options & Pick<ContainerSpec, 'mounts'>,
   hasUnreadOptions: boolean,
 ): ImageProfile {
   const { data, isDataGuessed, isRebuilt } = profile;
@@ -26,11 +27,16 @@ export function withDataDirectory(
   const paths = dataOptions === undefined ? undefined : optionValue(settings, dataOptions)?.split(',');
   if (paths !== undefined)
     return { ...profile, data: paths.every((path) => path.startsWith('/')) ? paths : undefined };
-  const isConfirmed = container.mounts.some(({ target }) => isDataTarget(target, profile));
+  const isConfirmed = container.mounts.some(({ target }) => isNearData(target, data));
   // Without a mount for its data, an option that makes one needless is likely among those that are not read.
   const isLikely = other?.length === 0 && hasUnreadOptions && !isConfirmed;
   if (!isRebuilt && (isLikely || option?.test(settings))) return { ...profile, data: other };
   return isDataGuessed && !isConfirmed ? { ...profile, data: undefined } : profile;
+}
+
+/** Whether a mount contains one of the data directories, or lies below one. */
+export function isNearData(target: string, data: readonly string[] = []): boolean {
+  return data.some((path) => isIn(path, target) || isIn(target, path));
 }
 
 /** Settings files and folders of a server, as opposed to its scripts and certificates. */

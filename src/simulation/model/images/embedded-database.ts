@@ -1,10 +1,9 @@
 // Finds the SQLite database of a service, or a similar one in a file, which only one container at a time may use.
 
-import { isIn } from '../../../lab/observe/data/storage.ts';
-import { optionValue } from '../../../simulation/model/images/known-images.ts';
-import type { ContainerSpec } from '../../../simulation/model/spec.ts';
+import type { ContainerSpec } from '../spec.ts';
 import { settingsOf } from './data-directory.ts';
-import { type ImageProfile, rowOf } from './images.ts';
+import { type ImageProfile, rowOf } from './image-profile.ts';
+import { isIn, optionValue } from './known-images.ts';
 
 const anywhere = '/';
 

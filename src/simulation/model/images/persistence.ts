@@ -1,21 +1,36 @@
 // Whether the data of a server outlives its container.
 
-import { isIn, type Storage } from '../../../lab/observe/data/storage.ts';
+import type { ServiceSpec } from '../spec.ts';
 import { knownDatabasePath } from './embedded-database.ts';
-import { type ImageProfile, rowOf } from './images.ts';
-import { certainRefusal } from './refusals.ts';
-import { lacksNodeName, type StackService } from './services.ts';
+import { type ImageProfile, rowOf } from './image-profile.ts';
+import { isIn } from './known-images.ts';
+import type { ServiceProfile } from './service-profile.ts';
+
+/** A named volume or a bind mount. */
+interface LastingMount {
+  readonly target: string;
+  readonly holdsData: boolean;
+}
+
+export interface MountedService {
+  readonly spec: Pick<ServiceSpec, 'task'>;
+  readonly profile: ServiceProfile;
+  readonly storage: readonly LastingMount[];
+}
 
 /** The mount for data that contains a path, or lies below it. Any such mount, if the path is not known. */
-export function mountNear({ storage }: StackService, path: string | undefined): Storage | undefined {
+export function mountNear<Mount extends LastingMount>(
+  { storage }: { readonly storage: readonly Mount[] },
+  path: string | undefined,
+): Mount | undefined {
   return storage.find(
     ({ target, holdsData }) => holdsData && (path === undefined || isIn(path, target) || isIn(target, path)),
   );
 }
 
 /** Whether a new container looks for its data under another name. */
-export function losesNodeName(service: StackService): boolean {
-  return lacksNodeName(service) && mountNear(service, undefined) !== undefined;
+export function losesNodeName(service: MountedService): boolean {
+  return service.profile.lacksNodeName && mountNear(service, undefined) !== undefined;
 }
 
 /** Where it is known to keep data. */
@@ -25,12 +40,10 @@ export function requiredPaths(profile: ImageProfile): readonly string[] | undefi
 }
 
 /** The data that no mount keeps, with its directory if that is known. Undefined if all is kept. */
-export function unkeptData(service: StackService): { readonly path: string | undefined } | undefined {
+export function unkeptData(service: MountedService): { readonly path: string | undefined } | undefined {
   const { spec, profile, storage } = service;
   const { isDatabase, needsVolume } = profile;
   const paths = requiredPaths(profile);
-  // The mount at the old path keeps it from starting, which is the one cause to report.
-  if (certainRefusal(service)?.reason === 'old data directory') return undefined;
   // A tmpfs mount says that the data is disposable.
   if (
     !needsVolume ||
@@ -59,7 +72,7 @@ export function unkeptData(service: StackService): { readonly path: string | und
 
 /** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
 export function hidingVolume(
-  { profile, spec, storage }: StackService,
+  { profile, spec, storage }: MountedService,
   target: string,
   path: string,
 ): string | undefined {
@@ -77,7 +90,7 @@ function holdsAny(target: string, paths: readonly string[] | undefined): boolean
 }
 
 /** The path of the data that ends with a container, as `lab program` takes it. */
-export function unkeptPath(service: StackService): string | undefined {
+export function unkeptPath(service: MountedService): string | undefined {
   const unkept = losesNodeName(service) ? { path: undefined } : unkeptData(service);
   return unkept && (unkept.path ?? '/');
 }
