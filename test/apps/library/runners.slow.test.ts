@@ -25,8 +25,7 @@ beforeAll(() => {
   mkdirSync('node_modules/swarmlab', { recursive: true });
   cpSync(join(root, 'package.json'), 'node_modules/swarmlab/package.json');
   cpSync(dirname(cli), 'node_modules/swarmlab/dist', { recursive: true });
-  for (const name of ['immer', 'seedrandom', 'tsx'])
-    symlinkSync(join(own, name), `node_modules/${name}`, 'junction');
+  symlinkSync(join(own, 'tsx'), 'node_modules/tsx', 'junction');
   for (const name of ['fast-check', 'vitest'])
     symlinkSync(join(TEST_RUNNERS ?? own, name), `node_modules/${name}`, 'junction');
 });

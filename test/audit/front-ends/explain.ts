@@ -42,6 +42,7 @@ const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Pr
   faults: { unchecked: 'it lists inputs, and says that they may not have contributed' },
   since: { unchecked: 'it only sets the origin of relative times' },
   picture: { unchecked: 'only a request has one' },
+  requestOutage: { unchecked: 'only a request has one' },
   rule: { unchecked: 'it is about Swarm, and not about the run; the conformance suite rules follows it' },
   others: { unchecked: 'only a stack has them' },
   nodes: ofPlacement,

@@ -15,7 +15,7 @@ function outagesOf(pattern: string) {
   const lengths = recorder.lengths(Number.POSITIVE_INFINITY);
   return recorder.outages.map(
     ({ from, to, requests }, i) =>
-      `${lengths[i] / millisecond} ms from ${from / millisecond}, ${requests?.failed} of ${requests?.sent}${to === undefined ? ', open' : ''}`,
+      `${Number(lengths[i]) / millisecond} ms from ${from / millisecond}, ${requests?.failed} of ${requests?.sent}${to === undefined ? ', open' : ''}`,
   );
 }
 

@@ -71,9 +71,9 @@ test('an outage that a violation has stopped is cut short, and not endless', () 
   lab.property('web responds within 2s');
   lab.crash('worker1');
   expect(() => lab.wait('15s')).toThrow('is violated');
-  const [summary] = summariesOf([{ seed: '2', readings: [{ ...measurement }] }]);
-  expect(summary.longest).toSatisfy((length) => length > 2 && length < 4);
-  expect(measurementText(summary)).toMatch(
+  const summaries = summariesOf([{ seed: '2', readings: [{ ...measurement }] }]);
+  expect(summaries[0]?.longest).toSatisfy((length) => length > 2 && length < 4);
+  expect(summaries.map((summary) => measurementText(summary)).join()).toMatch(
     /: cut short by the violation after [\d.]+s \(\d+ of \d+ requests failed\)/,
   );
 });
@@ -88,7 +88,7 @@ test('a measurement ends by itself, although another has an outage that does not
     lab.crash('worker1');
     lab.wait('1m');
     lab.finish();
-    return api.outages;
+    return api?.outages;
   };
   expect([outagesOfApi(), outagesOfApi('db.running >= 1')]).toEqual([[], []]);
 });
