@@ -2,7 +2,7 @@
 // agent. program.ts simulates the program inside a container.
 
 import { hex16 } from '../model/encoding/hex.ts';
-import { memoryUse } from '../model/images/heap.ts';
+import { serviceMemory } from '../model/images/heap.ts';
 import {
   type ImageBehaviour,
   imageDigest,
@@ -253,7 +253,7 @@ function isEndingJob(task: Task): boolean {
 /** A program that takes its whole heap at its start does not survive a lower memory limit. */
 function withHeap(script: ImageBehaviour, task: Task | undefined): ImageBehaviour {
   const limit = task?.spec.limits.memoryBytes;
-  const use = task && limit ? memoryUse(serviceProfile(task), task.spec.container) : undefined;
+  const use = task && limit ? serviceMemory(serviceProfile(task), task.spec.container) : undefined;
   return use && limit && !use.isGuessed && use.bytes > limit
     ? { ...script, usage: { memoryBytes: use.bytes } }
     : script;

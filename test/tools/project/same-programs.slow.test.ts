@@ -20,6 +20,7 @@ interface Choices {
   readonly args?: readonly (readonly string[])[];
 }
 
+const largeHeap = 'ES_JAVA_OPTS=-Xms2g';
 const secretPath = '/run/secrets/pw';
 const postgres = [['POSTGRES_PASSWORD=x'], [`POSTGRES_PASSWORD_FILE=${secretPath}`]];
 const mysql = [['MYSQL_ROOT_PASSWORD=x'], [`MYSQL_ROOT_PASSWORD_FILE=${secretPath}`], []];
@@ -106,7 +107,7 @@ const catalogue: readonly Choices[] = [
     images: ['elasticsearch:8.15.0'],
     port: 9200,
     data: '/usr/share/elasticsearch/data',
-    env: [['discovery.type=single-node'], ['discovery.type=single-node', 'ES_JAVA_OPTS=-Xms2g']],
+    env: [['discovery.type=single-node'], ['discovery.type=single-node', largeHeap]],
   },
   {
     images: ['example/app:1', 'example/app:2'],
@@ -146,6 +147,21 @@ const services = fc
   );
 
 type Service = typeof services extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** With restarts, a server that is killed for its heap would run at some moments, and chance would decide the answers. */
+function withoutCrashLoop(service: Service): Service {
+  const isKilled = service.env.includes(largeHeap) && service.run === 'any';
+  return isKilled ? { ...service, run: 'none' } : service;
+}
+
+/** Only a project looks at several services together, and takes two such servers for the members of a cluster. */
+function hasNoCluster(stack: readonly Service[]): boolean {
+  return ['rabbitmq', 'couchdb'].every(
+    (name) => stack.filter(({ image }) => image.startsWith(name)).length < 2,
+  );
+}
+
+const stacks = fc.array(services.map(withoutCrashLoop), { minLength: 2, maxLength: 3 }).filter(hasNoCluster);
 
 const nameOf = (i: number): string => `shop_s${i}`;
 const onWorker = 'node.role==worker';
@@ -297,11 +313,7 @@ function inLab(stack: readonly Service[]): readonly string[] {
 }
 
 test.for(caseSeeds(3, 30))('a project, a script and a lab agree on stack %i', inBothTiers, async (seed) => {
-  const [stack = []] = fc.sample(fc.array(services, { minLength: 2, maxLength: 3 }), {
-    seed,
-    numRuns: 1,
-    unbiased: true,
-  });
+  const [stack = []] = fc.sample(stacks, { seed, numRuns: 1, unbiased: true });
   const script = await inScript(stack);
   expect(script).toHaveLength(3 * conditionsOf(stack).length);
   expect(inLab(stack), JSON.stringify(stack)).toEqual(script);

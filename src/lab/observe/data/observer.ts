@@ -313,7 +313,8 @@ export class DataObserver {
     );
     for (const task of ended.sort((a, b) => a.meta.createdAt - b.meta.createdAt)) {
       const machine = state?.get('node', task.nodeId)?.description?.hostname;
-      if (machine !== undefined && memoryOf(this.#world, machine) !== undefined)
+      const daemon = machine === undefined ? undefined : memoryOf(this.#world, machine)?.daemon;
+      if (machine !== undefined && daemon !== undefined && !daemon.containers.get(task.id)?.refusal)
         this.#noteStart(task, machine, task.spec.container.mounts);
     }
   }

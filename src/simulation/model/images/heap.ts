@@ -3,6 +3,7 @@
 import { parseBytes } from '../encoding/size.ts';
 import type { ContainerSpec } from '../spec.ts';
 import { type ImageProfile, rowOf } from './image-profile.ts';
+import type { ServiceProfile } from './service-profile.ts';
 
 /** Such as `JAVA_TOOL_OPTIONS`, `ES_JAVA_OPTS` and `KAFKA_HEAP_OPTS`, but not those for the command line tools. */
 const optionsVariable =
@@ -34,4 +35,10 @@ export function memoryUse(
   const [, sign] = /-XX:([+-])AlwaysPreTouch/.exec([...env, ...command, ...args].join(' ')) ?? [];
   const touchesHeap = sign === undefined ? rowOf(profile).touchesHeap === true : sign === '+';
   return bytes === undefined ? undefined : { bytes, isGuessed: !touchesHeap };
+}
+
+/** A job has no figure unless it runs a server: it often shares the image and the variables of one. */
+export function serviceMemory(profile: ServiceProfile, container: ContainerSpec): MemoryUse | undefined {
+  const runsNoServer = profile.ends || (profile.jobSign !== undefined && profile.writer === 'any');
+  return runsNoServer ? undefined : memoryUse(profile, container);
 }

@@ -2,12 +2,12 @@
 
 import { type MemoryKill, memoryKillsSince } from '../../../lab/observe/memory.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { type MemoryUse, memoryUse } from '../../../simulation/model/images/heap.ts';
+import { type MemoryUse, serviceMemory } from '../../../simulation/model/images/heap.ts';
 import type { StackService } from './services.ts';
 
-/** A job has no figure: it often shares the image and the variables of a server without running that. */
 export function memoryOf({ role, profile, spec }: StackService): MemoryUse | undefined {
-  return role === 'job' ? undefined : memoryUse(profile, spec.task.container);
+  const isStatedJob = role === 'job' && profile.jobSign === undefined;
+  return isStatedJob ? undefined : serviceMemory(profile, spec.task.container);
 }
 
 /** @param since a virtual time */
