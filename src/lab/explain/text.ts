@@ -1,7 +1,8 @@
 // Renders an explanation as text for a terminal.
 
+import { millisecond } from '../../simulation/model/duration.ts';
 import { groupsOf } from '../base/groups.ts';
-import { formatTime } from '../base/time.ts';
+import { formatTime, timeText } from '../base/time.ts';
 import type { OutagePhases } from '../observe/outages/phases.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Explanation, ExplanationLink, NodeRow } from './explanation.ts';
@@ -25,7 +26,12 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
     ...(outage === undefined ? [] : outageText(outage, catalogue)),
     ...(requestOutage
-      ? [catalogue.requestOutageLine(secondsText(requestOutage.seconds), requestOutage.requests)]
+      ? [
+          catalogue.requestOutageLine(
+            timeText(Math.round(requestOutage.seconds * 1000) * millisecond),
+            requestOutage.requests,
+          ),
+        ]
       : []),
     ...note((rows) => `\n${rows}\n`, explanation.picture),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),

@@ -11,7 +11,9 @@ test('a failed request of a stream has the outage of that stream, and a single r
   const { outages } = traffic.stop();
   const explanation = lab.explain('request');
   expect([explanation.requestOutage]).toEqual(outages);
-  expect(explanationText(explanation)).toContain('Outage of these requests: 5s, in which 9 of 9 failed.');
+  expect(explanationText(explanation)).toMatch(
+    /Outage of these requests: 4\.00\ds, in which 9 of 9 failed\./,
+  );
   lab.request('manager1:81');
   expect(lab.explain('request').requestOutage).toBeUndefined();
 });

@@ -82,7 +82,7 @@ describe('the outage', () => {
       'lab balancer lb worker1:8080 worker2:8080 --health-interval 30s --retries none',
     ];
     const text = await run(script, 'web responds via lb within 20s', 'crash worker1 at 5s for 3m');
-    expect(text).toMatch(/outage 1m[\d.]+s, and it needs no repair/);
+    expect(text).toMatch(/outage 1m[\d.]+s \(\d+ of \d+ requests failed\), and it needs no repair/);
     expect(text).toContain('the external load balancer uses a lost machine');
   });
 

@@ -345,7 +345,7 @@ export const examples: Readonly<Record<FindingName, readonly [Example, ...Exampl
         services(app('deploy: { replicas: 2, update_config: { order: start-first } }'), ...bystanders) +
         volumes,
       groups: ['new image'],
-      breaks: /^app loses .* requests during an update/,
+      breaks: /^app loses requests for [\d.]+ s during an update/,
       service: 'site_app',
       failure: /^site_app.success = 100%.*Failed to connect/,
     },

@@ -154,11 +154,11 @@ test('the time of an address bounds the outages of its replay, which pauses at i
   const { now, end, speed, marks } = page.frame;
   expect(stageOf(page).subjects).toEqual(['service site_web', 'service site_api']);
   expect([now, speed, cell?.isSpan]).toEqual([end, 0, true]);
-  const times = marks?.properties?.[0]?.outages.flatMap(({ from, to = from }) => [from, to]) ?? [];
-  const span = (Math.max(...times) - Math.min(...times)) / second;
+  const lengths = marks?.properties?.[0]?.outages.map(({ from, to = from }) => to - from) ?? [];
+  const longest = Math.max(...lengths) / second;
   // The cell adds what the slowest heartbeat would cost.
-  expect(cell?.seconds).toBeGreaterThan(span);
-  expect(cell?.seconds).toBeLessThan(span + 10);
+  expect(cell?.seconds).toBeGreaterThanOrEqual(longest);
+  expect(cell?.seconds).toBeLessThan(longest + 10);
 });
 
 test('a replay of lost data pauses when the loss can be seen, wherever the data was', async () => {
