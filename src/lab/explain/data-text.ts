@@ -5,6 +5,7 @@ import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
 import type { DataFate } from '../observe/data/disks.ts';
 import type { DataIncident } from '../observe/data/incidents.ts';
+import { isUnderHostname } from '../observe/data/mounts.ts';
 import type { DataAccess } from '../observe/data/observer.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { list } from './phrases.ts';
@@ -19,8 +20,11 @@ export function incidentSentences(incidents: readonly DataIncident[], isPast: bo
   ]);
 }
 
-export function fateClause({ source, path, machine }: DataAccess, fate: DataFate): Message {
-  return msg('dataFate', fate, source || path, machine);
+export function fateClause(access: DataAccess, fate: DataFate): Message {
+  const { source, path, machine } = access;
+  return isUnderHostname(access)
+    ? msg('dataUnderHostname', machine)
+    : msg('dataFate', fate, source || path, machine);
 }
 
 function sentenceOf(incident: DataIncident, isPast: boolean): Message {

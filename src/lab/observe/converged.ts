@@ -4,6 +4,7 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isDirty } from '../../simulation/manager/orchestrator/dirty.ts';
 import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { groupTasks, newest } from '../../simulation/manager/orchestrator/slot.ts';
 import { mayEnd } from '../../simulation/model/images/jobs.ts';
 import { serviceProfile } from '../../simulation/model/images/service-profile.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
@@ -43,13 +44,13 @@ export function areAllConverged(swarm: Swarm, state: Reader): boolean {
   if (converged?.state === state && converged.handled === world.handled && converged.changes === changes)
     return true;
   const lags = (service: Service): boolean =>
-    !isConverged(world, state, service, cache) && !isOneOff(world, state, service);
+    !isConverged(world, state, service, cache) && !isStatedOneOff(world, service);
   const last = state.get('service', scan.laggingId);
   if (last !== undefined && lags(last)) return false;
   const services = state.list('service');
   // The service that has changed last is the most likely one to lag.
-  const newest = services.reduce((a, b) => (a && a.meta.version > b.meta.version ? a : b), services.at(0));
-  scan.laggingId = (newest && lags(newest) ? newest : services.find(lags))?.id ?? '';
+  const latest = services.reduce((a, b) => (a && a.meta.version > b.meta.version ? a : b), services.at(0));
+  scan.laggingId = (latest && lags(latest) ? latest : services.find(lags))?.id ?? '';
   if (scan.laggingId !== '') return false;
   scan.converged = { state, handled: world.handled, changes };
   return true;
@@ -80,7 +81,8 @@ export function isConverged(
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
   if (waiting !== undefined) blocking.taskIds.set(service.id, waiting.id);
   else if (lastId !== undefined) blocking.taskIds.delete(service.id);
-  return waiting === undefined && wanted.length === desiredTaskCount(state, service);
+  if (waiting !== undefined) return false;
+  return wanted.length === desiredTaskCount(state, service) || hasRunOnce(world, state, service);
 }
 
 /** Whether a task's desired state is running, or an earlier state. */
@@ -169,12 +171,19 @@ export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonl
   return { complete, total: complete + open.length, isDone: complete > 0 && open.length === 0 };
 }
 
-/** A job without a job mode stays at 0/1 once it has done its work. */
-function isOneOff(world: SwarmWorld, state: Reader, { id, jobStatus, spec }: Service): boolean {
-  if (jobStatus !== undefined) return false;
-  const program = servicePrograms(world).get(spec.name);
-  if (program !== undefined) return program.endsAfter !== undefined;
-  if (!mayEnd(false, spec.task) || !serviceProfile(spec).ends) return false;
-  const tasks = state.tasksOfService(id);
-  return !tasks.some(shouldRun) && tasks.some(({ status }) => status.state === TaskState.Complete);
+/** Whether `lab program` or a project says that a service without a job mode ends. Nothing waits for such a service. */
+function isStatedOneOff(world: SwarmWorld, { jobStatus, spec }: Service): boolean {
+  return jobStatus === undefined && servicePrograms(world).get(spec.name)?.endsAfter !== undefined;
+}
+
+/** Whether a job without a job mode has completed in each of its slots. Swarm then leaves it at 0/1. */
+export function hasRunOnce(world: SwarmWorld, state: Reader, service: Service): boolean {
+  const { id, spec } = service;
+  if (!mayEnd(false, spec.task)) return false;
+  const ends = servicePrograms(world).has(spec.name)
+    ? isStatedOneOff(world, service)
+    : serviceProfile(spec).ends;
+  if (!ends) return false;
+  const slots = [...groupTasks(state.tasksOfService(id), ({ slot, nodeId }) => slot || nodeId).values()];
+  return slots.length > 0 && slots.every((slot) => newest(slot)?.status.state === TaskState.Complete);
 }

@@ -2,6 +2,7 @@
 
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import type { DataFate } from '../../lab/observe/data/disks.ts';
+import { isUnderHostname } from '../../lab/observe/data/mounts.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
@@ -44,6 +45,8 @@ function lossObstacle(name: string, rejections: readonly Rejected[], { world }: 
   const home = data.lostHomeOf(name);
   const fate = home && data.fateOf(home);
   const { breaks } = rejections.find((each) => each.breaks !== undefined) ?? {};
+  if (home !== undefined && isUnderHostname(home))
+    return `${name} stores its data under its hostname. Give it a fixed one, as with --hostname ${name.replaceAll('_', '-')}, and use shared storage or pin ${name} to one machine.`;
   if (home !== undefined && fate === 'ends with its container')
     return `${name} keeps ${home.path} in no named volume. Mount one there, and use shared storage or pin ${name} to one machine.`;
   if (fate === 'emptied')

@@ -1,7 +1,7 @@
 // What a script learns about the programs of its services: jobs end, and a pass names what never ran.
 
 import { expect, test } from 'vitest';
-import { inProcess } from '../../apps/cli/in-process.ts';
+import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 import { runWith } from '../shell/run.ts';
 
@@ -36,6 +36,29 @@ test('a job ends unless it is a server, or the user has described its image', as
   );
   const states = out.split('\n').map((line) => line.split(' ')[0]);
   expect(examples.map(([, words], i) => [states[i], words])).toEqual(examples);
+});
+
+test('a job without a job mode has converged once all its tasks have completed', async () => {
+  const once = '--restart-condition none';
+  const { out } = await runWith(`${cluster(0)}
+    { ${create} migrate ${once} app ./migrate
+      ${create} half ${once} --replicas 2 -e N={{.Task.Slot}} app sh -c 'test $N = 1'; } > /dev/null; sleep 20
+    for name in migrate half; do lab wait converged $name --timeout 1s 2> /dev/null; echo $?; done; lab explain migrate`);
+  expect(out).toMatch(/^0\n1\n/);
+  expect(out).not.toContain('Ongoing outage');
+});
+
+test.each([
+  ['', true],
+  ["--hostname '{{.Task.ID}}'", true],
+  ["--hostname 'mq{{.Task.Slot}}'", false],
+])('RabbitMQ with the options "%s" loses its data to a new hostname: %s', async (options, isLost) => {
+  const script = `${cluster(0)}
+    docker service create -q --name mq ${options} --mount src=mq,dst=/var/lib/rabbitmq rabbitmq:3.13
+    lab property 'mq keeps its data'; docker service update -q --force mq`;
+  const { out, err } = await inProcessWith('fix')(['run', 'test.sh'], folderWith({ 'test.sh': script }));
+  const reason = /hostname of the old container.*Give it a fixed one, as with --hostname mq,/;
+  expect(reason.test(`${out}${err}`.replace(/\s+/g, ' '))).toBe(isLost);
 });
 
 test('a server that exits on its settings never counts as converged', async () => {

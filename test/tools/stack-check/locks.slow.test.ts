@@ -21,3 +21,11 @@ test.each([
   expect(graded(result)).toContain(`error ${finding} db`);
   expect(result.findings.find(({ name }) => name === finding)?.why).toContain(why);
 });
+
+test.each([
+  ['mongo:8', false],
+  ['postgres:17', true],
+])('a bad image of %s can be a second writer: %s', async (image, isWriter) => {
+  const result = await check(`services:${stack(image, startFirst)}`, ['bad image']);
+  expect(graded(result).includes('error two-writers db')).toBe(isWriter);
+});

@@ -2,7 +2,7 @@
 
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { desiredTaskCount } from '../../observe/converged.ts';
+import { desiredTaskCount, hasRunOnce } from '../../observe/converged.ts';
 import { type OutagePhases, shortOutage } from '../../observe/outages/phases.ts';
 import type { ServiceOutage } from '../../observe/outages/service-outages.ts';
 import type { RecordedUpdate, RunRecord } from '../record.ts';
@@ -30,6 +30,7 @@ export function latestOutage(record: RunRecord, service: Service): OutagePhases 
   const state = record.state();
   if (
     isJob(service.spec.mode) ||
+    (state && hasRunOnce(record.world, state, service)) ||
     (state && desiredTaskCount(state, service) === 0 && service.spec.mode.kind !== 'global')
   )
     return undefined;

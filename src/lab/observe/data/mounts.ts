@@ -6,7 +6,7 @@ import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.t
 import { settingsFileOf, settingsOf } from '../../../simulation/model/images/data-directory.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import { peerOptions } from '../../../simulation/model/images/known-images.ts';
-import { unkeptData, unkeptPath } from '../../../simulation/model/images/persistence.ts';
+import { unkeptData, unkeptPath, wholeContainer } from '../../../simulation/model/images/persistence.ts';
 import {
   type ServiceProfile,
   serviceProfile,
@@ -104,6 +104,11 @@ export function dataMountsOf(
     file !== undefined &&
     storage.some(({ readOnly, scope, target }) => !readOnly && scope !== 'system' && !isIn(file, target));
   return mayBeMoved ? found : [...found, at(unkept, true, false)];
+}
+
+/** Whether the data is in a volume, but under a hostname that the next container will not have. */
+export function isUnderHostname({ path, task }: { readonly path: string; readonly task: Task }): boolean {
+  return path === wholeContainer && serviceProfile(task).lacksNodeName;
 }
 
 function storageAt(mount: Mount, profile: ServiceProfile): Storage | undefined {

@@ -89,8 +89,11 @@ function holdsAny(target: string, paths: readonly string[] | undefined): boolean
   return paths?.some((path) => isIn(path, target)) ?? !/\/(?:tmp|run|shm)\b/.test(target);
 }
 
+/** Stands for data that ends with its container, and has no directory of its own. */
+export const wholeContainer = '/';
+
 /** The path of the data that ends with a container, as `lab program` takes it. */
 export function unkeptPath(service: MountedService): string | undefined {
   const unkept = losesNodeName(service) ? { path: undefined } : unkeptData(service);
-  return unkept && (unkept.path ?? '/');
+  return unkept && (unkept.path ?? wholeContainer);
 }

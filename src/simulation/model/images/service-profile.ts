@@ -87,7 +87,7 @@ function inferProfile(service: ServiceFacts, { image, stated, hasEnvFile }: Proj
   return {
     ...profile,
     ...jobProfile(service, profile, runsTool),
-    lacksNodeName: profile.isClustered && !isNamed && container.hostname === '',
+    lacksNodeName: profile.isClustered && !isNamed && /^$|\.Task\.(?:ID|Name)\b/.test(container.hostname),
   };
 }
 

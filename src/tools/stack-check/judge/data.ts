@@ -261,6 +261,8 @@ function twoWriters({ service, trial, seen: { overlap }, all }: ServiceTrial): V
   // A new leader can start a task before the old one has stopped. No stack file prevents that.
   if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;
   const { storage, machines } = overlap;
+  // The bad image is a stand-in, which takes no lock. The trial of a good image shows whether the server does.
+  if (trial.group === 'bad image' && machines.length === 1 && service.profile.build?.lock) return undefined;
   const guesses = [
     ...exclusiveAccessGuess(service, storage, machines.length > 1),
     ...(machines.length > 1 ? scopeGuess(storage) : []),

@@ -15,6 +15,8 @@ export const data = {
       emptied: `${place} was emptied on ${node}`,
       'lost in a crash': `${node} crashed before files of ${place} had reached its disk`,
     })[fate],
+  dataUnderHostname: (node: string) =>
+    `the data on ${node} is stored under the hostname of the old container, and each container gets a new hostname`,
   backOnData: (task: string, node: string, isPast: boolean) =>
     `${isPast ? 'Now' : 'Then'} ${task} is back on its data, on ${node}.`,
   dataIsGone: (task: string) => `The data of ${task} is gone`,

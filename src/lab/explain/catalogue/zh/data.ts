@@ -16,6 +16,7 @@ export const data: typeof english = {
       emptied: zh`${node} 上的 ${place} 已被清空`,
       'lost in a crash': zh`${node} 崩溃时，${place} 中的文件还没有写入磁盘`,
     })[fate],
+  dataUnderHostname: (node) => zh`${node} 上的数据按旧容器的主机名存放，而每个容器都会得到新的主机名`,
   backOnData: (task, node, isPast) =>
     zh`${task} ${isPast ? '已' : '随后'}在 ${node} 上重新使用它原来的数据。`,
   dataIsGone: (task) => zh`${task} 的数据已不存在`,

@@ -10,7 +10,7 @@ export const data = {
   notMounted: (path: string, isPart: boolean) =>
     `no named volume or host directory is mounted at ${path}, so each new container ${isPart ? 'lacks that part of its data' : 'starts empty'}`,
   strayMount: (why: string, volume: string, target: string) =>
-    `${why}; ${volume} is at ${target}, which this version does not use`,
+    `${why}; ${volume} is at ${target}, which the server does not use in this version and with these settings`,
   volumeInMemory: (path: string) =>
     `the volume at ${path} is a tmpfs, which is emptied when its container ends`,
   hiddenMount: (path: string, volume: string, target: string) =>

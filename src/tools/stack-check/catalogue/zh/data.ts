@@ -10,7 +10,8 @@ export const data: typeof english = {
   dataDirectory: () => '它的数据目录',
   notMounted: (path, isPart) =>
     zh`${path} 上没有挂载命名卷或主机目录，所以每个新容器${isPart ? '都缺少这部分数据' : '启动时都没有数据'}`,
-  strayMount: (why, volume, target) => zh`${why}；${volume} 挂载在 ${target}，但这个版本不使用该目录`,
+  strayMount: (why, volume, target) =>
+    zh`${why}；${volume} 挂载在 ${target}，但在这个版本和这些设置下，服务器不使用该目录`,
   volumeInMemory: (path) => zh`挂载在 ${path} 的卷是 tmpfs，容器结束时会被清空`,
   hiddenMount: (path, volume, target) =>
     zh`每个容器都在 ${path} 得到自己的匿名卷，它遮住了挂载在 ${target} 的 ${volume}`,
