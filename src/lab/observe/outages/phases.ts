@@ -206,6 +206,7 @@ export function phasesOf(
         byDescending(
           ({ wait }) => wait.slot === next?.wait.slot,
           (each) => !isOpen && each.to === end,
+          (each) => isOver && end === to && each.to <= to + requestGap,
           (each) => !isSpare(each),
           ({ wait }) => isOpen && wait.isLasting === true,
           ({ wait }) => wait.slot === '',
@@ -234,6 +235,8 @@ export function phasesOf(
 }
 
 const requestLag = 2 * second;
+/** An outage of requests ends with its last failed request, so its last wait can end up to one interval later. */
+const requestGap = second / 10;
 
 /** Whether a wait has lasted beyond `end`. The routing of requests has no end of its own. */
 function goesOn(span: Span | undefined, end: number): boolean {
