@@ -233,7 +233,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   hasProfile(image: string): boolean {
-    return this.#config.images.everywhere.has(imageName(image));
+    return this.#config.images.everywhere.has(imageName(withAlgorithm(image)));
   }
 
   ensureVolume(name: string, settings: VolumeSettings): void {
