@@ -71,7 +71,7 @@ function maskDuration(line: string, recordings: readonly Lines[]): string {
 }
 
 /**
- * Reads sections, and reduces the report of each `lab load` to the kinds of failure in it. The counts are not
+ * Reads sections, and reduces the report of each `lab load` to the kinds of failure in it. Counts and outages are not
  * compared, because the routing mesh is recorded in an emulated machine, where everything takes longer.
  */
 export const readLosses: Reader = (output, recordings) =>
@@ -83,11 +83,14 @@ function summarizeLoads(output: Lines): Lines {
     .replace(/^\d+ requests, \d+ failed\n([.rt]+)$/gm, (_, marks: string) =>
       losses(marks.split('r').length - 1, marks.split('t').length - 1),
     )
-    .replace(/^sent \d+\nanswered \d+\nfailed (\d+)(?:\n.*: \d+$)*/gm, (report, failed: string) => {
-      const timedOut = Number(/^timed out: (\d+)$/m.exec(report)?.[1] ?? 0);
-      // The rig's client counts every other failure as refused.
-      return losses(Number(failed) - timedOut, timedOut);
-    })
+    .replace(
+      /^sent \d+\nanswered \d+\nfailed (\d+)(?:\n.*: \d+$)*(?:\noutage .*)*/gm,
+      (report, failed: string) => {
+        const timedOut = Number(/^timed out: (\d+)$/m.exec(report)?.[1] ?? 0);
+        // The rig's client counts every other failure as refused.
+        return losses(Number(failed) - timedOut, timedOut);
+      },
+    )
     .split('\n');
 }
 

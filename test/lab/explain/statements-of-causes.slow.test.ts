@@ -62,7 +62,7 @@ test.each([
   },
   {
     title: 'a command that is not simulated',
-    script: `${create} alpine top; sleep 10`,
+    script: `${create} -p 80:80 alpine top; sleep 10`,
     observation: inspect('{{.State.Status}}'),
     shows: /^running$/,
     says: 'the command of web, because it does not simulate the program top. The container keeps running.',

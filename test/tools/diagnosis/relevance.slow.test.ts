@@ -193,7 +193,7 @@ test('a pull that outlasts an outage is not its phase', async () => {
 test('a failure that rests on the guess that a service is a job says so', async () => {
   write(
     'a.yml',
-    'services:\n  mailer:\n    image: mailer:1\n    deploy: { restart_policy: { condition: none } }\n',
+    'services:\n  mailer:\n    image: mailer:1\n    command: ./send\n    deploy: { restart_policy: { condition: none } }\n',
   );
   const property = ['--property', 'a_mailer.running >= 1 within 1m'];
   const { out, err } = await inProcess(

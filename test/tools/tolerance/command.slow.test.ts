@@ -142,7 +142,7 @@ test('files are compared, and --require decides the exit code', inFullRun, async
 
 const search = cases('one.sh --seeds 1..2', 'three.sh --seeds 1..2');
 
-describe('the answer of one process', () => {
+describe('the answer of one process', inBothTiers, () => {
   let whole: ToleranceReport;
   beforeAll(async () => {
     const args = splitCommandLine(`tolerance ${search} --processes 1 --json`);

@@ -29,19 +29,19 @@ test('many seeds give the same distribution as text, JSON, a page and the result
   expect([summary.median, summary.p90]).toEqual(lengths.slice(1));
 });
 
-test('an outage that a violation cuts short does not count as short', async () => {
+test('an outage that a violation cuts short is reported as cut short', async () => {
   const folder = folderWith(files);
   const args = [...quorum, '--faults', 'crash leader', '--property', 'has quorum within 2s'];
   expect((await inProcess(args, folder)).err).toMatch(
-    /has quorum: 1 outage\n {2}at .*: did not end \(at least 2s\)/,
+    /has quorum: 1 outage\n {2}at .*: cut short by the violation after 2s/,
   );
   const { out } = await inProcess([...args, '--seeds', '1,2', '--quiet'], folder);
   expect(out).toMatch(
-    /median did not end, .* longest did not end \(at least 2s\) in seed \d\n {2}did not end {2}## 2\n/,
+    /longest 2s in seed \d\n {2}cut short by the violation in 2 seeds \(1 and 2\), so it may last longer\n/,
   );
   const json = async (...more: string[]) =>
     JSON.parse((await inProcess([...args, '--json', ...more], folder)).out);
-  expect((await json()).measurements).toMatchObject([{ median: 'did not end' }]);
+  expect((await json()).measurements).toMatchObject([{ seeds: [{ outages: [{ isCutShort: true }] }] }]);
   expect((await json('--keep-going')).measurements[0].longest).toBeGreaterThan(9);
 });
 
