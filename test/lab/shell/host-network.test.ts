@@ -188,8 +188,8 @@ test.each([
     { curl -sS ${ip}; docker run --rm alpine wget -qO- ${ip}; } | grep -c 'on ${name}'
     lab load --for 1s ${ip}:80 | awk '$1 == "failed" { print $2 }'
     ping -c 1 ${ip} | grep -o 'from [0-9.]*'; nc -z ${ip} 80 && echo open
-    lab crash worker1 >/dev/null; curl -s -m 2 192.168.1.11; echo $?; curl -s 192.168.1.12; echo $?`);
-  expect(all.trimEnd().split('\n')).toEqual([name, name, '2', '0', `from ${ip}`, 'open', '28', '6']);
+    lab crash worker1 >/dev/null; curl -s -m 2 192.168.1.11; echo $?; curl -s -m 2 192.168.1.12; echo $?`);
+  expect(all.trimEnd().split('\n')).toEqual([name, name, '2', '0', `from ${ip}`, 'open', '28', '28']);
 });
 
 test.each(['vip', 'dnsrr'])(
