@@ -93,7 +93,7 @@ export class Meter {
     const { swarm } = this.#host;
     const { state, result } = monitor;
     const watcher = new WaitWatcher(swarm, () => currentWaits(monitor, this.#host));
-    if (monitor.metSince === undefined && state.waits === undefined) {
+    if (monitor.isActive && monitor.metSince === undefined && state.waits === undefined) {
       state.waits = createWaitLog();
       watcher.read(state.waits);
     }
