@@ -66,16 +66,14 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     const read = (path: string) => readFileSync(join(folder, path), 'utf8');
     const all = readdirSync(join(folder, 'assets')).map((name) => `assets/${name}`);
     const first = all.filter((path) => read('index.html').includes(path));
-    for (const [name, paths] of Object.entries({
-      'download before the first render': first,
-      'total download': all,
-    })) {
+    for (const [name, paths] of [
+      ['download before the first render', first],
+      ['total download', all],
+    ] as const) {
       const value =
         ['index.html', ...paths].reduce((sum, path) => sum + gzipSync(read(path)).length, 0) / 1000;
       const row = downloadRow(name, value);
-      expect(row.value, `${name}: ${row.figure}, divided by that of the last release`).toBeLessThanOrEqual(
-        row.atMost,
-      );
+      expect(row.value, `${name}: ${row.figure}`).toBeLessThanOrEqual(row.atMost);
     }
   });
 
