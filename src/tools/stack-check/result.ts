@@ -51,7 +51,9 @@ export interface RequestStats {
   readonly sent: number;
   readonly lost: number;
   /** The longest outage of requests in seconds, rounded up to the time between two requests. */
-  readonly outage: number;
+  readonly silence: number;
+  /** The sum of all those outages. */
+  readonly lostSeconds: number;
 }
 
 /** A note in the report, such as the cost of running a single replica. It does not fail the check. */

@@ -204,7 +204,7 @@ describe('a reason accounts for the size of the loss', () => {
   test('a single replica that is lost with the leader is not a fault of the update', async () => {
     const text = `\n  web: { image: nginx, ports: ['80:80'], deploy: { update_config: { order: start-first } } }`;
     const results = await Promise.all([0, 1].map((workers) => check(text, leaderLost, 3, workers)));
-    expect(Math.max(...results.map(({ cells }) => cells[1]?.requests?.outage ?? 0))).toBeGreaterThan(10);
+    expect(Math.max(...results.map(({ cells }) => cells[1]?.requests?.silence ?? 0))).toBeGreaterThan(10);
     expect(results.flatMap(found)).toEqual([]);
   });
 

@@ -36,7 +36,7 @@ export interface GridCell {
 
 export function gridCellOf(cell: Cell): GridCell {
   const { service, findings, verdict, reason, group, requests, downtime = 0 } = cell;
-  const seconds = group === 'deploy' ? 0 : Math.ceil(requests?.outage ?? downtime);
+  const seconds = group === 'deploy' ? 0 : Math.ceil(requests?.silence ?? downtime);
   const severity = verdict === 'violated' && (cell.accepted ? 'accepted' : cell.severity);
   return {
     state: stateOf(cell, seconds),

@@ -231,7 +231,7 @@ function episodeOf(
       machine,
       isStuck,
       isDown: seen.readyImages.length === 0,
-      seconds: withSlowestDetection(seen.requests?.outage ?? 0, observed.detection),
+      seconds: withSlowestDetection(seen.requests?.silence ?? 0, observed.detection),
       hop: address.service,
     }
   );

@@ -44,7 +44,7 @@ function withoutFinding(
 
 function measurementsOf(subjects: readonly ServiceTrial[], isLost: boolean): Measurements {
   const seen = subjects.map((subject) => subject.seen);
-  const [requests] = seen.flatMap((each) => each.requests ?? []).sort((a, b) => b.outage - a.outage);
+  const [requests] = seen.flatMap((each) => each.requests ?? []).sort((a, b) => b.silence - a.silence);
   const isBack = seen.every(({ backAfter }) => backAfter !== undefined);
   const hasData = subjects.some(({ service }) => service.storage.some(({ holdsData }) => holdsData));
   const harm = worstHarm(subjects.map(harmOf));

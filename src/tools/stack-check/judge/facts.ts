@@ -96,7 +96,7 @@ function singleReplica(
         (cell) =>
           cell.group === group && !cell.waitsForMachine && services.some(({ name }) => name === cell.service),
       )
-      .flatMap(({ requests, downtime }) => requests?.outage ?? downtime ?? []);
+      .flatMap(({ requests, downtime }) => requests?.silence ?? downtime ?? []);
     return (
       times.length > 0 && Math.max(...times) > 0 && msg('outageIn', Math.max(...times), group === 'new image')
     );

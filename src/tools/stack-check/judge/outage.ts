@@ -21,9 +21,9 @@ export const replacementTime = 120;
 
 /** The seconds of the longest outage of requests or, for a cluster, without a quorum. Undefined if neither is observed. */
 export function outageOf({ service: { role, replicas, probe }, seen }: ServiceTrial): number | undefined {
-  if (role !== 'quorum member') return seen.requests?.outage;
+  if (role !== 'quorum member') return seen.requests?.silence;
   // The clients of a cluster know all of its members.
-  const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.outage;
+  const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.silence;
   return replicas > 2 ? Math.max(seen.downtime, lostRequests ?? 0) : lostRequests;
 }
 

@@ -93,7 +93,7 @@ function outage(subject: ServiceTrial): Violation | undefined {
     name: 'update-loses',
     concern: 'change',
     ...reason,
-    ...(outageSeconds === requests?.outage
+    ...(outageSeconds === requests?.silence
       ? { breaks: msg('updateLosesRequests', name, outageSeconds), measured: requests }
       : { breaks: msg('downInUpdate', name, service.role === 'quorum member', outageSeconds) }),
   };
@@ -165,7 +165,7 @@ function badUpdate(subject: ServiceTrial): Judgement {
   const isRolledBack = update.startsWith('rollback');
   // Without a health check, a replica in a crash loop gets its share of the requests each time it starts.
   const keepsFailing = !isRolledBack && seen.backAfter === undefined && !hasHealthCheck(service);
-  const losesRequests = requests !== undefined && (keepsFailing || requests.outage > outageLimit(subject));
+  const losesRequests = requests !== undefined && (keepsFailing || requests.silence > outageLimit(subject));
   if (!isDown && !losesRequests) return undefined;
   return {
     name: 'bad-image-spreads',
@@ -173,7 +173,7 @@ function badUpdate(subject: ServiceTrial): Judgement {
     breaks: isDown
       ? msg('badImageTakesDown', service.name)
       : isRolledBack
-        ? msg('losesUntilRolledBack', service.name, requests?.outage ?? 0)
+        ? msg('losesUntilRolledBack', service.name, requests?.silence ?? 0)
         : msg('losesToBadImage', service.name),
     ...whySpreads(service),
     ...(requests && { measured: requests }),

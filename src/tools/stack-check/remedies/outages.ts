@@ -20,7 +20,7 @@ export interface LongerOutage {
 const samplingError = 2;
 
 function outageIn({ staysSilent, requests, downtime = 0 }: Cell): number {
-  return staysSilent ? Number.POSITIVE_INFINITY : (requests?.outage ?? downtime);
+  return staysSilent ? Number.POSITIVE_INFINITY : (requests?.silence ?? downtime);
 }
 
 export function longerOutages(

@@ -39,7 +39,7 @@ export function outcomeText(
   const parts = [
     concern === 'change' && update !== undefined && msg('updateEnds', update),
     requests !== undefined &&
-      (requests.lost === 0 ? msg('noRequestFails') : msg('requestsFail', requests.outage)),
+      (requests.lost === 0 ? msg('noRequestFails') : msg('requestsFail', requests.silence)),
     concern === 'back' && backAfter !== undefined && msg('runsAgain', Math.round(backAfter)),
   ].filter((part) => part !== false);
   return parts.length === 0 ? msg('holds') : msg('commaSeparated', parts);

@@ -49,7 +49,7 @@ function markOf(cell: Cell, numbers: ReadonlyMap<string, number>): readonly [Mar
   if (cell.waitsForMachine) return ['waits'];
   if (group === 'bad image' && cell.staysSilent) return ['down'];
   if (cell.update === 'paused') return ['paused'];
-  const lost = Math.ceil(requests?.outage ?? downtime);
+  const lost = Math.ceil(requests?.silence ?? downtime);
   return lost === 0 || group === 'deploy' ? ['ok'] : ['slow', lost];
 }
 

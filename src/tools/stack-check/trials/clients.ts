@@ -112,8 +112,10 @@ export class Clients {
   }
 
   get measured(): RequestStats {
-    const longest = Math.max(0, ...this.#outages.lengths(this.#swarm.world.now));
-    const outage = (Math.ceil(longest / sampleInterval) * sampleInterval) / second;
-    return { sent: this.#sent, lost: this.#lost, outage };
+    const lengths = this.#outages
+      .lengths(this.#swarm.world.now)
+      .map((length) => (Math.ceil(length / sampleInterval) * sampleInterval) / second);
+    const lostSeconds = lengths.reduce((sum, length) => sum + length, 0);
+    return { sent: this.#sent, lost: this.#lost, silence: Math.max(0, ...lengths), lostSeconds };
   }
 }
