@@ -4,12 +4,12 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { isDirty } from '../../simulation/manager/orchestrator/dirty.ts';
 import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
-import { groupTasks, newest } from '../../simulation/manager/orchestrator/slot.ts';
 import { mayEnd } from '../../simulation/model/images/jobs.ts';
 import { serviceProfile } from '../../simulation/model/images/service-profile.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
+import { groupsOf } from '../base/groups.ts';
 import { servicePrograms } from './programs.ts';
 import { runsOn } from './running.ts';
 
@@ -49,8 +49,8 @@ export function areAllConverged(swarm: Swarm, state: Reader): boolean {
   if (last !== undefined && lags(last)) return false;
   const services = state.list('service');
   // The service that has changed last is the most likely one to lag.
-  const latest = services.reduce((a, b) => (a && a.meta.version > b.meta.version ? a : b), services.at(0));
-  scan.laggingId = (latest && lags(latest) ? latest : services.find(lags))?.id ?? '';
+  const newest = services.reduce((a, b) => (a && a.meta.version > b.meta.version ? a : b), services.at(0));
+  scan.laggingId = (newest && lags(newest) ? newest : services.find(lags))?.id ?? '';
   if (scan.laggingId !== '') return false;
   scan.converged = { state, handled: world.handled, changes };
   return true;
@@ -184,6 +184,8 @@ export function hasRunOnce(world: SwarmWorld, state: Reader, service: Service): 
     ? isStatedOneOff(world, service)
     : serviceProfile(spec).ends;
   if (!ends) return false;
-  const slots = [...groupTasks(state.tasksOfService(id), ({ slot, nodeId }) => slot || nodeId).values()];
-  return slots.length > 0 && slots.every((slot) => newest(slot)?.status.state === TaskState.Complete);
+  const newestOfSlots = groupsOf(state.tasksOfService(id), ({ slot, nodeId }) => slot || nodeId).map(
+    (tasks) => tasks.reduce((a, b) => (a.meta.createdAt > b.meta.createdAt ? a : b)),
+  );
+  return newestOfSlots.length > 0 && newestOfSlots.every(({ status }) => status.state === TaskState.Complete);
 }
