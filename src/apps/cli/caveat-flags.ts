@@ -2,6 +2,8 @@
 
 import { printError } from '../../tools/io/output.ts';
 import type { StackOptions } from '../../tools/project/load/files.ts';
+import { notableCaveats } from '../../tools/sweep/caveat-text.ts';
+import type { Caveat } from '../../tools/sweep/caveats.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
 
@@ -19,4 +21,12 @@ export async function caveatOptionsOf(file: string | undefined, flags: Flags): P
   // A scenario that has no caveat runs without the parser of YAML, which is slow to load.
   const { acceptedCaveats } = await import('../../tools/project/load/accepted-caveats.ts');
   return { strict, failOn, accept: acceptedCaveats(project ?? file ?? swarm, failOn !== undefined) };
+}
+
+/** The caveats that a command lists and counts. With `--fail-on caveat`, the user must read them all. */
+export function shownCaveats(
+  caveats: readonly Caveat[],
+  { verbose, failOn }: Pick<CaveatOptions, 'failOn'> & { readonly verbose?: boolean | undefined },
+): readonly Caveat[] {
+  return verbose || failOn !== undefined ? caveats : notableCaveats(caveats);
 }

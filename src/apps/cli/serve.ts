@@ -19,7 +19,7 @@ import { judgeSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { reportMissingPaths } from '../serve/missing-paths.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
-import { caveatOptionsOf } from './caveat-flags.ts';
+import { caveatOptionsOf, shownCaveats } from './caveat-flags.ts';
 import { deferSignals, untilStopped } from './ending.ts';
 import type { SwarmFlags } from './options.ts';
 
@@ -106,7 +106,8 @@ function reportVerdicts({ session, guesses, caveatOptions }: Served, json: boole
   else {
     for (const { property, verdict } of verdicts)
       if (verdict === 'held') print(`the property ${JSON.stringify(property)} held`);
-    if (verdicts.length > 0 || !passed) for (const line of caveatLines(caveats)) printError(line);
+    if (verdicts.length > 0 || !passed)
+      for (const line of caveatLines(shownCaveats(caveats, caveatOptions))) printError(line);
   }
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
   return passed;

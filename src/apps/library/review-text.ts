@@ -4,7 +4,7 @@ import { idleFaultId } from '../../lab/operations/idle-faults.ts';
 import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
-import { caveatCount, withoutSubject } from '../../tools/sweep/caveat-text.ts';
+import { caveatCount, notableCaveats, withoutSubject } from '../../tools/sweep/caveat-text.ts';
 import type { Caveat } from '../../tools/sweep/caveats.ts';
 import { openCaveats, type Review } from '../../tools/sweep/review.ts';
 
@@ -18,8 +18,9 @@ export function problemsText({ problems, caveats, warnings }: Review, remedy = '
  * Tests often share their caveats, so the same text is printed once. The heading has no verdict, because the
  * user's test can still fail afterwards.
  */
-export function printCaveats(title: string, { caveats, warnings }: Review): void {
-  const lines = [...caveatLines(caveats), ...warnings];
+export function printCaveats(title: string, review: Review): void {
+  const caveats = notableCaveats(review.caveats);
+  const lines = [...caveatLines(caveats), ...review.warnings];
   if (lines.length > 0)
     printErrorOnce([`swarmlab: ${title}: ${caveatCount(caveats) ?? 'a warning'}`, ...lines].join('\n'));
 }

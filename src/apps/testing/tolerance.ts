@@ -26,7 +26,7 @@ import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caseOf } from '../../tools/search/case.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
-import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
+import { notableCaveats, withCaveatCount } from '../../tools/sweep/caveat-text.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
@@ -152,7 +152,8 @@ export function toleranceText(report: ToleranceReport, given: { readonly verbose
   return maskedOutput(() => searchText(report, { failures, more }, errorTextOptions(verbose)));
 }
 
-function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
+function printCaveatsOf({ file, caveats: all }: FileTolerance): void {
+  const caveats = notableCaveats(all);
   const lines = caveatLines(caveats);
   if (lines.length > 0)
     printErrorOnce([withCaveatCount(`swarmlab: ${file}: searched`, caveats), ...lines].join('\n'));

@@ -1,9 +1,9 @@
-// The caveats of a report. The short level shows the most important caveats and counts all. The full level
-// lists all.
+// The caveats of a report. The short level shows the most important of the notable caveats, and counts those.
+// The full level lists all.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOfFailure, type RunFailure } from '../diagnosis/diagnose.ts';
-import { caveatCount, caveatHeadings, caveatTexts } from '../sweep/caveat-text.ts';
+import { caveatCount, caveatHeadings, caveatTexts, notableCaveats } from '../sweep/caveat-text.ts';
 import type { Caveat } from '../sweep/caveats.ts';
 import { atMost, listed, listRows, type Row, type Section } from './report.ts';
 import { sectionLines } from './text.ts';
@@ -13,14 +13,15 @@ const maxOfKind = 3;
 /**
  * Returns the conditions of a result. For a result without a failure, it adds what was assumed or left out.
  */
-export function caveatRows(caveats: readonly Caveat[], hasFailed: boolean): readonly Row[] {
+export function caveatRows(all: readonly Caveat[], hasFailed: boolean): readonly Row[] {
+  const caveats = notableCaveats(all);
   const conditions = listRows('only if', caveatTexts(caveats, 'condition'));
   if (hasFailed) return conditions;
   const aboutProperties = caveats.filter(({ properties }) => properties !== undefined);
   return [
     ...conditions,
     ...listRows('assumed', atMost(maxOfKind, caveatTexts(aboutProperties, 'guess'))),
-    ...listRows('not tested', atMost(maxOfKind, caveatTexts(caveats, 'not tested'))),
+    ...listRows('not covered', atMost(maxOfKind, caveatTexts(caveats, 'not tested'))),
     ...listRows('not simulated', atMost(maxOfKind, caveatTexts(caveats, 'not simulated'))),
   ];
 }
@@ -52,7 +53,7 @@ export function footerOf(
   caveats: readonly Caveat[],
   more: string,
 ): readonly string[] {
-  const ending = [caveatCount(caveats) ?? [], `More: ${more}`].flat().join('. ');
+  const ending = [caveatCount(notableCaveats(caveats)) ?? [], `More: ${more}`].flat().join('. ');
   return tried === undefined ? [ending] : [`${tried}.`, ending];
 }
 

@@ -10,8 +10,16 @@ export const caveatHeadings: Readonly<Record<Caveat['kind'], string>> = {
   condition: 'This result holds only if',
   guess: guessesTitle,
   'not simulated': 'Not simulated',
-  'not tested': 'Not tested',
+  'not tested': 'Not covered',
 };
+
+/** Nearly every test of requests has the first of these caveats, and nearly every test of a project the others. */
+const usualIds = ['ideal-load-balancer', 'swarm-size', 'startup-time'];
+
+/** The caveats that are listed and counted without `--verbose`. The usual ones would distract from them. */
+export function notableCaveats(caveats: readonly Caveat[] = []): readonly Caveat[] {
+  return caveats.filter(({ id }) => !usualIds.includes(id));
+}
 
 const maxSubjects = 12;
 

@@ -33,6 +33,7 @@ import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { shownCaveats } from '../caveat-flags.ts';
 import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
 import { deferSignals } from '../ending.ts';
@@ -180,11 +181,12 @@ function summaryText({ request, result, wallMilliseconds, metWaits }: FinishedRu
   return handledFailures === undefined ? text : `${text}; ${count(handledFailures, 'failed check')} handled`;
 }
 
-function printVerdict(finished: FinishedRun, { json, keepGoing }: RunFlags): void {
+function printVerdict(finished: FinishedRun, flags: RunFlags): void {
+  const { json, keepGoing } = flags;
   const { request, outcome, review, result, wallMilliseconds } = finished;
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
-    withCaveatCount(summaryText(finished, painter(stream)), review.caveats);
+    withCaveatCount(summaryText(finished, painter(stream)), shownCaveats(review.caveats, flags));
   const measurements = summariesOf([measuredRun(outcome)]);
   const text = (stream: NodeJS.WriteStream): string =>
     [...measurements.map((each) => inert(measurementText(each))), headline(stream)].join('\n');
@@ -207,13 +209,15 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   if (report !== undefined) printError(`\n${report}\n`);
 
   // Below a failure, the reader needs only the caveats that may be its cause.
-  const showsAllCaveats = report === undefined || flags.verbose;
-  const caveats = caveatLines(showsAllCaveats ? review.caveats : review.caveats.filter(mayCauseFailure));
+  const shown = shownCaveats(review.caveats, flags);
+  const listed = report === undefined || flags.verbose ? shown : review.caveats.filter(mayCauseFailure);
+  const caveats = caveatLines(listed);
   const lines = outcome.result.passed
     ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...remarksOn(review)]
     : [...caveats, ...review.warnings];
   for (const line of lines) printError(inert(line));
-  if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
+  if (caveatLines(shown.filter((each) => !listed.includes(each))).length > 0)
+    printError('For all caveats, add --verbose.');
 
   if (flags.seed !== undefined && plainSeed(flags.seed) !== plainSeed(outcome.result.seed))
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
@@ -229,7 +233,7 @@ function failedCommandNote({ recorded }: Runnable, { failedCommands }: ProgramOu
 
 /** A guessed startup time can cause a failure too, because it counts towards the time limit of a property. */
 function mayCauseFailure({ kind, id }: Caveat): boolean {
-  return kind === 'not simulated' || id === 'startup-time';
+  return (kind === 'not simulated' && id !== 'ideal-load-balancer') || id === 'startup-time';
 }
 
 /** @param chapters absent if the run has no `lab.say` */

@@ -20,6 +20,7 @@ import { reportText } from '../../../tools/report/text.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { shownCaveats } from '../caveat-flags.ts';
 import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
 import { mayDiagnose } from '../ending.ts';
@@ -107,7 +108,7 @@ export async function runSeeds(
   }
   for (const line of failedCommandLines(outcomes)) printError(line);
   const remarks = [...remarksOn(judgement), ...problems];
-  for (const line of [...caveatLines(caveats), ...remarks]) printError(line);
+  for (const line of [...caveatLines(shownCaveats(caveats, flags)), ...remarks]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
   const outages = distinctRuns(outcomes).flatMap((run) =>
     Array.from(run.outages ?? [], ([property, longest]) => ({
@@ -161,7 +162,7 @@ export async function runSeeds(
   print(
     flags.json
       ? JSON.stringify(summary, measurementJson)
-      : withCaveatCount(`${basename(file)}: ${counts}: ${tally} (${cost})`, caveats),
+      : withCaveatCount(`${basename(file)}: ${counts}: ${tally} (${cost})`, shownCaveats(caveats, flags)),
   );
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }

@@ -84,7 +84,7 @@ export const chinese: Catalogue = {
   notTested: () => '未测试',
   outage: (time, isDeploy) => (time === 0 ? '不中断' : isDeploy ? `失败 ${time} 秒` : `${time} 秒内恢复`),
   estimatedOutage: (time, isDeploy) => (isDeploy ? `失败约 ${time} 秒` : `约 ${time} 秒后恢复`),
-  sharedPaths: (paths) => zh`未测试：如果 ${paths} 由一台机器提供，那台机器就是单点故障`,
+  sharedPaths: (paths) => zh`未覆盖：如果 ${paths} 由一台机器提供，那台机器就是单点故障`,
   fileServer: (server, names) => zh`文件服务器 ${server} 是 ${names} 的单点故障`,
   onOtherMachines: (outage) => zh`在其他机器上${outage}`,
   taskOutage: (time) => `${time === 0 ? '始终有任务在运行' : `${time} 秒内有任务运行`}；未发送请求`,

@@ -96,7 +96,7 @@ export const english = {
     `${isDeploy ? 'fails for' : 'back in'} about ${time} s`,
   fileServer: (server: string, names: string) =>
     `the file server ${server} is a single point of failure for ${names}`,
-  sharedPaths: (paths: string) => `not tested: a machine that serves ${paths} is a single point of failure`,
+  sharedPaths: (paths: string) => `not covered: a machine that serves ${paths} is a single point of failure`,
   onOtherMachines: (outage: string) => `${outage} on other machines`,
   taskOutage: (time: number) =>
     `${time === 0 ? 'a task always runs' : `a task runs within ${time} s`}; no requests sent`,

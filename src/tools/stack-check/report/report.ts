@@ -13,7 +13,7 @@ import {
   verdictTags,
 } from '../../report/report.ts';
 import { reportText } from '../../report/text.ts';
-import { caveatTexts } from '../../sweep/caveat-text.ts';
+import { caveatTexts, notableCaveats } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { servicesIn } from '../finding.ts';
 import type { FindingWithFix } from '../remedies/fixed-result.ts';
@@ -246,7 +246,8 @@ function noteRows(
 }
 
 function footerOf({ result, t, lackingFlags = [] }: Context): readonly string[] {
-  const { tried, managers, workers, caveats } = result;
+  const { tried, managers, workers } = result;
+  const caveats = notableCaveats(result.caveats);
   const findings: readonly FindingWithFix[] = result.findings;
   const flags = ['--verbose', '--html FILE'];
   if (findings.length > 0) flags.unshift('--show 1');

@@ -40,6 +40,7 @@ export type Mark = keyof typeof legend | 'ok' | 'accepted';
 
 const sections = {
   ...caveatHeadings,
+  'not tested': 'Not tested',
   'not applicable': 'Not applicable',
   accepted: 'Accepted',
   notes: 'Notes',
