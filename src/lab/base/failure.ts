@@ -35,6 +35,9 @@ export class NotTested extends ScenarioFailure {}
 
 /** A wait ended before its condition became true. */
 export class WaitFailure extends ScenarioFailure {
+  /** Private, because a test runner would print a field of the error. */
+  readonly #hasTimedOut: boolean;
+
   /**
    * @param timeout as the user gave it; undefined if the wait ended early because the condition cannot become
    * true
@@ -42,6 +45,11 @@ export class WaitFailure extends ScenarioFailure {
   constructor(time: string, what: string, timeout: string | undefined, reason: string | undefined) {
     const outcome = timeout === undefined ? 'gave up' : `timed out after ${timeout}`;
     super(`at ${time}: ${outcome} waiting for ${what}${reason === undefined ? '' : `: ${reason}`}`);
+    this.#hasTimedOut = timeout !== undefined;
+  }
+
+  get hasTimedOut(): boolean {
+    return this.#hasTimedOut;
   }
 }
 

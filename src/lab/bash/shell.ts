@@ -68,6 +68,8 @@ export interface CommandFailure {
   readonly words?: readonly string[];
   /** What the command wrote to standard error. */
   readonly message?: string;
+  /** The script has taken that message into a command substitution, as with `out=$(COMMAND 2>&1)`. */
+  readonly isCaptured?: boolean;
   /** Absent for a line that was typed. */
   readonly place?: Place | undefined;
   /** The status causes of its process. A cause that is added here learns whether the script reads the status later. */

@@ -144,10 +144,12 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     if (!(error instanceof ScenarioFailure)) throw error;
     terminal.onLabError?.(error);
     session.errorFact = factOf(error);
-    const hasTimedOut = command === wait && error instanceof WaitFailure && isChecked;
-    (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
+    const isUnmetWait = command === wait && error instanceof WaitFailure && isChecked;
+    (isUnmetWait ? openCheck(command.name, session, terminal) : assertion)?.fail(
       error instanceof NotTested ? 'not tested' : 'violated',
-      error.message,
+      isUnmetWait && error.hasTimedOut
+        ? `${error.message}. If it needs longer, raise --timeout`
+        : error.message,
       /* isMalformed */ command === expect && session.unmetExpectation?.found === undefined,
     );
     terminal.err(`${path}: ${error.message}\n`);

@@ -23,10 +23,11 @@ import {
   unrestUnder,
 } from '../observe/restarts.ts';
 import { noteStaleRead } from '../observe/stale-records.ts';
-import type { Condition } from '../properties/conditions/condition.ts';
+import type { Condition, Property } from '../properties/conditions/condition.ts';
 import { isAboutRequests, serviceOf } from '../properties/conditions/condition.ts';
-import { commandProbe } from '../properties/conditions/in-command.ts';
-import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
+import { withFullNames } from '../properties/conditions/full-names.ts';
+import { commandProbe, conditionIn } from '../properties/conditions/in-command.ts';
+import { parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import { noteStaleRecords } from '../properties/conditions/recorded.ts';
 import { propertyFailureText } from '../properties/failure.ts';
@@ -56,7 +57,7 @@ function unmet(error: Error, probed: ProbedCondition): Error {
 
 /** Asserts a condition without letting time pass, and without recording the assertion. */
 export function expectInstantly(session: Session, text: string, isNegated: boolean): void {
-  const condition = parseCondition([text]);
+  const condition = conditionIn([text], session);
   if (isAboutRequests(condition))
     throw new NotReadOnly(`"${text}" sends requests, which takes time: state it with lab.property`);
   const probe = commandProbe([text], session);
@@ -87,7 +88,7 @@ function hidesValue(condition: Condition): boolean {
 
 /** Runs a wait or an assertion in the swarm that has the service of its condition. */
 function* inSwarmOf<R>(session: Session, words: readonly string[], fiber: Fiber<R>): Fiber<R> {
-  const leave = visitSwarmOf(session, serviceOf(asMalformedCondition(() => parseCondition(words))));
+  const leave = visitSwarmOf(session, serviceOf(conditionIn(words, session)));
   try {
     return yield* fiber;
   } finally {
@@ -125,7 +126,7 @@ function* assertCondition(
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== isNegated) {
     session.unmetExpectation = undefined;
-    const condition = parseCondition(words);
+    const condition = conditionIn(words, session);
     noteStaleRecords(condition, session);
     if (!isNegated) noteUnnoticedFault(condition, session);
     if (isNegated && condition.kind === 'failed') noteForgottenFailure(session, condition.service);
@@ -139,10 +140,10 @@ function* assertCondition(
   const found = unavailable ?? probe.found();
   session.unmetExpectation = { words, isNegated, found };
   const { swarm } = session;
-  const causes = isNegated ? [] : hiddenCauses(swarm, parseCondition(words), swarm.world.now);
+  const causes = isNegated ? [] : hiddenCauses(swarm, conditionIn(words, session), swarm.world.now);
   const message = `at ${formatTime(swarm.world.now)}: expected ${description}, but ${[found, ...causes].join('; ')}`;
   if (unavailable !== undefined) throw new NotTested(message);
-  throw unmet(new AssertionFailure(message), { condition: parseCondition(words), probe });
+  throw unmet(new AssertionFailure(message), { condition: conditionIn(words, session), probe });
 }
 
 /** @throws WaitFailure at the timeout, or as soon as the condition can no longer become true */
@@ -160,7 +161,7 @@ function* awaitCondition(session: Session, words: readonly string[], limit: Wait
   // A stuck condition is hopeless only if no other terminal or background job could still change the swarm.
   const isAlone = caller.isShared === true ? () => false : watchIsAlone(session, 1, caller.hasJobs);
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
-  const condition = parseCondition(words);
+  const condition = conditionIn(words, session);
   const restart = restartBefore(condition, session, () => isAlone() || swarm.world.now >= deadline);
   const isOver = () => restart() === undefined && (isTrue(probe) || isHopeless());
   try {
@@ -211,14 +212,16 @@ function restartBefore(condition: Condition, { swarm }: Session, isFinal: () => 
   }
 }
 
+function propertyIn(words: readonly string[], { swarm }: Session): Property {
+  const property = parseProperty(...words);
+  return { ...property, condition: withFullNames(property.condition, swarm) };
+}
+
 /** A malformed property fails the run, even if the caller handles the error. */
-export function stateProperty(
-  { properties }: Session,
-  words: readonly string[],
-  isPersistent: boolean,
-): void {
+export function stateProperty(session: Session, words: readonly string[], isPersistent: boolean): void {
+  const { properties } = session;
   try {
-    properties.add(parseProperty(...words), isPersistent);
+    properties.add(propertyIn(words, session), isPersistent);
   } catch (error) {
     if (error instanceof ScenarioFailure) properties.reject(words.join(' '), error.message);
     throw error;
@@ -245,10 +248,11 @@ export function* giveVerdicts(
 }
 
 /** @param words a property, the name of one that is written in TypeScript, or `all` */
-export function endProperty({ properties }: Session, words: readonly string[], caller: Caller): Fiber<void> {
+export function endProperty(session: Session, words: readonly string[], caller: Caller): Fiber<void> {
+  const { properties } = session;
   const name = words.join(' ');
   if (name === 'all') return properties.end(undefined, caller.interrupted);
   const stated = properties.inForce.find(({ property }) => property.text === name);
-  const property = stated?.property ?? asMalformedCondition(() => parseProperty(...words));
+  const property = stated?.property ?? asMalformedCondition(() => propertyIn(words, session));
   return properties.end(property, caller.interrupted);
 }

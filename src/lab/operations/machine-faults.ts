@@ -105,7 +105,7 @@ export function restartGracefully(
   what: 'machine' | 'daemon',
 ): void {
   if (names.length === 0) throw new ScenarioFailure('name at least one machine to restart');
-  const machines = names.map((name) => session.machine(session.targetName(name)));
+  const machines = session.hosts(names).map((name) => session.machine(name));
   const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
   if (silent !== undefined)
     throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
@@ -209,7 +209,7 @@ export function repair(session: Session): void {
 
 /** @throws ScenarioFailure if no machine can have the address, or another one has it */
 export function changeAddress(session: Session, machine: string, address: string): void {
-  const [host = ''] = session.hosts([machine]);
+  const host = session.host(machine);
   const { world } = session.swarm;
   if (world.configOf(host).role !== 'node')
     throw new ScenarioFailure(`${host} runs no engine: name a machine of the swarm`);

@@ -3,6 +3,7 @@
 import { equalData } from '../../simulation/model/equal.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Property } from '../properties/conditions/condition.ts';
+import { withFullNames } from '../properties/conditions/full-names.ts';
 import { parseCondition } from '../properties/conditions/parse.ts';
 import type { Meter } from '../properties/meter.ts';
 import type { Session } from '../session/session.ts';
@@ -13,17 +14,18 @@ export function measuredProperty(words: readonly string[]): Property {
   return { text: words.join(' ').trim(), operator: 'always', condition, within: undefined };
 }
 
-export function measure({ properties }: Session, words: readonly string[]): Meter {
-  return properties.measure(measuredProperty(words));
+export function measure({ properties, swarm }: Session, words: readonly string[]): Meter {
+  const property = measuredProperty(words);
+  return properties.measure({ ...property, condition: withFullNames(property.condition, swarm) });
 }
 
 /**
  * @param words a condition, or empty for any
  * @throws ScenarioFailure if there is none
  */
-export function findMeters({ properties }: Session, words: readonly string[]): readonly Meter[] {
+export function findMeters({ properties, swarm }: Session, words: readonly string[]): readonly Meter[] {
   const { meters } = properties;
-  const wanted = words.length === 0 ? undefined : parseCondition(words);
+  const wanted = words.length === 0 ? undefined : withFullNames(parseCondition(words), swarm);
   const found =
     wanted === undefined
       ? meters

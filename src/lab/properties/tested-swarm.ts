@@ -16,9 +16,9 @@ import type { PropertyHost } from './host.ts';
 
 /** The swarm whose managers have one of the services; the one under test if several have. */
 function swarmWith({ swarm, subjects }: PropertyHost, services: readonly string[]): string | undefined {
-  // A removed service counts as missing, even if another swarm has a service of that name.
+  // For the properties of a swarm, its removed service stays missing, even if another swarm has one of that name.
   const wasRemoved = services.some((name) => subjects.state.removed.has(name));
-  if (wasRemoved && committedState(swarm) !== undefined) return swarm.world.focus;
+  if (wasRemoved && swarm.hasProperties && committedState(swarm) !== undefined) return swarm.world.focus;
   return findSwarm(swarm.world, () =>
     services.some((name) => committedState(swarm)?.findByName('service', name) !== undefined),
   );

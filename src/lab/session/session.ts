@@ -33,6 +33,7 @@ import type { PropertyHost } from '../properties/host.ts';
 import { PortableProperties } from '../properties/portable-properties.ts';
 import { type ClusterRequest, clusterShape } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
+import { isSelector, layoutOf, selectMachines } from '../setup/layout.ts';
 import type { SettingEffect } from '../setup/settings.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Check } from './checks.ts';
@@ -266,10 +267,14 @@ export class Session implements PropertyHost {
     throw new ScenarioFailure('no manager is the leader now: wait for an election, or name a machine');
   }
 
-  /** As `host`, for each name. */
+  /** As `host`, for each name. As in a fault schedule, `managers`, `workers` or a label as KEY=VALUE names several. */
   hosts(names: readonly string[]): readonly string[] {
     const known = this.#swarm.world.hostNames();
-    return names.map((name) => requireMachine(known, this.targetName(name)));
+    return names.flatMap((given) => {
+      const name = this.targetName(given);
+      if (known.includes(name) || !isSelector(name)) return requireMachine(known, name);
+      return selectMachines(layoutOf(this.#swarm), name).map((machine) => machine.name);
+    });
   }
 
   /** Replaces the world with a new one. */

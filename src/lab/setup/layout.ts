@@ -91,6 +91,11 @@ export function labelKeyOf(selector: string): string | undefined {
   return /^([^=]+)=/.exec(selector)?.[1];
 }
 
+/** Whether a target chooses machines by their role or a label. A machine may still have such a name. */
+export function isSelector(target: string): boolean {
+  return ['leader', 'managers', 'workers'].includes(target) || labelKeyOf(target) !== undefined;
+}
+
 /** @param selector a machine's name, `managers`, `workers`, `leader`, or a label as `KEY=VALUE` */
 export function matchingMachines({ machines, leader }: Layout, selector: string): readonly Machine[] {
   const named = machines.filter(({ name }) => name === selector);

@@ -2,8 +2,9 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { duration } from '../../lab/base/validate.ts';
-import type { Property } from '../../lab/properties/conditions/condition.ts';
+import type { Condition, Property } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition, parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { isSelector } from '../../lab/setup/layout.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { isRaceName, races } from '../../simulation/model/races.ts';
@@ -23,6 +24,8 @@ export interface StepContext {
   /** The length of `lab faults outlast`, in microseconds. */
   readonly outlastingTime: number;
   readonly machines: readonly string[];
+  /** Gives the services of a project their full names. */
+  readonly inFull: (condition: Condition) => Condition;
 }
 
 export const noHandOver = 'Docker cannot choose its leader, so the script only checks who leads';
@@ -78,11 +81,12 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (printingCommands.includes(command))
     return { action: skip, note: `${line} is left out: it prints nothing` };
   const kind = Object.hasOwn(faultCommands, command) ? faultCommands[command] : undefined;
-  const namesLeader =
-    rest.some((word) => word.split(',').includes('leader')) && !context.machines.includes('leader');
-  if (namesLeader && (kind !== undefined || repairCommands.includes(command)))
+  const hasSelector = rest
+    .flatMap((word) => word.split(','))
+    .some((word) => isSelector(word) && !word.startsWith('-') && !context.machines.includes(word));
+  if (hasSelector && (kind !== undefined || repairCommands.includes(command)))
     throw new ScenarioFailure(
-      `${line} cannot be exported: name the machine, or inject the fault with --faults`,
+      `${line} cannot be exported: name the machines, or inject the fault with --faults`,
     );
   if (!hasFlags && kind !== undefined) return { kind };
   if (!hasFlags && repairCommands.includes(command)) return {};
@@ -93,7 +97,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (command === 'faults')
     return { action: rest[0] === 'begin' ? ['begin'] : ['sleep', secondsWord(context.outlastingTime)] };
   if (command === 'property') return propertyStep(rest, context);
-  if (command === 'wait') return waitStep(rest, line);
+  if (command === 'wait') return waitStep(rest, line, context);
   if (command === 'balancer')
     return { action: skip, note: `${line} is left out: requests go to the machines in turn` };
   if (command !== 'expect' && command !== 'load')
@@ -101,7 +105,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
       action: ['omit'],
       note: `${line} is left out: a property that holds without it will be "not tested"`,
     };
-  const action = command === 'expect' ? expectAction(rest) : undefined;
+  const action = command === 'expect' ? expectAction(rest, context) : undefined;
   if (action !== undefined) return { action };
   return { action: ['leave-unchecked'], note: `${line} is not measured: the workload will be "not tested"` };
 }
@@ -118,7 +122,7 @@ function without(
   return at < 0 ? { rest: args } : { rest: words.toSpliced(at, 2), value: words[at + 1] ?? '' };
 }
 
-function propertyStep(args: readonly string[], { properties }: StepContext): LabStep {
+function propertyStep(args: readonly string[], { properties, inFull }: StepContext): LabStep {
   const words = args.filter((word) => word !== '--persistent' && word !== '--end');
   if (!args.includes('--end')) {
     const { text } = parseProperty(...words);
@@ -126,14 +130,14 @@ function propertyStep(args: readonly string[], { properties }: StepContext): Lab
   }
   const ended = words.join() === 'all' ? undefined : parseProperty(...words);
   const numbers = properties.flatMap(({ operator, condition }, i) =>
-    ended === undefined || (ended.operator === operator && equalData(ended.condition, condition))
+    ended === undefined || (ended.operator === operator && equalData(inFull(ended.condition), condition))
       ? String(i)
       : [],
   );
   return { action: ['end', '0s', ...numbers] };
 }
 
-function waitStep(args: readonly string[], line: string): LabStep {
+function waitStep(args: readonly string[], line: string, { inFull }: StepContext): LabStep {
   const { rest, value: timeout = '5m' } = without(args, '--timeout');
   const [first = '', second = ''] = rest;
   const time = (text: string): string => secondsWord(duration(line, text));
@@ -141,7 +145,7 @@ function waitStep(args: readonly string[], line: string): LabStep {
   if (first === 'to') return { action: ['sleep-to', time(second)] };
   if (rest.length === 1 && /^[\d.]+[a-zµ][\da-zµ.]*$/.test(first) && !/\.(?:running|success)/.test(first))
     return { action: ['sleep', time(first)] };
-  const condition = parseCondition(rest);
+  const condition = inFull(parseCondition(rest));
   const words = conditionWords(condition);
   if (words !== undefined) return { action: ['await', time(timeout), ...words] };
   if (condition.kind === 'all settled')
@@ -155,8 +159,8 @@ function waitStep(args: readonly string[], line: string): LabStep {
   };
 }
 
-function expectAction(args: readonly string[]): readonly string[] | undefined {
+function expectAction(args: readonly string[], { inFull }: StepContext): readonly string[] | undefined {
   const { rest } = without(args, '--message');
-  const words = conditionWords(parseCondition(rest.filter((word) => word !== '--not')));
+  const words = conditionWords(inFull(parseCondition(rest.filter((word) => word !== '--not'))));
   return words && [rest.includes('--not') ? 'refute' : 'assert', blindWait, ...words];
 }

@@ -2,6 +2,8 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { serviceNames } from '../../lab/observe/views.ts';
+import type { Condition } from '../../lab/properties/conditions/condition.ts';
+import { withFullNames } from '../../lab/properties/conditions/full-names.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { emptySchedule, type FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
@@ -109,7 +111,8 @@ function translate(request: ExportRequest, prediction: Prediction): TranslatedTe
       ? stackWorkload(stacksWithSettings(source.stacks, session), texts)
       : scriptWithSettings(scriptWorkload(source, machines, request), session);
 
-  const context = { properties, outlastingTime: faults.outlastingTime, machines };
+  const inFull = (condition: Condition): Condition => withFullNames(condition, swarm);
+  const context = { properties, outlastingTime: faults.outlastingTime, machines, inFull };
   const labCalls = [...workload.labCalls, ...prediction.labCalls];
   const steps = new Map(labCalls.map((args) => [args.join(' '), labStep(args, context)]));
   const kinds = [...new Set([...schedule.faults, ...steps.values()].flatMap(({ kind }) => kind ?? []))];

@@ -8,6 +8,7 @@ import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { utf16Of } from '../../lab/base/file-text.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
+import { errorCode } from './replace-file.ts';
 import { locationIn } from './source-location.ts';
 
 /** @throws ScenarioFailure if the file is missing, fails to load, or exports no scenario */
@@ -60,11 +61,27 @@ function load(path: string): unknown {
   // Jest's `createRequire` ignores tsx, and `tsx.require` takes a.ts in place of the a.js beside it. For a file in
   // node_modules, tsx never does that.
   const importer = Object.assign(new Module(tsxPath), { filename: tsxPath });
+  const { extensions }: NodeJS.Require = importer.require('node:module').createRequire(tsxPath);
+  const nodeLoader = extensions['.js'];
   const unregister = registerTsx(importer.require(tsxPath), nearestTsconfig(dirname(path)));
+  const tsxLoaders = { '.js': extensions['.js'], '.mjs': extensions['.mjs'] };
+  for (const [extension, tsxLoader] of Object.entries(tsxLoaders))
+    extensions[extension] = (module, file) => {
+      try {
+        tsxLoader?.(module, file);
+      } catch (error) {
+        // tsx turns the imports of a package into calls of `require`, which cannot load a dependency that has only
+        // an `import` export. Node.js loads that package as an ES module.
+        if (errorCode(error) !== 'ERR_PACKAGE_PATH_NOT_EXPORTED' || !file.includes('node_modules'))
+          throw error;
+        nodeLoader(module, file);
+      }
+    };
   try {
     // import() would lose the line numbers of a file outside a `"type": "module"` package.
     return importer.require(path);
   } finally {
+    Object.assign(extensions, tsxLoaders);
     unregister();
   }
 }

@@ -5,6 +5,7 @@ import { compareNames } from '../../lab/base/name-order.ts';
 import { timeText } from '../../lab/base/time.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
+import { withServicesRenamed } from '../../lab/properties/conditions/full-names.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { electionLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
@@ -100,8 +101,5 @@ function withFullName(property: Property, services: readonly StackService[], may
       `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${suggestion === undefined ? '' : `; did you mean ${suggestion}?`}`,
     );
   };
-  const service = serviceOf(condition);
-  if (service === undefined || !('service' in condition)) return property;
-  const from = 'from' in condition && condition.from !== undefined && { from: fullNameOf(condition.from) };
-  return { ...property, condition: { ...condition, service: fullNameOf(service), ...from } };
+  return { ...property, condition: withServicesRenamed(condition, fullNameOf) };
 }

@@ -254,7 +254,7 @@ class ScriptExecution implements Execution {
     this.#io.onErrorUnderFaults?.({ line, location, words, message: error });
   }
 
-  #onFailure({ status, words, message, place, causes }: CommandFailure): void {
+  #onFailure({ status, words, message, isCaptured, place, causes }: CommandFailure): void {
     const location = this.location(place);
     // The shell reports the status of a failed docker command again, for its statement.
     if (message === undefined && this.#lastFailure?.location === location) return;
@@ -272,8 +272,10 @@ class ScriptExecution implements Execution {
     const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');
     const { schedule, ownChanges } = this.#session.faults;
     if (isDeploy && schedule.faults.length === 0) {
-      // The failure may be intended: a deploy during an outage, or a bad release that `--detach=false` waits for.
-      const isTested = ownChanges.hasFault || words.some((word) => /^(?:--detach|-d)=/.test(word));
+      // The failure may be intended: a deploy during an outage, a bad release that `--detach=false` waits for,
+      // or an error that the script captures in order to check it.
+      const isTested =
+        ownChanges.hasFault || isCaptured || words.some((word) => /^(?:--detach|-d)=/.test(word));
       const deploy = { location, isTested: isTested || isLineByLine(this.#script.text) };
       this.#failedDeploys.push(deploy);
       causes?.add(deploy);

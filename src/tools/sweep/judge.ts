@@ -189,7 +189,7 @@ function judgeProperty(
   if (evidence.failed > 0 || evidence.notJudged > 0) return { evidence };
 
   const lack =
-    lackOfExposure(observed, plan.isUnderFaults) ??
+    lackOfExposure(observed, plan.isUnderFaults, outcomes) ??
     lackOfLoss(evidence, plan.isUnderFaults, outcomes) ??
     lackOfStatement(text, outcomes);
   if (lack === undefined) return { evidence };

@@ -39,7 +39,11 @@ export function lackOfStatement(text: string, outcomes: readonly RunOutcome[]): 
 }
 
 /** A `sometimes` property must be true in some run. Any other must be put at risk by some fault. */
-export function lackOfExposure(seen: readonly PropertyOutcome[], isUnderFaults: boolean): Lack | undefined {
+export function lackOfExposure(
+  seen: readonly PropertyOutcome[],
+  isUnderFaults: boolean,
+  outcomes: readonly RunOutcome[],
+): Lack | undefined {
   if (seen.length === 0) return undefined;
   if (seen.some(({ operator }) => operator === 'sometimes')) {
     if (seen.some(({ wasTrue }) => wasTrue)) return undefined;
@@ -58,8 +62,8 @@ export function lackOfExposure(seen: readonly PropertyOutcome[], isUnderFaults: 
         'no fault hit its machines, because the chosen targets run none of its tasks; tasks that move in from them can still harm it',
       isExcused: true,
     };
-  return {
-    reason: 'no fault hit a machine that it depends on: try more runs, or name those machines as targets',
-    isExcused: false,
-  };
+  const remedy = outcomes.some(({ hasDefaultFaults }) => hasDefaultFaults)
+    ? 'by default, faults spare every manager that the quorum needs, as when another is already down. Name the machines with --targets, or with the option `targets`'
+    : 'try more runs, or name those machines as targets';
+  return { reason: `no fault hit a machine that it depends on: ${remedy}`, isExcused: false };
 }

@@ -3,6 +3,7 @@
 import { asMalformedCondition, ScenarioFailure } from '../../base/failure.ts';
 import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
+import { withFullNames } from './full-names.ts';
 import { parseCondition } from './parse.ts';
 import type { Probe } from './probe.ts';
 import { createProbe } from './probes.ts';
@@ -22,12 +23,18 @@ export class UnknownSubject extends ScenarioFailure {
   }
 }
 
+/** @throws MalformedCondition */
+export function conditionIn(words: readonly string[], { swarm }: Pick<PropertyHost, 'swarm'>): Condition {
+  const condition = asMalformedCondition(() => parseCondition(words));
+  return withFullNames(condition, swarm);
+}
+
 /**
  * The caller stops the probe's measurement.
  * @throws ScenarioFailure if the condition is malformed, or names a service or machine that has never existed
  */
 export function commandProbe(args: readonly string[], host: PropertyHost): Probe {
-  const condition = asMalformedCondition(() => parseCondition(args));
+  const condition = conditionIn(args, host);
   const unknown = host.subjects.unknownIn(condition);
   if (unknown !== undefined) throw new UnknownSubject(unknown, condition);
   return createProbe(condition, host, 'command');

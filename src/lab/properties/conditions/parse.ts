@@ -263,11 +263,16 @@ function parsePlain(words: readonly string[]): Condition {
     throw new ScenarioFailure(
       `${JSON.stringify(text)} is not a condition: write an address as in "https://shop.example responds" or "https://shop.example.success = 100%", or name the service behind ${address}`,
     );
-  const meant = nearestWord(text, [
-    ...phrases.keys(),
-    ...[...forms.keys()].map((keyword) => [keyword, ...args].join(' ')),
-    ...(args.length === 0 ? [] : [`${first} responds`, `${first} keeps its data`]),
-  ]);
+  const [keyword = '', ...others] = args;
+  // Such as `api converged` for `converged api`.
+  const swapped = forms.has(keyword) ? [keyword, first, ...others].join(' ') : undefined;
+  const meant =
+    swapped ??
+    nearestWord(text, [
+      ...phrases.keys(),
+      ...[...forms.keys()].map((each) => [each, ...args].join(' ')),
+      ...(args.length === 0 ? [] : [`${first} responds`, `${first} keeps its data`]),
+    ]);
   const remedy =
     meant === undefined || meant === text ? `write one such as ${examples}` : `did you mean "${meant}"?`;
   throw new ScenarioFailure(`${JSON.stringify(text)} is not a condition: ${remedy}`);

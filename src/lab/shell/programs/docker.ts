@@ -15,7 +15,7 @@ import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Node } from '../../bash/files.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
-import { Printer } from '../../bash/streams.ts';
+import { Capture, Printer } from '../../bash/streams.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
 import { machineAtAddress } from '../../session/connect.ts';
@@ -196,7 +196,12 @@ function withFailureReport(
       return command(args, { ...terminal, err, onLabError });
     })(call);
     if (status === 0) return status;
-    const failure = { status, words: [name, ...call.args], message };
+    const failure = {
+      status,
+      words: [name, ...call.args],
+      message,
+      isCaptured: call.errors instanceof Capture,
+    };
     onRefusal?.(failure, labError);
     call.shell[report](failure);
     return status;
