@@ -65,7 +65,7 @@ export async function linkToPlan(
     if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
     if (difference !== undefined || Math.abs((broken?.at ?? 0) - (whole.broken?.at ?? 0)) >= second)
       return { missing: 'the run takes another course without the values of its files and variables' };
-    const url = `${address}#${await linkText({ plan, digest, release, watched: watched && maskedTexts(watched, 'link') })}`;
+    const url = `${address}#${await linkText({ plan, digest, release, watched: watched && maskedTexts(watched, 'replay') })}`;
     if (original === undefined || whole.difference === undefined) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {

@@ -68,7 +68,8 @@ export class OutputFile {
         ? maskedPage(text)
         : masked(text, keepsValues === 'run' ? 'project' : 'all');
     const data = isMasked ? mask(content) : content;
-    const isPrivate = keepsValues !== undefined && typeof data === 'string' && mayHaveSecret(data);
+    const isPrivate =
+      keepsValues !== undefined && mayHaveSecret(typeof data === 'string' ? data : fileText(data));
     this.#attempt(() => {
       const standard = standardStreamAt(this.path);
       if (standard !== undefined) standard.write(data);

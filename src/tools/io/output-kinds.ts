@@ -54,7 +54,7 @@ export const outputKinds = {
     },
     extension: /\.sarif$/i,
   },
-  // A trace has every message, and so also the passwords that are too ordinary to be masked.
+  // A trace has every message, and so also any password that the masks miss.
   trace: {
     name: 'a trace',
     example: 'trace.jsonl',
@@ -82,7 +82,12 @@ export const outputKinds = {
     mode: 0o755,
     keepsValues: 'run',
   },
-  stack: { name: 'a stack file', example: 'fixed.yml', content: /^\{?[ \t]*["']?services["']?\s*:/m },
+  stack: {
+    name: 'a stack file',
+    example: 'fixed.yml',
+    content: /^\{?[ \t]*["']?services["']?\s*:/m,
+    keepsValues: 'all',
+  },
   // Any content matches: the file has a fixed name, and is parsed before it is changed.
   settings: { name: 'a settings file', example: 'swarmlab.yml', content: /^/ },
 } as const satisfies Record<string, OutputKind>;

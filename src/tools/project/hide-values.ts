@@ -1,8 +1,9 @@
 // A project as it may leave the process: without the hidden values of its variables.
 
-import { addProjectMasks } from '../io/hiding/masks.ts';
+import { addProjectMasks, addRunValue } from '../io/hiding/masks.ts';
+import { hideValuesInFile } from '../io/hiding/watch.ts';
 import { ShownValues } from './load/shown-values.ts';
-import { openStack } from './load/stack-file.ts';
+import { openStack, sourcesOf } from './load/stack-file.ts';
 import { type Project, stackFilesOf } from './project.ts';
 
 export function withShownValues(project: Project): Project {
@@ -20,7 +21,10 @@ export function hideValuesOf(project: Project): void {
   const hasVariables = project.stacks.some(({ env }) => env.length > 0);
   const { stacks, ...rest } = hasVariables ? withShownValues(project) : project;
   const shownText = JSON.stringify([rest, stacks.map(({ realFiles, ...stack }) => stack)]);
-  addProjectMasks(hasVariables ? shownValuesOf(project).masks : [], shownText);
+  const shown = hasVariables ? shownValuesOf(project) : undefined;
+  addProjectMasks(shown?.masks ?? [], shownText);
+  for (const text of shown?.ordinaryCredentials ?? []) addRunValue({ kind: 'ordinary', text });
+  for (const { text } of stackFilesOf(project).flatMap(sourcesOf)) hideValuesInFile(text);
 }
 
 function shownValuesOf(project: Project): ShownValues {

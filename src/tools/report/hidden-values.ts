@@ -43,7 +43,7 @@ export function withoutValues(given: Plan, { world }: Swarm): Plan {
     input.kind === 'command' ? environmentIn(input.body) : [],
   );
   const rewriter = new LineRewriter(new Set(entries.map((entry) => splitPair(entry)[0])));
-  const plan = maskedPlan(given, 'link');
+  const plan = maskedPlan(given, 'replay');
   // A variable is set before the stack file that uses it, so the first pass only finds those files.
   for (const { type } of plan.lines) rewriter.line(type);
   const lines = plan.lines.map((line) => ({ ...line, type: rewriter.line(line.type) }));

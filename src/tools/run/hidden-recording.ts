@@ -32,7 +32,7 @@ export async function hiddenRecording(text: string): Promise<HiddenRecording> {
   let difference: string | undefined;
   for (const plan of plans) {
     const original = await findValues(plan);
-    const shown = maskedTexts(plan, 'link');
+    const shown = maskedTexts(plan, 'replay');
     if (planText(shown) !== planText(plan)) difference ??= await differenceFrom(original, shown);
     hidden.push(shown);
   }
@@ -60,7 +60,7 @@ async function hiddenSession(text: string): Promise<HiddenRecording> {
     throw new ScenarioFailure(
       'its passwords cannot be hidden, because it was saved without its commands: name a script or a plan instead',
     );
-  const shown = maskedTexts(plan, 'link');
+  const shown = maskedTexts(plan, 'replay');
   return { text: planText(shown), difference: await differenceFrom(original, shown) };
 }
 

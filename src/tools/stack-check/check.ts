@@ -9,6 +9,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { unlessAbandoned } from '../io/abandon.ts';
+import { hidePastValuesIn } from '../io/hiding/watch.ts';
 import { assumptionInEnglish, assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { isOneMachine, smallestSwarm } from '../project/cluster/size.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
@@ -129,11 +130,10 @@ type CheckedProject = OpenProject<
 > & { readonly described: readonly StackService[] };
 
 async function trialsOn(project: CheckedProject, settings = project.settings): Promise<Trials> {
-  return await runTrials(
-    deploy(project, project.described, { seed: settings.seed }),
-    settings,
-    project.setup,
-  );
+  const deployed = deploy(project, project.described, { seed: settings.seed });
+  // The plans of the findings contain the stack files.
+  hidePastValuesIn(deployed.session);
+  return await runTrials(deployed, settings, project.setup);
 }
 
 /**

@@ -7,9 +7,8 @@ import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { chosenSeed } from '../../../lab/session/seed-format.ts';
-import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import type { NarratedRun } from '../../../tools/chapters/html.ts';
-import { placeholder } from '../../../tools/io/hiding/rules.ts';
+import { maskedTraceLine } from '../../../tools/io/hiding/trace.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
@@ -107,9 +106,6 @@ async function withTrace(
 ): Promise<number> {
   if (path === undefined) return await run({});
   return await new OutputFile('--trace', path, outputKinds.trace).writeLines((trace) =>
-    run({ trace: (line) => trace(line.replace(encodedValue, `$1${encodeBase64(placeholder)}`)) }),
+    run({ trace: (line) => trace(maskedTraceLine(line)) }),
   );
 }
-
-/** The content of a secret or config, or the credentials of a registry. No mask finds a password in base 64. */
-const encodedValue = /("(?:data|auth|registryAuth)":")[\w+/=-]+(?=")/g;

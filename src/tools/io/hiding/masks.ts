@@ -3,7 +3,7 @@
 
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { type Mask, MaskList } from './mask-list.ts';
-import { announcesSecret, Placeholders, placeholder } from './rules.ts';
+import { isMixedCase, isOrdinary, Placeholders, placeholder } from './rules.ts';
 
 /** A value that a run has used. It is plain data, so that a child process can pass it to its parent. */
 export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
@@ -14,15 +14,18 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
   readonly kind: 'hidden' | 'ordinary' | 'name';
   /** It is hidden because it looks generated, and may be harmless. */
   readonly isGuess?: true;
+  /** It is hidden only because it is a variable of a container. A project's stack file may show it. */
+  readonly isVariable?: true;
 }
 
 /**
- * - `all`: every hidden value.
- * - `replay`: all but join tokens and unlock keys. They follow from the seed, and a replay needs them.
- * - `link`: as `replay`, and also the credentials that are written in a project's stack files.
+ * - `all`: every hidden value. A plain word of a project's stack files is hidden only after its name or flag, because
+ *   a report may need that word.
+ * - `replay`: for a plan. It hides such a word everywhere, but keeps join tokens and unlock keys. They follow from the
+ *   seed, and a replay needs them.
  * - `project`: only a project's variables. The result does not depend on what the process has run.
  */
-export type MaskScope = 'all' | 'replay' | 'link' | 'project';
+export type MaskScope = 'all' | 'replay' | 'project';
 
 const swarmToken = /(SWMTKN-1-)[0-9a-z]{50}-[0-9a-z]{25}|(SWMKEY-1-)[A-Za-z0-9+/]{43}/g;
 
@@ -36,6 +39,8 @@ class Registry {
   readonly placeholders = new Placeholders();
   /** The values that are hidden for a better reason than their shape. */
   readonly knownSecrets = new Set<string>();
+  /** The values that are hidden even where a project's stack file has them. */
+  readonly credentials = new Set<string>();
   /** How often any other value has been replaced. */
   hiddenGuesses = 0;
 }
@@ -85,13 +90,14 @@ export function addProjectMasks(masks: readonly Mask[], shownText: string): void
 }
 
 export function addRunValue(value: RunValue): void {
-  const { kind, text, prefix, isGuess } = value;
-  const key = `${kind}\0${isGuess}\0${prefix}\0${text}`;
+  const { kind, text, prefix, isGuess, isVariable } = value;
+  const key = `${kind}\0${isGuess}\0${isVariable}\0${prefix}\0${text}`;
   if (registry.runValues.has(key)) return;
   registry.runValues.set(key, value);
   if (kind === 'name') registry.names.push(text.toLowerCase());
   if (kind !== 'hidden') return;
   if (!isGuess) registry.knownSecrets.add(text);
+  if (!isVariable) registry.credentials.add(text);
   const replacement = registry.placeholders.of(text);
   registry.runMasks.add({ text, replacement, ...(prefix !== undefined && { prefix, isExact: true }) });
 }
@@ -167,8 +173,9 @@ function isShownAnyway({ text, prefix }: Mask, scope: MaskScope): boolean {
   const whole = `${prefix ?? ''}${text}`.toLowerCase();
   const hasIt = (shown: string): boolean => shown.includes(whole);
   if (registry.names.some(hasIt)) return true;
-  const isCredential = !prefix || announcesSecret(prefix);
-  return !(scope === 'link' && isCredential) && [...registry.projectTexts].some(hasIt);
+  const isCredential = registry.credentials.has(text);
+  const isPlainWord = !prefix && isOrdinary(text) && !isMixedCase(text);
+  return (!isCredential || (scope === 'all' && isPlainWord)) && [...registry.projectTexts].some(hasIt);
 }
 
 /** Whether a text has a hidden value, or a credential that is too ordinary to be masked. */
@@ -177,5 +184,10 @@ export function mayHaveSecret(text: string): boolean {
   const hasHidden = masked(text) !== text;
   // The masked text is no output.
   registry.hiddenGuesses = hiddenGuesses;
-  return hasHidden || runValues().some((each) => each.kind === 'ordinary' && text.includes(each.text));
+  return hasHidden || ordinaryCredentials().some((each) => text.includes(each));
+}
+
+/** The credentials, such as `admin` or a number, that cannot be told from other text. */
+export function ordinaryCredentials(): readonly string[] {
+  return runValues().flatMap(({ kind, text }) => (kind === 'ordinary' ? text : []));
 }

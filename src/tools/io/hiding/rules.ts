@@ -124,7 +124,8 @@ export const credentialForms: readonly RegExp[] = [
   /\b((?:set-initial-password|reset-admin-password) +)["']?([^\s"';-][^\s"';]*)/g,
   // Flags of NATS, Consul, Vault and other programs in Go. MongoDB's `--auth` has no value.
   /(?<!\S)(--?(?:auth|encrypt|dev-root-token-id|password|pwd|token)[ =])["']?([^\s"';&|-][^\s"';]*)/g,
-  // The connection strings of ODBC and of Oracle's client.
+  // The connection strings of Go's MySQL driver, of ODBC and of Oracle's client.
+  /\b(\w+:)([^\s:"']+)(?=@(?:tcp|unix)\()/g,
   /(?<=; ?)(pwd=)([^\s"';]+)/gi,
   /\bsqlplus(?: +-\w+)* +["']?(\w+\/)([^\s"'@]+)/g,
   // A user of Redis, and the input of `chpasswd`.

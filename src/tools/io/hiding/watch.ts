@@ -67,6 +67,11 @@ export function hideValuesOfFlag(flag: string, value: string): void {
   new ValueFinder(undefined).command([flag, value]);
 }
 
+/** For the text of a project's stack file, which plans and the JSON of `check` contain. */
+export function hideValuesInFile(text: string): void {
+  new ValueFinder(undefined).input([], text);
+}
+
 class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   readonly maskedWhole = (text: string): string => maskedOutput(() => text);
@@ -172,8 +177,8 @@ class ValueFinder implements ValueWatcher {
     // A plain word that the workload itself has written, as in `MODE=production`, helps to understand a report.
     const isHidden = (text: string): boolean => this.#fileValues.has(value) || !isOrdinary(text);
     if (!isLiteral(value) || !privateWords(value, `${name}=`).some(isHidden)) return;
-    addRunValue({ kind: 'hidden', text: value, prefix: `${name}=` });
-    if (!isOrdinary(value)) addRunValue({ kind: 'hidden', text: value, prefix: '' });
+    addRunValue({ kind: 'hidden', text: value, prefix: `${name}=`, isVariable: true });
+    if (!isOrdinary(value)) addRunValue({ kind: 'hidden', text: value, prefix: '', isVariable: true });
   }
 }
 

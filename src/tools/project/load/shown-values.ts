@@ -20,6 +20,8 @@ import { namesIn } from './written.ts';
 
 export class ShownValues {
   readonly masks: Mask[] = [];
+  /** The credentials that get no mask of their own, because they are numbers or plain words. */
+  readonly ordinaryCredentials: string[] = [];
   readonly #byStack = new Map<string, ReadonlyMap<string, string>>();
   readonly #placeholders = new Placeholders();
   /** The words of the stack files, which plans contain anyway. */
@@ -92,6 +94,7 @@ export class ShownValues {
     const standIn = this.#hide(text);
     if (isMixedCase(text) && !this.#isWritten(text))
       this.masks.push({ text, replacement: standIn, isExact: true });
+    else if (isOrdinary(text) && standIn !== text) this.ordinaryCredentials.push(text);
     return standIn;
   }
 

@@ -1,0 +1,22 @@
+// Hides more in a trace than the masks do in other text, because a trace has every message whole.
+
+import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import { masked, ordinaryCredentials } from './masks.ts';
+import { placeholder } from './rules.ts';
+
+/** The content of a secret or config, or the credentials of a registry. No mask finds a password in base 64. */
+const encodedValue = /("(?:data|auth|registryAuth)":")[\w+/=-]+(?=")/g;
+/** A list of strings that a container receives. */
+const containerWords = /(?<="(?:command|args|cmd|entrypoint|argv|test|env)":\[)(?:"(?:[^"\\]|\\.)*",?)+/g;
+/** A shorter value is a part of too many other words. */
+const minLength = 4;
+
+/** Among a container's arguments and variables, it also hides a credential that is a number or a plain word. */
+export function maskedTraceLine(line: string): string {
+  const credentials = ordinaryCredentials().filter(({ length }) => length >= minLength);
+  return masked(line, 'replay')
+    .replace(encodedValue, `$1${encodeBase64(placeholder)}`)
+    .replace(containerWords, (words) =>
+      credentials.reduce((rest, text) => rest.replaceAll(text, placeholder), words),
+    );
+}
