@@ -72,6 +72,11 @@ export function hideValuesInFile(text: string): void {
   new ValueFinder(undefined).input([], text);
 }
 
+/** For a variable that no env file has, as in a setting. */
+export function hideValuesOfVariable(name: string, value: string): void {
+  new ValueFinder(undefined).variable(name, value, /* isFromFile */ true);
+}
+
 class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   readonly maskedWhole = (text: string): string => maskedOutput(() => text);
