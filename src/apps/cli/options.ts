@@ -129,7 +129,7 @@ export function addStackOptions(command: Command): Command {
     )
     .option(
       '--set <name=value>',
-      'change the test without editing it: managers=N, workers=N, or a flag of docker service update as SERVICE.FLAG=VALUE, such as web.replicas=3; repeatable',
+      'change the test without editing it: managers=N, workers=N, a flag of docker service update such as web.replicas=3, a variable in capitals such as PAUSE=30, or the flag faults or engine; repeatable',
       collect,
     )
     .option('--arg <word>', 'pass an argument to a script; repeatable', collect)
@@ -163,7 +163,7 @@ const notWithVary = [
 export function varyOption(): Option {
   return new Option(
     '--vary <name=values>',
-    'compare values of a setting in one table, such as workers=2..6 or web.update-order=stop-first,start-first; repeatable',
+    'compare values of a setting in one table, such as workers=2..6, PAUSE=10,30 or web.update-order=stop-first,start-first; repeatable',
   )
     .argParser(collect)
     .conflicts(notWithVary);

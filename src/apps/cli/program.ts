@@ -60,6 +60,7 @@ const program = new Command('swarmlab')
     const { checkOutputs } = await import('./check-outputs.ts');
     await checkOutputs(command);
     noteSingleSeed(command);
+    await moveSettingsToFlags(command);
   })
   .exitOverride();
 
@@ -77,6 +78,15 @@ function noteSingleSeed(command: Command): void {
     process.stderr.write(
       `note: --seeds ${seed} names one seed. To run ${seed} seeds, write --seeds 1..${seed}\n`,
     );
+}
+
+/** A comparison does this for each of its variants. */
+async function moveSettingsToFlags(command: Command): Promise<void> {
+  const { set, vary } = command.opts<RunFlags>();
+  if (set === undefined || vary !== undefined) return;
+  const { flagsOfSettings } = await import('./flag-settings.ts');
+  for (const [name, value] of Object.entries(flagsOfSettings(command.name(), set)))
+    command.setOptionValueWithSource(name, value, value === undefined ? 'default' : 'cli');
 }
 
 /** Runs a search, or a merge of searches. */
@@ -523,7 +533,6 @@ async function runCommandLine(): Promise<number> {
       allowClosedOutput();
       return error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
     }
-    (await import('./report-failure.ts')).reportUnhandled(error);
-    return exitCodes.failed;
+    return (await import('./report-failure.ts')).reportUnhandled(error);
   }
 }

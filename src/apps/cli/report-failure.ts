@@ -23,10 +23,14 @@ export async function reportingFailure(
   }
 }
 
-/** Prints an error that no command has handled, such as the failure to write the report of another error. */
-export function reportUnhandled(error: unknown): void {
+/**
+ * Prints an error that no command has handled, such as the failure to write the report of another error.
+ * @returns the exit code
+ */
+export function reportUnhandled(error: unknown): number {
   const message = error instanceof Error ? error.message : String(error);
   printError(isForUser(error) ? message : `internal error, which is a bug in swarmlab: ${message}`);
+  return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
 }
 
 function isForUser(error: unknown): error is ScenarioFailure | RunAbandoned {

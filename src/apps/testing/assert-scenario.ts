@@ -149,7 +149,9 @@ async function assertSeeds<Result>(
   const { seeds = [spec.workload?.kind === 'plan' ? spec.workload.plan.seed : 1] } = given;
   const guesses = source.deployments?.guesses();
   const unmeasured = source.subject(properties);
-  await announceSettings(unmeasured.workload, seeds[0] ?? 1, given.set);
+  await announceSettings(unmeasured.workload, seeds[0] ?? 1, given.set, {
+    areAlike: schedule === undefined && seeds.length === 1,
+  });
   const test = {
     ...unmeasured,
     workload: measuring(unmeasured.workload, measured, source.deployments),

@@ -21,14 +21,14 @@ import {
 } from '../../tools/project/source.ts';
 import { requireProjectFor, type SystemOptions, stackOptionsIn } from '../../tools/project/system.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
-import { checkSettings, readSettings, settingsRun } from '../../tools/run/settings.ts';
+import { checkSettings, type OtherRuns, readSettings, settingsRun } from '../../tools/run/settings.ts';
 import { runTest } from '../../tools/run/test.ts';
 import type { Execution, Workload } from '../../tools/run/workload.ts';
 import { workloadOf } from '../../tools/run/workload-file.ts';
 
 /** What changes a test without an edit of its code. */
 export interface ChangeOptions {
-  /** Settings as `--set` takes them, such as `['workers=5', 'web.replicas=3']`. */
+  /** Settings as `--set` takes them, such as `['workers=5', 'web.replicas=3', 'PAUSE=30']`. */
   readonly set?: readonly string[] | undefined;
   /** The arguments of a bash script. */
   readonly args?: readonly string[] | undefined;
@@ -52,11 +52,11 @@ export async function announceSettings(
   workload: Workload,
   seed: Seed,
   set: readonly string[] = [],
-  mayBeOwn?: readonly string[],
+  others?: OtherRuns,
 ): Promise<void> {
   if (set.length === 0) return;
   const run = await runTest({ workload, seed: String(seed) }, settingsRun);
-  for (const note of checkSettings([run], set, mayBeOwn).notes) printErrorOnce(`note: ${note}`);
+  for (const note of checkSettings([run], set, others).notes) printErrorOnce(`note: ${note}`);
 }
 
 export interface AbortOptions {

@@ -6,7 +6,6 @@ import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { raceLine } from '../../lab/session/races.ts';
-import { parseSetting } from '../../lab/setup/settings.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
@@ -67,13 +66,7 @@ const checkedSettings = new WeakSet<readonly string[]>();
 
 async function checkSettingsOnce({ set, seed }: TestPlan, { workload }: PlanSubject): Promise<void> {
   if (set === undefined || checkedSettings.has(set)) return;
-  // A generated swarm may happen to have the size of a setting.
-  await announceSettings(
-    workload,
-    seed,
-    set,
-    set.filter((text) => 'role' in parseSetting(text)),
-  );
+  await announceSettings(workload, seed, set);
   checkedSettings.add(set);
 }
 

@@ -27,6 +27,7 @@ import { list, text } from '../base/validate.ts';
 import { noteRead } from '../observe/cause/reads.ts';
 import { noteStaleRead } from '../observe/stale-records.ts';
 import type { TaskView } from '../observe/views.ts';
+import { labelCommand } from '../session/added-machines.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
 import { listedStates, servicesWithListedReplicas } from './listed-replicas.ts';
@@ -141,6 +142,25 @@ export class DockerClients {
    * @throws Rejection with docker's error message if the command fails
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
+    const words = wordsOf(line);
+    const command = labelCommand(this.#driver.session, words);
+    const isChanged = command !== undefined && command.args.length < words.length;
+    const output = this.#run(host, isChanged ? command.args : line, this.#withVariables(words, input));
+    for (const args of command?.followers() ?? []) this.#run(host, args);
+    return output;
+  }
+
+  /** Gives the variables of the settings to a command that reads stack files. */
+  #withVariables(words: readonly string[], input: Input | undefined): Input | undefined {
+    const { variables } = this.#driver.session;
+    if (!words.some((word) => word === 'stack' || word === 'compose')) return input;
+    const own = Object.entries(input?.env ?? {}).map(
+      ([name, value]) => [name, variables.assigned(name, value, /* isFromFile */ false)] as const,
+    );
+    return { ...input, env: Object.fromEntries([...variables.values, ...own]) };
+  }
+
+  #run(host: string, line: string | readonly string[], input?: Input): string {
     return this.#command(host, line, input, () => {
       const words = wordsOf(line);
       const { exitCode, stdout, stderr } = this.#output(host, words, input);
@@ -301,7 +321,7 @@ export class DockerClients {
     let stderr = '';
     let both = '';
     this.#driver.session.faults.ownChanges.beforeDocker(words);
-    const { commands, subjects } = this.#driver.session;
+    const { commands, subjects, variables } = this.#driver.session;
     const client = docker(words, {
       release: releaseOf(engineVersionOf(this.swarm, host)),
       onDependsOn: (service, others) => subjects.state.dependsOn.set(service, others),
@@ -314,7 +334,7 @@ export class DockerClients {
       changes: () => this.swarm.changes,
       stdin: () => stdin,
       readFile: (path) => this.#readFile(path),
-      env: new Map(Object.entries(env)),
+      env: variables.watched(new Map(Object.entries(env))),
       cwd: this.#driver.context.cwd ?? scriptFolder,
       onOmission: (omission) => this.#driver.session.notSimulated.addCommand(omission),
       out: (text) => {
@@ -356,7 +376,10 @@ function asDesired(task: TaskView): TaskView {
 }
 
 function wordsOf(line: string | readonly string[]): readonly string[] {
-  if (typeof line !== 'string') return line;
+  if (typeof line !== 'string') {
+    list(text)('the arguments of docker', line);
+    return line;
+  }
   const words = splitCommandLine(line);
   return words[0] === 'docker' ? words.slice(1) : words;
 }
@@ -368,7 +391,6 @@ function hasShellSyntax(line: string): boolean {
 
 /** The command line as the story shows it. */
 function textOf(line: string | readonly string[]): string {
-  if (typeof line !== 'string') list(text)('the arguments of docker', line);
   return typeof line === 'string'
     ? `docker ${line.trim().replace(/^docker\s+/, '')}`
     : ['docker', ...line.map(quoted)].join(' ');

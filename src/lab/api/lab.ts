@@ -32,6 +32,7 @@ import { Session } from '../session/session.ts';
 import type { CheckedPull, ImageScript } from '../setup/image.ts';
 import type { LoadBalancer, LoadBalancerOptions } from '../setup/load-balancer.ts';
 import type { ProgramScript } from '../setup/program.ts';
+import { isVariableName } from '../setup/settings.ts';
 import { tickFlags } from '../setup/ticks.ts';
 import { LabAssertions } from './assertions.ts';
 import type { LabProperty } from './custom-property.ts';
@@ -273,6 +274,21 @@ export class Lab extends LabAssertions {
       throw new ScenarioFailure(`the bound of lab.random must be a positive integer, not ${bound}`);
     }
     return this.#session.random(purpose, bound);
+  }
+
+  /**
+   * The value that `--set`, `--vary` or the option `set` gives to a variable, or else `fallback`:
+   * `lab.wait(lab.variable('PAUSE', '30s'))`.
+   * @param name in capitals
+   */
+  variable(name: string, fallback: string): string {
+    text('the name of lab.variable', name);
+    text('the default of lab.variable', fallback);
+    if (!isVariableName(name))
+      throw new ScenarioFailure(
+        `the name of lab.variable must be in capitals, such as PAUSE, not ${JSON.stringify(name)}`,
+      );
+    return this.#session.variables.read(name) ?? fallback;
   }
 
   // Worlds.

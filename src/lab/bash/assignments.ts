@@ -56,6 +56,12 @@ export function tracedText(assignment: ExpandedAssignment): string {
   return `${name}${append ? '+' : ''}=${text}`;
 }
 
+/** The value that an assignment stores, which the user may have replaced. */
+export function assignedValue({ system, frames, place }: Shell, name: string, value: string): string {
+  const location = place && `${place.file}: line ${place.line}`;
+  return system.givenVariables?.assigned(name, value, frames[0]?.name === 'source', location) ?? value;
+}
+
 /**
  * @param variable the target, if it is not the variable that the name resolves to
  * @throws ShellError
@@ -65,8 +71,10 @@ export function* assignTo(
   { name, value, append }: ExpandedAssignment,
   variable?: Variable,
 ): Fiber<void> {
-  if (typeof value === 'string')
-    return yield* setVariable(shell, name, value, { append, ...(variable && { variable }) });
+  if (typeof value === 'string') {
+    const stored = append ? value : assignedValue(shell, name, value);
+    return yield* setVariable(shell, name, stored, { append, ...(variable && { variable }) });
+  }
   if (!isName(name)) throw new ShellError(`${name}: cannot assign list to array member`);
   const target = variable ?? shell.variables.findOrCreate(name);
   const items = append ? itemsOf(target.value) : new ShellArray(isAssociative(target.value));

@@ -78,6 +78,7 @@ function* locateAndRun(shell: Shell, name: string, args: readonly string[]): Fib
 
 function callOf(shell: Shell, args: readonly string[]): Call {
   const env = shell.variables.exported;
+  env.set('HOSTNAME', env.get('HOSTNAME') ?? shell.host);
   const input = shell.descriptors.get(0);
   const output = (descriptor: number): Output => {
     const stream = shell.descriptors.get(descriptor);
@@ -85,7 +86,7 @@ function callOf(shell: Shell, args: readonly string[]): Call {
   };
   return {
     args,
-    env: env.set('HOSTNAME', env.get('HOSTNAME') ?? shell.host),
+    env: shell.system.givenVariables?.watched(env) ?? env,
     input: input instanceof Input ? input : new TextInput(''),
     output: output(1),
     errors: output(2),

@@ -53,6 +53,14 @@ export interface System {
   readonly onError?: ((failure: CommandFailure) => void) | undefined;
   /** Receives each assignment of a text to a variable. */
   readonly onAssign?: (name: string, value: string, isSourced: boolean) => void;
+  /** The variables that the user gives to a script in place of its own values. */
+  readonly givenVariables?: {
+    onRead(name: string, value: unknown): void;
+    /** Returns the value to store. */
+    assigned(name: string, value: string, isSourced: boolean, location?: string): string;
+    /** Returns the environment of a program. */
+    watched(env: Map<string, string>): Map<string, string>;
+  };
   /** Receives what `set -x` would print, without the script noticing. */
   readonly onTrace?: ((text: string) => void) | undefined;
 }

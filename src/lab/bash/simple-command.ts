@@ -1,7 +1,7 @@
 // Executes simple commands: expands the words, applies assignments and redirections, and calls the command.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { assignTo, expandAssignment, flattened, tracedText } from './assignments.ts';
+import { assignedValue, assignTo, expandAssignment, flattened, tracedText } from './assignments.ts';
 import { builtins } from './builtins/builtins.ts';
 import { declare, expandDeclared, isDeclaration } from './builtins/declare.ts';
 import { BuiltinError, ShellError } from './errors.ts';
@@ -78,7 +78,11 @@ function* assignTemporary(
     if (shell.isTraced) yield* trace(shell, tracedText(assignment));
     if (!isName(name)) yield* shell.printError(`\`${name}': not a valid identifier`);
     else if (shell.variables.find(name)?.readonly) yield* shell.printError(`${name}: readonly variable`);
-    else temporary.set(name, { value: before + flattened(assignment), exported: true });
+    else
+      temporary.set(name, {
+        value: assignedValue(shell, name, before + flattened(assignment)),
+        exported: true,
+      });
   }
 }
 

@@ -83,6 +83,7 @@ function specialValue(shell: Shell, name: string): string | ShellArray | undefin
 
 export function lookUp(shell: Shell, name: string): string | ShellArray | undefined {
   const variable = shell.variables.find(name);
+  shell.system.givenVariables?.onRead(name, variable?.value);
   return variable === undefined ? specialValue(shell, name) : variable.value;
 }
 

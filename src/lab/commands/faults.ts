@@ -4,6 +4,7 @@ import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/c
 import { ScenarioFailure } from '../base/failure.ts';
 import * as machine from '../operations/machine-faults.ts';
 import * as network from '../operations/network-faults.ts';
+import { lineOfFault } from '../session/plan/lab-lines.ts';
 import type { LinkOptions } from '../setup/link.ts';
 import { argument, group, type LabCall, type LabCommand, limitOf } from './command.ts';
 import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-types.ts';
@@ -125,7 +126,12 @@ export const faults = [
         usage: 'Maximum packet size in bytes; with 1400, large responses are lost',
       },
     ],
-    run: (call) => network.link(call.session, ...endsOfLinks(call), linkOptions(call)),
+    run: (call) => {
+      const { swarm, history } = call.session;
+      // A plan does not know which machines were added, so it needs their links as lines of their own.
+      for (const fault of network.link(call.session, ...endsOfLinks(call), linkOptions(call)))
+        history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', lineOfFault(fault, () => true) ?? '');
+    },
   },
   {
     name: 'clock',

@@ -9,6 +9,7 @@ import { createClient } from '../../simulation/docker/client.ts';
 import { readFlags } from '../../simulation/docker/command-line/flags.ts';
 import { parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import { serviceUpdate } from '../../simulation/docker/commands/service-update.ts';
+import { imageLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { CommandFailure } from '../../simulation/docker/failure.ts';
 import { type DockerHost, emptyConfig } from '../../simulation/docker/process.ts';
 import { normalizeSpec } from '../../simulation/docker/service/normalize-spec.ts';
@@ -23,6 +24,7 @@ import { familiarImage, parseImage, withDefaultTag } from '../../simulation/mode
 import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
 import { goArchitecture } from '../../simulation/model/images/platforms.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { validateServiceSpec } from '../../simulation/model/validate.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -76,6 +78,46 @@ export function withSetting(spec: ServiceSpec, { flag, value }: ServiceSetting, 
     );
     throw isRejection && error instanceof Error ? new ScenarioFailure(error.message) : error;
   }
+}
+
+/**
+ * Whether two definitions of a service differ in the value that a setting replaces. They do if the setting makes one of
+ * their differences vanish: with `image=web:0`, definitions with `web:1` and `web:2` no longer differ in their image.
+ * @throws ScenarioFailure as `withSetting`
+ */
+export function differInSetting(
+  specs: readonly [ServiceSpec, ServiceSpec],
+  setting: ServiceSetting,
+  swarm: Swarm,
+): boolean {
+  // The digest of an image depends on the registry, and this label has the image as the file names it.
+  const [image, laterImage] = specs.map(({ labels }) => lookupLabel(labels, imageLabel));
+  if (setting.flag === 'image' && image && laterImage) return image !== laterImage;
+  const changed = specs.map((spec) => withSetting(spec, setting, swarm));
+  const vanishing = (view: (spec: ServiceSpec) => unknown): readonly string[] => {
+    const remaining = differences(changed.map(view));
+    return [...differences(specs.map(view))].flatMap(([field, path]) => (remaining.has(field) ? [] : path));
+  };
+  // A definition that adds a section, such as `update_config`, also gets values for the keys that it omits. Each of
+  // those is either empty or the default.
+  const asWritten = vanishing(toServiceSpec);
+  return vanishing((spec) => withDefaults(toServiceSpec(spec))).some((path) => asWritten.includes(path));
+}
+
+/** The fields that only one of two objects has with that value, each with its path. */
+function differences(pair: readonly unknown[]): ReadonlyMap<string, string> {
+  const [one, other] = pair.map((data) => new Map(fieldsOf(data, '')));
+  return new Map(
+    [...(one ?? []), ...(other ?? [])].filter(([field]) => one?.has(field) !== other?.has(field)),
+  );
+}
+
+/** Leaves out empty values, and the positions of the items of a list. */
+function fieldsOf(data: unknown, path: string): readonly (readonly [field: string, path: string])[] {
+  if (Array.isArray(data)) return data.flatMap((item) => fieldsOf(item, path));
+  if (isRecord(data))
+    return Object.entries(data).flatMap(([key, value]) => fieldsOf(value, `${path}.${key}`));
+  return data ? [[`${path}=${data}`, path]] : [];
 }
 
 function isValid(spec: ServiceSpec): boolean {

@@ -5,6 +5,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { list, text } from '../base/validate.ts';
+import { addedLinks } from '../session/added-machines.ts';
 import type { Session } from '../session/session.ts';
 import { checkFaultSize } from '../setup/limits.ts';
 import type { LinkOptions } from '../setup/link.ts';
@@ -72,12 +73,13 @@ export function heal(session: Session, between?: Group, and?: Group): void {
   inject(session, { kind: 'mend', from: other, to: one });
 }
 
-export function link(session: Session, between: Group, and: Group, given: LinkOptions): void {
+/** @returns the faults with which it has also changed the links of machines that a setting has added */
+export function link(session: Session, between: Group, and: Group, given: LinkOptions): readonly Fault[] {
   const [one, other] = [machinesOf(session, between), machinesOf(session, and)];
   const settings = linkSettings(given);
   if (Object.keys(settings).length === 0)
     throw new ScenarioFailure('specify at least one setting of the link, such as its latency');
-  if (!hasLinks(session, 'link', [one, other])) return;
+  if (!hasLinks(session, 'link', [one, other])) return [];
   const fault = { kind: 'link', from: one, to: other, settings } as const;
   const isSet = (from: string, to: string): boolean => {
     const current = session.swarm.world.linkOf(from, to);
@@ -91,8 +93,12 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
       reason: 'those links already had these settings',
       remedy: 'name other machines, or give other settings',
     });
-  inject(session, fault);
-  inject(session, { kind: 'link', from: other, to: one, settings });
+  const added = addedLinks(session, [one, other], isSet).map((ends) => ({ ...fault, ...ends }));
+  for (const each of [...added, fault]) {
+    inject(session, each);
+    inject(session, { ...each, from: each.to, to: each.from });
+  }
+  return added;
 }
 
 /** @param port such as `4789/udp`; without a protocol, both TCP and UDP */

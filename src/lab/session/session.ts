@@ -48,6 +48,7 @@ import { chosenSeed } from './seed-format.ts';
 import { withSettingsOf } from './settings.ts';
 import { StoryLog } from './story-log.ts';
 import type { ValueWatcher } from './value-watcher.ts';
+import { VariableSettings } from './variables.ts';
 
 export type { WorldSetup as Beginning } from '../setup/world-setup.ts';
 
@@ -84,6 +85,7 @@ export class Session implements PropertyHost {
   amendService: ServiceAmendment | undefined;
   /** What each of `beginning.set` has done so far. */
   readonly settingEffects = new Map<string, SettingEffect>();
+  readonly variables = new VariableSettings();
   /** The services that `lab.service.create` has created. Their fixes are printed as its options. */
   readonly typedServices = new Set<string>();
   valueWatcher: ValueWatcher | undefined;
@@ -364,6 +366,7 @@ export class Session implements PropertyHost {
   /** Like `copy`, with the session's private state. `copySession` copies the rest. */
   continueFrom(other: Session): void {
     this.copy(other);
+    this.variables.add(other.variables.values);
     this.#random.load(other.#random.save());
     this.#racesOfEarlierWorlds = other.#racesOfEarlierWorlds;
     this.#story.heldCount = other.heldCount;
@@ -500,8 +503,8 @@ export class Session implements PropertyHost {
       if (isNew && !isForming) this.#subjects.state.attempted.add(given.name);
       const isDeploy = this.commands.current?.words.includes('stack') === true;
       const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
-      const spec = withSettingsOf(this, swarm, given, occasion);
-      return this.amendService?.(spec, occasion) ?? spec;
+      const [spec, actualOccasion] = withSettingsOf(this, swarm, given, occasion);
+      return this.amendService?.(spec, actualOccasion) ?? spec;
     };
     watchFirstTasks(swarm);
     DataObserver.of(swarm.world);

@@ -6,17 +6,22 @@ import { attempt } from '../../simulation/model/failure.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { withSetting } from '../fixes/service-setting.ts';
+import { differInSetting, withSetting } from '../fixes/service-setting.ts';
 import { isCalled, parseSetting } from '../setup/settings.ts';
 import type { ServiceOccasion, Session } from './session.ts';
 
-/** A later update by the workload wins over a setting. A setting that Docker rejects leaves the service as it is. */
+/**
+ * A later update by the workload wins over a setting, and so does a later definition that changes the same value. A
+ * setting that Docker rejects leaves the service as it is.
+ * @returns the occasion `update` for such a definition
+ */
 export function withSettingsOf(
   { beginning: { set = [] }, settingEffects, commands }: Session,
   swarm: Swarm,
   given: ServiceSpec,
   occasion: ServiceOccasion,
-): ServiceSpec {
+): readonly [ServiceSpec, ServiceOccasion] {
+  const overriddenBy = commands.current?.location ?? 'a later command';
   const own = set.flatMap((text) => {
     const setting = parseSetting(text);
     const stack = lookupLabel(given.labels, namespaceLabel);
@@ -27,19 +32,30 @@ export function withSettingsOf(
     for (const setting of own.filter((each) => own.findLast(({ flag }) => flag === each.flag) === each)) {
       const effect = settingEffects.get(setting.text);
       const restored = attempt(ScenarioFailure, () => withSetting(given, setting, swarm)) ?? given;
-      const overriddenBy = commands.current?.location ?? 'a later command';
       if (effect && restored !== given) settingEffects.set(setting.text, { overriddenBy, ...effect });
     }
-    return given;
+    return [given, occasion];
   }
-  return own.reduce((spec, setting) => {
+  let isOverridden = false;
+  const result = own.reduce((spec, setting) => {
     const known = settingEffects.get(setting.text);
     const services = [...new Set([...(known?.services ?? []), spec.name])];
-    const effect = { hasChanged: false, ...known, services };
+    const effect = {
+      hasChanged: false,
+      ...(occasion === 'definition' && { first: spec }),
+      ...known,
+      services,
+    };
     try {
       const changed = withSetting(spec, setting, swarm);
       // A saved swarm is scaled step by step while it forms, up to the replicas that its cluster has.
       if (occasion === 'saved swarm' && setting.flag === 'replicas') return spec;
+      const { first } = known ?? {};
+      if (changed !== spec && first?.name === spec.name && differInSetting([first, spec], setting, swarm)) {
+        settingEffects.set(setting.text, { overriddenBy, ...effect, isRedefined: true });
+        isOverridden = true;
+        return spec;
+      }
       const change = { before: spec, after: changed, words: commands.current?.words ?? [] };
       settingEffects.set(setting.text, changed === spec ? effect : { ...effect, hasChanged: true, change });
       return changed;
@@ -49,4 +65,5 @@ export function withSettingsOf(
       return spec;
     }
   }, given);
+  return [result, isOverridden ? 'update' : occasion];
 }

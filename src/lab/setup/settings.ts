@@ -1,5 +1,5 @@
-// Settings: changes to a test that its author could have made, written as `workers=5` or `web.replicas=3`. Users give
-// them with `--set`, and the search for a fix tries them. This file parses them, and applies them to the cluster.
+// Settings: changes to a test that its author could have made, written as `workers=5`, `web.replicas=3` or
+// `PAUSE=30`. Users give them with `--set`, and the search for a fix tries them. This file parses them, and applies them to the cluster.
 
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -19,11 +19,21 @@ export interface SizeSetting {
   readonly size: number;
 }
 
+interface VariableSetting {
+  readonly variable: string;
+  readonly value: string;
+}
+
+/** The settings that stand for a flag. The command line turns them into that flag before a test gets its settings. */
+export const flagSettings: readonly string[] = ['faults', 'engine'];
+
 /** What a setting has done in a run. A setting whose service was never defined has no such record. */
 export interface SettingEffect {
   readonly hasChanged: boolean;
   /** The full names of the services that the setting has matched. */
   readonly services?: readonly string[];
+  /** The workload's first definition of the service, without the setting. */
+  readonly first?: ServiceSpec;
   /** The last service definition that the setting has changed, and the command that made that definition. */
   readonly change?: {
     readonly before: ServiceSpec;
@@ -36,6 +46,8 @@ export interface SettingEffect {
   readonly problem?: string | undefined;
   /** The first later command of the workload that has undone the setting. */
   readonly overriddenBy?: string;
+  /** Whether a later definition of the service has done so, and not only an update. */
+  readonly isRedefined?: true;
 }
 
 export interface AddedMachine {
@@ -57,7 +69,7 @@ export function setFlags(set: readonly string[]): string {
 }
 
 /** @throws ScenarioFailure for a malformed setting. Docker's parser checks the flag of a service later */
-export function parseSetting(text: string): SizeSetting | ServiceSetting {
+export function parseSetting(text: string): SizeSetting | ServiceSetting | VariableSetting {
   const name = settingName(text);
   const value = text.slice(name.length + 1);
   const role = (['manager', 'worker'] as const).find((each) => name === `${each}s`);
@@ -67,14 +79,28 @@ export function parseSetting(text: string): SizeSetting | ServiceSetting {
       return { role, size: Number(value) };
     throw new ScenarioFailure(`the setting ${name} must be a whole number from ${least} to ${most}`);
   }
+  if (isVariableName(name) && name !== text) return { variable: name, value };
+  if (flagSettings.includes(name))
+    throw new ScenarioFailure(`${name} is a setting only on the command line: use the option \`${name}\``);
   const [, service, flag] = /^(.+)\.-*([^.]+)$/.exec(name) ?? [];
   if (service !== undefined && flag !== undefined && name !== text) return { service, flag, value };
   throw new ScenarioFailure(
-    `${JSON.stringify(name)} is no setting: write managers=N, workers=N, or SERVICE.FLAG=VALUE, such as web.replicas=3`,
+    `${JSON.stringify(name)} is no setting: write managers=N, workers=N, faults=SCHEDULE, engine=VERSION, a flag of a service such as web.replicas=3, or a variable in capitals such as PAUSE=30`,
   );
 }
 
-/** The `set` member of a plan. It has only settings of services, because the plan's cluster includes the others. */
+export function isVariableName(name: string): boolean {
+  return /^[A-Z_][A-Z\d_]*$/.test(name);
+}
+
+/** The variables among the settings. Of two values for one name, the later one counts. */
+export function variablesIn(set: readonly string[] = []): ReadonlyMap<string, string> {
+  return new Map(
+    set.map(parseSetting).flatMap((each) => ('variable' in each ? [[each.variable, each.value]] : [])),
+  );
+}
+
+/** The `set` member of a plan. It has only settings of services, because its cluster and its lines include the others. */
 export function setMember({ set: all = [] }: Pick<WorldSetup, 'set'>): Pick<WorldSetup, 'set'> {
   const set = all.filter((text) => 'service' in parseSetting(text));
   return set.length === 0 ? {} : { set };
@@ -88,6 +114,7 @@ export function clusterWith(
 ): ClusterRequest {
   return set.reduce((before, text) => {
     const setting = parseSetting(text);
+    if ('variable' in setting) return before;
     if ('service' in setting) return withSavedReplicas(before, setting, (effect) => onEffect(text, effect));
     const { cluster: after, added } = withSize(before, setting);
     onEffect(text, { hasChanged: namesOf(after).length !== namesOf(before).length, added });

@@ -268,11 +268,11 @@ function lineOf(
     ...args.map((arg) => arg.replace(/^(?:-e|--[\w-]+=)/, '')),
     ...(text.match(/(?<=^|[\s[{,"'])\w+(?=["']?:? *(?:$|[,\]}]))/gm) ?? []),
   ]);
-  const isRead = (variable: string): boolean =>
+  const isRead = ([variable, value]: readonly [string, string]): boolean =>
     variable.startsWith('DOCKER_') ||
     substituted.has(variable) ||
-    (passedOn.has(variable) && env.get(variable) !== loginEnvironment.get(variable));
-  const variables = [...env].filter(([variable]) => isRead(variable));
+    (passedOn.has(variable) && value !== loginEnvironment.get(variable));
+  const variables = [...env].filter(isRead);
   const words = [
     ...variables.map(([variable, value]) => `${variable}=${quotedForTerminal(value)}`),
     name,

@@ -4,14 +4,18 @@ import { type Omission, omissionOf, omissionText } from '../../simulation/model/
 import { daemonPid } from '../base/daemon.ts';
 import { WorldReplaced } from '../base/fibers.ts';
 import { scriptFolder } from '../base/script-folder.ts';
+import { quoted } from '../base/shell-words.ts';
 import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
 import type { Interceptor, Shell, ShellProgram, System } from '../bash/shell.ts';
 import type { Place } from '../bash/status-causes.ts';
+import { Printer } from '../bash/streams.ts';
 import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
+import { labelCommand } from '../session/added-machines.ts';
 import type { Session } from '../session/session.ts';
+import type { VariableSettings } from '../session/variables.ts';
 import { MachineFiles } from './machine-files.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { composeProgram, curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
@@ -120,6 +124,10 @@ export class LabSystem implements System {
   onAssign = (name: string, value: string, isSourced: boolean): void =>
     this.session.valueWatcher?.variable(name, value, isSourced);
 
+  get givenVariables(): VariableSettings {
+    return this.session.variables;
+  }
+
   takeInterrupt = (): boolean => this.#interrupt.take();
 
   now = (): number => this.session.date;
@@ -133,8 +141,26 @@ export class LabSystem implements System {
 
   program = (name: string): ShellProgram | undefined => {
     const program = this.#programs.get(name);
-    return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
+    if (program === undefined) return undefined;
+    const recorded = this.#recorder?.program(name, program) ?? program;
+    return containingBugs(name, name === 'docker' ? this.#labellingAddedMachines(recorded) : recorded);
   };
+
+  #labellingAddedMachines(docker: ShellProgram): ShellProgram {
+    const { session } = this;
+    const isTyped = this.#recorder === undefined;
+    return function* (call) {
+      const command = labelCommand(session, call.args);
+      if (command === undefined) return yield* docker(call);
+      const status = yield* docker({ ...call, args: command.args });
+      for (const args of status === 0 ? command.followers() : []) {
+        const line = ['docker', ...args].map(quoted).join(' ');
+        if (isTyped) session.history?.add(session.swarm.world.now, call.shell.host, line);
+        yield* docker({ ...call, args, output: new Printer(() => {}) });
+      }
+      return status;
+    };
+  }
 
   /** After another world is loaded, a shell whose machine no longer exists moves to the first machine. */
   resolveHost = (host: string): string => {

@@ -291,7 +291,7 @@ class Terminal {
         name: 'bash',
         host: this.#machine,
         cwd: scriptFolder,
-        env: loginEnvironment,
+        env: new Map([...loginEnvironment, ...this.#session.variables.values]),
         isInteractive: true,
       };
       const shell = createShell(this.#system, proc, start);

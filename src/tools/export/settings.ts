@@ -18,6 +18,8 @@ function changesIn({ beginning: { set = [] }, settingEffects }: Session) {
     const [setting, change] = [parseSetting(text), settingEffects.get(text)?.change];
     // Refuse a setting with a password, which would otherwise be written into the exported script.
     if (masked(text) !== text) throw refusal(text);
+    // The exported script would give the setting to every definition of the service.
+    if (settingEffects.get(text)?.isRedefined) throw refusal(text);
     return 'service' in setting && change !== undefined ? { text, ...setting, ...change } : [];
   });
 }
@@ -47,6 +49,11 @@ export function stacksWithSettings(stacks: Project['stacks'], session: Session):
  */
 export function scriptWithSettings(workload: ExportedWorkload, session: Session): ExportedWorkload {
   const { flags = [] } = serviceCreate;
+  const [variable] = session.variables.given.keys();
+  if (variable !== undefined) throw refusal(variable);
+  // The script's own commands would not give labels and links to the added machines.
+  const [size] = [...session.settingEffects].find(([, { added = [] }]) => added.length > 0) ?? [];
+  if (size !== undefined && /\bnode update\b.*--label-|\blab link\b/.test(workload.text)) throw refusal(size);
   // An unsafe line may change PATH, after which `command docker` would miss the runner's guards.
   const mayBypass =
     workload.usesSsh || workload.unsafeLines.length > 0 || /\bsudo\b|\bdocker *\(\)/.test(workload.text);

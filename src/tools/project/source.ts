@@ -3,6 +3,7 @@
 
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/stated-property.ts';
+import { variablesIn } from '../../lab/setup/settings.ts';
 import { readFolder } from '../io/folder.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import { requireEditable, withSet } from '../run/settings.ts';
@@ -104,12 +105,13 @@ function withScriptOptions(workload: WorkloadSpec, { standIn, arg, fresh }: Sour
 }
 
 /** Without a project, `--env-file` is the only option of a stack file that applies, and only to a script. */
-function withVariables(workload: WorkloadSpec, options: StackOptions): WorkloadSpec {
+function withVariables(workload: WorkloadSpec, options: SourceOptions): WorkloadSpec {
   const { envFile, ...others } = options;
   asUsageError(() => rejectStackOptions(workload.kind === 'script' ? others : options));
   if (workload.kind !== 'script' || envFile === undefined) return workload;
   let variables: ReadonlyMap<string, string> = new Map();
-  for (const path of envFile) variables = readEnvFile(disk.read(path, path), path, variables);
+  const given = variablesIn(options.set);
+  for (const path of envFile) variables = readEnvFile(disk.read(path, path), path, variables, given);
   return { ...workload, envFile, variables: [...variables] };
 }
 

@@ -7,7 +7,7 @@ import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import type { ServiceAmendment, Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { clusterShape } from '../../lab/setup/cluster.ts';
-import { clusterWith, parseSetting } from '../../lab/setup/settings.ts';
+import { clusterWith, parseSetting, variablesIn } from '../../lab/setup/settings.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { savedRaces } from '../../simulation/model/races.ts';
@@ -18,6 +18,7 @@ import { definePrograms, deploy, describeServices } from './deploy/deploy.ts';
 import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
+import { usesIn } from './load/variable-uses.ts';
 import { type OpenProject, openProject, type Project, requireWhole, stackFilesOf } from './project.ts';
 import { fullText, measuredInProject, projectProperties, userProperties } from './properties.ts';
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
@@ -34,6 +35,7 @@ function maxKept(services: number): number {
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
   readonly #project: OpenProject;
+  readonly #open: (variables: ReadonlyMap<string, string>) => OpenProject;
   readonly #cwd: string | undefined;
   readonly #bySeed = new Map<string, SettledSwarm>();
   /** The same for each fix that is being tried. */
@@ -57,7 +59,14 @@ export class Deployments {
       proxyFiles: project.proxyFiles,
       ...(engine !== undefined && { engine }),
     };
-    this.#project = openProject(stackFilesOf(project), settings, project.cluster);
+    this.#open = (variables) => {
+      const files = stackFilesOf(project).map((file) => ({
+        ...file,
+        env: new Map([...file.env, ...variables]),
+      }));
+      return openProject(files, settings, project.cluster);
+    };
+    this.#project = this.#open(new Map());
   }
 
   /**
@@ -118,6 +127,9 @@ export class Deployments {
     const deployed = this.#deploy(session.beginning.seed, session);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
+    if (session.variables.given.size > 0)
+      for (const name of usesIn(this.#project.stacks.flatMap(({ contents }) => contents)).uses.keys())
+        session.variables.read(name);
     // The deployment is not under test, and no run can repeat it with another side of a race.
     session.swarm.world.races.forgetMeetings();
     for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
@@ -175,14 +187,20 @@ export class Deployments {
     return services;
   }
 
-  #projectWith(set: readonly string[], cluster = clusterWith(this.#project.setup.cluster, set)): OpenProject {
-    return { ...this.#project, setup: { ...this.#project.setup, cluster } };
+  #projectWith(
+    set: readonly string[],
+    amend = (cluster: ClusterRequest) => clusterWith(cluster, set),
+  ): OpenProject {
+    // The project was read with the user's variables, but a saved counterexample can bring others.
+    const further = variablesIn(set.filter((text) => !this.#set.includes(text)));
+    const project = further.size === 0 ? this.#project : this.#open(further);
+    return { ...project, setup: { ...project.setup, cluster: amend(project.setup.cluster) } };
   }
 
   #deploy(seed: string, session?: Session): SettledSwarm {
     const fix = session?.amendService;
     const set = session?.beginning.set ?? this.#set;
-    const project = this.#projectWith(set, session?.amendCluster(this.#project.setup.cluster));
+    const project = this.#projectWith(set, session?.amendCluster);
     const bySeed = fix ? (this.#byFix.get(fix) ?? new Map<string, SettledSwarm>()) : this.#bySeed;
     if (fix) this.#byFix.set(fix, bySeed);
     // A saved counterexample can ask for the order by name.

@@ -62,6 +62,7 @@ function runScript(
 ): WorkloadFailure | undefined {
   const { locate, staysOpen } = settings;
   let isRunning = true;
+  session.variables.source = String(scenario.script);
   const expectations = new FailedExpectations(session);
   const lab = openLab(session, io, {
     ...settings,

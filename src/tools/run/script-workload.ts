@@ -116,6 +116,7 @@ class ScriptExecution implements Execution {
     this.#io = io;
     for (const [name, value] of script.variables ?? [])
       session.valueWatcher?.variable(name, value, /* isFromFile */ true);
+    session.variables.source = script.text;
     const recorder = new Recorder(session);
     const onFailure = (failure: CommandFailure): void => {
       recorder.onFailure(failure);
@@ -184,7 +185,7 @@ class ScriptExecution implements Execution {
         name: nameOf(this.#script),
         host,
         cwd: this.#script.place?.cwd ?? this.#script.place?.folder ?? scriptFolder,
-        env: new Map([...loginEnvironment, ...(this.#script.variables ?? [])]),
+        env: new Map([...loginEnvironment, ...(this.#script.variables ?? []), ...session.variables.values]),
         positional: this.#script.arg ?? [],
         options: shebangOptions(text),
       });

@@ -1,4 +1,4 @@
-// Gives a workload settings (lab/setup/settings.ts), and checks in one run that each of them changes something.
+// Gives a workload settings (lab/setup/settings.ts), and checks in one run that each of them applies to it.
 
 import { UsageError } from '../../lab/base/failure.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
@@ -7,16 +7,18 @@ import { listOf } from '../../lab/base/wording.ts';
 import { checkFlag } from '../../lab/fixes/service-setting.ts';
 import { serviceNames } from '../../lab/observe/views.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { layoutOf } from '../../lab/setup/layout.ts';
+import { layoutOf, type Machine } from '../../lab/setup/layout.ts';
 import {
   type AddedMachine,
   clusterWith,
+  isVariableName,
   parseSetting,
   type SettingEffect,
   settingName,
+  variablesIn,
 } from '../../lab/setup/settings.ts';
 import { isZoneKey } from '../../simulation/model/labels.ts';
-import { hideValuesOfFlag } from '../io/hiding/watch.ts';
+import { hideValuesOfFlag, hideValuesOfVariable } from '../io/hiding/watch.ts';
 import type { TestOptions, TestRun } from './test.ts';
 import type { Workload } from './workload.ts';
 
@@ -30,6 +32,7 @@ export function readSettings(set: readonly string[]): void {
       checkFlag(setting);
       hideValuesOfFlag(`--${setting.flag}`, setting.value);
     }
+  for (const text of set) for (const [name, value] of variablesIn([text])) hideValuesOfVariable(name, value);
 }
 
 /** @throws UsageError for a recording. A plan would end at its recorded time, before the commands that a setting delays */
@@ -53,6 +56,7 @@ export function withSet(workload: Workload, set: readonly string[] = []): Worklo
     ...workload,
     setup: { ...setup, cluster: clusterWith(setup.cluster, set), set: all },
     start: (session, io) => {
+      session.variables.add(variablesIn(set));
       const outer = session.amendCluster;
       const record = (text: string, effect: SettingEffect): void =>
         void session.settingEffects.set(text, effect);
@@ -68,8 +72,18 @@ export function withSet(workload: Workload, set: readonly string[] = []): Worklo
 export interface SettingsCheck {
   /** Where machines were added, and which settings the workload overrides. */
   readonly notes: readonly string[];
-  /** The settings in `mayBeOwn` whose values the workload has already. */
+  /** The varied settings whose values the workload has already. */
   readonly unchanged: readonly string[];
+  /** The variables that this variant does not read, but another variant may. */
+  readonly unread: readonly string[];
+}
+
+/** How the other runs of a test differ from the run of the check. */
+export interface OtherRuns {
+  /** They have neither faults nor other seeds. Default: false. */
+  readonly areAlike?: boolean;
+  /** The settings in which the variants of a comparison differ. */
+  readonly varied?: readonly string[];
 }
 
 class WorkloadComplete extends Error {}
@@ -84,37 +98,78 @@ export const settingsRun: TestOptions = {
 };
 
 /**
- * @param runs one run with `settingsRun` for each workload of a file. A setting must change at least one workload
- * @param mayBeOwn the settings that need not change anything, such as the values of a comparison
- * @throws UsageError if a setting names no service, has a wrong value, or changes nothing
+ * @param runs one run with `settingsRun` for each workload of a file. A setting must apply to at least one workload
+ * @throws UsageError if a setting names no service, has a wrong value, or is a variable that no run reads
  */
 export function checkSettings(
   runs: readonly TestRun[],
   set: readonly string[],
-  mayBeOwn: readonly string[] = [],
+  others: OtherRuns = {},
 ): SettingsCheck {
   const sessions = runs.map(({ session }) => session);
   const isComplete = runs.every(({ error }) => error instanceof WorkloadComplete);
-  const [notes, unchanged]: [string[], string[]] = [[], []];
+  const [notes, unchanged, unread]: [string[], string[], string[]] = [[], [], []];
   for (const text of new Set(set)) {
+    const name = settingName(text);
+    if (isVariableName(name)) {
+      const read = sessions.map(({ variables }) => variables.given.get(name)).find((each) => each?.isRead);
+      const note = read ? undefined : noteOnUnread(name, sessions, isComplete, others);
+      if (!read && note === undefined) unread.push(name);
+      notes.push(...notesOn(text, read ?? {}), ...(note === undefined ? [] : [note]));
+      continue;
+    }
     const effects = sessions.flatMap(({ settingEffects }) => settingEffects.get(text) ?? []);
     const effect = effects.find(({ hasChanged }) => hasChanged) ?? effects[0];
     // A workload that has failed may have ended before the service. The test itself then reports that failure.
     if (effect === undefined && !isComplete) {
-      notes.push(`${settingName(text)} was not applied: the workload fails before it creates that service`);
+      notes.push(`${name} was not applied: the workload fails before it creates that service`);
       continue;
     }
     const problem = problemOf(text, effect, sessions);
     if (problem !== undefined) throw new UsageError(`the setting ${text} ${problem}`);
-    if (effect?.hasChanged) notes.push(...notesOn(text, effect));
-    else if (mayBeOwn.includes(text)) unchanged.push(text);
-    else
-      throw new UsageError(
-        `the setting ${text} changes nothing in this test: remove it, or give another value`,
-      );
+    if (effect?.hasChanged) notes.push(...notesOn(text, effect), ...notesOnLabels(effect, sessions));
+    else if (others.varied?.includes(text)) unchanged.push(text);
+    else notes.push(`${text} changes nothing in this test`);
   }
   requireOneName(set, sessions);
-  return { notes, unchanged };
+  return { notes, unchanged, unread };
+}
+
+/**
+ * For a variable that the run of the check has not read.
+ * @returns undefined if only the other variants of a comparison can tell whether it is a mistake
+ * @throws UsageError if no other run can read it
+ */
+function noteOnUnread(
+  name: string,
+  sessions: readonly Session[],
+  isComplete: boolean,
+  { areAlike = false, varied = [] }: OtherRuns,
+): string | undefined {
+  const isMentioned = sessions.some(({ variables }) => new RegExp(`[$'"{]${name}\\b`).test(variables.source));
+  const names = [...new Set(sessions.flatMap(({ variables }) => [...variables.readNames]))];
+  if (names.includes(name) && areAlike)
+    throw new UsageError(
+      `the test reads ${name} only where the setting does not reach, as in a shell of ssh or after \`unset\`: pass the variable on there`,
+    );
+  const meant = isMentioned
+    ? undefined
+    : nearestWord(
+        name,
+        names.filter((each) => each !== name && isVariableName(each)),
+      );
+  if (meant !== undefined) throw new UsageError(`no run reads the variable ${name}: did you mean ${meant}?`);
+  if (!isComplete) return `${name} was not applied: the workload fails before it reads that variable`;
+  if (isMentioned && !areAlike)
+    return `${name} may have no effect: the first run without faults does not read it`;
+  if (varied.some((text) => settingName(text) !== name)) return undefined;
+  throw unreadVariable(name);
+}
+
+export function unreadVariable(name: string): UsageError {
+  return new UsageError(
+    `no run reads the variable ${name}: use \${${name}} in a script or a stack file, or lab.variable in a scenario`,
+  );
 }
 
 /** With and without its stack, a service has two names, and one setting would silently override the other. */
@@ -144,6 +199,7 @@ function problemOf(
   if (problem !== undefined) return `is rejected by Docker: ${problem}${remedy}`;
   if (services.length > 1) return `matches ${listOf(services)}: write the name with its stack`;
   const setting = parseSetting(text);
+  if ('variable' in setting) return undefined;
   if ('service' in setting) {
     if (effect !== undefined) return undefined;
     const names = [...new Set(sessions.flatMap(({ swarm }) => serviceNames(swarm)))];
@@ -161,14 +217,30 @@ function problemOf(
   const inZones = peers.flatMap(({ name, labels }) => (labels.some(([key]) => isZoneKey(key)) ? name : []));
   const outside = added.find(({ name }) => !inZones.includes(name));
   if (inZones.length === 0 || outside === undefined) return undefined;
-  return `would leave ${outside.name} in no zone, because commands label the other machines: give the labels to the cluster, as with \`lab cluster --label\``;
+  return `would leave ${outside.name} in no zone, because commands give a zone to only some machines of its role: give one to each`;
 }
 
-function notesOn(text: string, { added = [], overriddenBy }: SettingEffect): readonly string[] {
+function notesOn(
+  text: string,
+  { added = [], overriddenBy }: Omit<SettingEffect, 'hasChanged'>,
+): readonly string[] {
   return [
     ...(added.length > 0 ? [`${text} adds ${addedText(added)}`] : []),
     ...(overriddenBy === undefined ? [] : [`${overriddenBy} overrides ${text}, which holds only until then`]),
   ];
+}
+
+/** An added machine lacks the labels that commands give to only some of the others, which can make it useless. */
+function notesOnLabels({ added = [] }: SettingEffect, [session]: readonly Session[]): readonly string[] {
+  const machines = session === undefined || added.length === 0 ? [] : layoutOf(session.swarm).machines;
+  const first = machines.find(({ name }) => name === added[0]?.name);
+  const labelsOf = ({ labels }: Machine): readonly string[] =>
+    labels.flatMap(([key, value]) => (isZoneKey(key) ? [] : `${key}=${value}`));
+  const all = new Set(machines.filter(({ role }) => role === first?.role).flatMap(labelsOf));
+  const lacking = [...all].filter((label) => first && !labelsOf(first).includes(label));
+  return lacking.length === 0
+    ? []
+    : [`added ${first?.role}s lack ${listOf(lacking, 3)}, which only some ${first?.role}s have`];
 }
 
 /** Such as `worker5 in zone=b and worker6 in zone=c, like worker4`. */

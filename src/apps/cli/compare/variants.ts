@@ -1,11 +1,14 @@
 // Reads the values of `--vary`, and combines them.
 
-import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
-import { settingName } from '../../../lab/setup/settings.ts';
+import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { isVariableName, settingName } from '../../../lab/setup/settings.ts';
 import { readCsvRecord } from '../../../simulation/docker/command-line/csv.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import type { ComparisonRow } from '../../../tools/report/comparison.ts';
 import { readSettings } from '../../../tools/run/settings.ts';
+import { flagsOfSettings } from '../flag-settings.ts';
+import type { ComparedTest } from './variant.ts';
 
 const maxVariants = 100;
 
@@ -16,13 +19,20 @@ export type Values = ComparisonRow['values'];
  * @param files empty unless several are compared
  * @throws UsageError for a malformed list or setting, and for too many variants
  */
-export function combinationsOf(vary: readonly string[], files: readonly string[]): readonly Values[] {
+export function combinationsOf(
+  { command, flags: { vary = [], set = [] } }: ComparedTest,
+  files: readonly string[],
+): readonly Values[] {
   const lists = vary.map((text) => [settingName(text), valuesOf(text)] as const);
   const [repeated] = lists.find(([name], i) => lists.findIndex(([other]) => other === name) < i) ?? [];
   if (repeated !== undefined)
     throw new UsageError(`--vary ${repeated} is given twice: put its values in one list`);
-  for (const [name, values] of lists)
-    asUsageError(() => readSettings(settingsIn(values.map((value) => [name, value]))));
+  const [fixed] = lists.find(([name]) => set.map(settingName).includes(name)) ?? [];
+  if (fixed !== undefined)
+    throw new UsageError(`${fixed} is both in --set and in --vary: remove it from one of them`);
+  const varied = lists.flatMap(([name, values]) => settingsIn(values.map((value) => [name, value])));
+  for (const text of [...set, ...varied])
+    asUsageError(() => readSettings(flagsOfSettings(command, [text]).set ?? []));
   const all = files.length > 0 ? [['file', files] as const, ...lists] : lists;
   requireFew(all.reduce((size, [, values]) => size * values.length, 1));
   return all.reduce<readonly Values[]>(
@@ -44,15 +54,21 @@ function valuesOf(text: string): readonly string[] {
     throw new UsageError(
       `--vary ${name} needs a list such as ${name}=A,B or ${name}=2..6, with double quotes around a value that has a comma`,
     );
+  if (name === 'faults') return [...new Set(schedulesIn(items))];
   const given = items.filter((item) => item !== '');
   // Only the first part of `HOSTS=a,b` has a key. The message omits the rest, which may be part of a password.
-  if (given[0]?.includes('=') && given.some((item) => !item.includes('=')))
+  if (!isVariableName(name) && given[0]?.includes('=') && given.some((item) => !item.includes('=')))
     throw new UsageError(
       `--vary ${name} has a value with a comma: put double quotes around it, as in '${name}="KEY=a,b",KEY=c'`,
     );
   const values = items.flatMap((item) => {
     const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(item) ?? [];
-    if (from === undefined) return item;
+    const [, first, last] = /^(\d+(?:\.\d+)?[a-z\d]*)\.\.(\d[\w.]*)$/i.exec(item) ?? [];
+    if (first === undefined) return item;
+    if (from === undefined)
+      throw new UsageError(
+        `--vary ${name}=${item} is no range of whole numbers: list durations and other values with commas, as in ${name}=${first},${last}`,
+      );
     const length = Number(to) - Number(from) + 1;
     if (length < 1)
       throw new UsageError(`--vary ${name}=${item} ends before it begins: write ${to}..${from}`);
@@ -60,6 +76,21 @@ function valuesOf(text: string): readonly string[] {
     return Array.from({ length }, (_, i) => String(Number(from) + i));
   });
   return [...new Set(values)];
+}
+
+/** A comma also separates the machines of one fault, as in `crash worker1,worker2`, so a list needs no quotes for it. */
+function schedulesIn(items: readonly string[]): readonly string[] {
+  const schedules: string[] = [];
+  for (const item of items.map((each) => each.trim())) {
+    // A schedule begins with a kind and its targets. A machine is followed by the end of its fault, or by its times.
+    const isMachine = /^[^\s;]+(?:\s*(?:;|$)|\s+(?:at|for)\s)/.test(item) && !isSchedule(item);
+    schedules.push(isMachine && schedules.at(-1) ? `${schedules.pop()},${item}` : item);
+  }
+  return schedules;
+}
+
+function isSchedule(text: string): boolean {
+  return attempt(ScenarioFailure, () => parseSchedule('faults', text)) !== undefined;
 }
 
 function requireFew(variants: number): void {

@@ -18,6 +18,7 @@ import { measuring, parseMeasured } from '../../../tools/run/measuring.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
 import {
   checkSettings,
+  type OtherRuns,
   readSettings,
   type SettingsCheck,
   settingsRun,
@@ -81,7 +82,7 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
 
 /**
  * Checks the settings of `--set` in a run without faults.
- * @param mayBeOwn as for `checkSettings`
+ * @param others as for `checkSettings`
  * @throws ScenarioFailure if the file cannot be read, and UsageError if a setting does not fit it
  */
 export async function checkSettingsOf(
@@ -90,10 +91,10 @@ export async function checkSettingsOf(
     seeds,
     ...flags
   }: Pick<RunFlags, 'set' | 'seed' | 'swarm'> & { readonly seeds?: readonly Seed[] | undefined },
-  mayBeOwn?: readonly string[],
+  others?: OtherRuns,
 ): Promise<SettingsCheck> {
   const { set = [] } = flags;
-  if (set.length === 0) return { notes: [], unchanged: [] };
+  if (set.length === 0) return { notes: [], unchanged: [], unread: [] };
   asUsageError(() => readSettings(set));
   try {
     const programs = await programsIn(file, flags);
@@ -101,10 +102,15 @@ export async function checkSettingsOf(
     const runs: TestRun[] = [];
     for (const { test } of programs)
       runs.push(await runTest({ workload: test().workload, seed }, settingsRun));
-    return checkSettings(runs, set, mayBeOwn);
+    return checkSettings(runs, set, others);
   } catch (error) {
     throw inFile(file ?? flags.swarm ?? '', error);
   }
+}
+
+/** For `run` and `play`, which make no search. */
+export function otherRunsOf({ faults, seeds }: RunFlags): OtherRuns {
+  return { areAlike: faults === undefined && seeds === undefined };
 }
 
 /** As `checkSettingsOf`, and prints the notes. */

@@ -20,7 +20,7 @@ import { differenceWarning, stateDifference } from '../../../tools/run/differenc
 import { planToVerdict, replay } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
 import { failureLines, replayOf, runProgram } from './program.ts';
-import { announceSettings, programsIn, type Runnable } from './programs.ts';
+import { announceSettings, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 
 export interface RecordedFile {
   /** The text of a plan or saved session. For a script or scenario, the plan of each run. */
@@ -42,7 +42,7 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
   try {
     if (Object.keys(flags).length === 0 && fileKindOf(file) === 'plan')
       return { text: readSessionFile(file), hasFailed: false };
-    await announceSettings(path, flags);
+    await announceSettings(path, flags, otherRunsOf(flags));
     const runs: RecordedRun[] = [];
     for (const program of await programsIn(path, flags)) runs.push(await recordRun(file, program, flags));
     const text =

@@ -18,7 +18,7 @@ import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
 import { textsFor } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
-import { announceSettings, programsIn, type Runnable } from './programs.ts';
+import { announceSettings, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
 
 /**
@@ -30,7 +30,7 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
     checkFlags(flags);
     const path = given && fileOrIncluded(given);
     const file = path ?? flags.swarm ?? '';
-    await announceSettings(path, flags);
+    await announceSettings(path, flags, otherRunsOf(flags));
     const programs = await programsIn(path, flags).catch(rethrowIn(file));
     if (flags.plan !== undefined && programs.length > 1)
       throw new ScenarioFailure(

@@ -192,7 +192,7 @@ function checkServiceSetting(what: string, value: unknown): void {
   text(what, value);
   const setting = parseSetting(String(value));
   if (!('service' in setting))
-    throw new ScenarioFailure(`${what} must name a service: change plan.cluster instead`);
+    throw new ScenarioFailure(`${what} must name a service: change plan.cluster or plan.lines instead`);
   checkFlag(setting);
 }
 

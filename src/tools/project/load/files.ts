@@ -22,7 +22,7 @@ export interface StackOptions {
 }
 
 export interface SourceOptions extends StackOptions {
-  /** Settings, such as `workers=5` or `web.replicas=3`. */
+  /** Settings, such as `workers=5`, `web.replicas=3` or `PAUSE=30`. */
   readonly set?: readonly string[] | undefined;
   /** For a script: the commands to replace, each as `COMMAND` or `COMMAND=BASH`. */
   readonly standIn?: readonly string[] | undefined;

@@ -9,7 +9,7 @@ import { MountedFiles } from '../proxy-files/mounted.ts';
 import { readProxyFiles } from '../proxy-files/read.ts';
 import { inSwarm } from './existing-swarm.ts';
 import { confined, type FileTree, folderIn, textIfFile } from './file-tree.ts';
-import type { StackOptions } from './files.ts';
+import type { SourceOptions } from './files.ts';
 import { ProjectFolder } from './folder.ts';
 import { type FolderLoader, type FolderStacks, listedFolder, searchedFolder } from './folder-stacks.ts';
 import { listedStacks } from './listed-stacks.ts';
@@ -45,7 +45,7 @@ export interface LoadOptions {
 export function loadProject(
   tree: FileTree,
   paths: readonly string[],
-  given: StackOptions,
+  given: SourceOptions,
   how: LoadOptions,
 ): Project {
   const { swarm, name, envFile, project, engine } = given;
@@ -107,7 +107,7 @@ function realFiles(
 function stacksAt(
   tree: FileTree,
   paths: readonly string[],
-  { name, envFile = [] }: StackOptions,
+  { name, envFile = [], set }: SourceOptions,
   how: LoadOptions & { readonly root: string },
 ): Omit<FolderStacks, 'configs'> & { readonly mounted: MountedFiles } {
   const { root, read = (path) => ({ path, text: tree.read(path, 'the stack file') }) } = how;
@@ -117,7 +117,7 @@ function stacksAt(
   if (whole === undefined) {
     const [first, ...overrides] = paths.map((path) => read(path));
     const files = (first === undefined ? [] : [first]).map((source) => ({
-      ...stackFileOf(tree, [source, ...overrides], name, variablesOf(tree, envFile)),
+      ...stackFileOf(tree, [source, ...overrides], name, variablesOf(tree, envFile, set)),
       folder: folderOnManager(source),
     }));
     return { files, skipped: [], mounted: new MountedFiles(tree, root) };
@@ -129,8 +129,8 @@ function stacksAt(
     folder: new ProjectFolder(tree, own),
     read: (path) => read(tree.join(own, path)),
     folderOnManager,
-    variables: variablesOf(tree, envFile),
-    stated: variablesOf({ ...tree, variables: () => new Map() }, envFile),
+    variables: variablesOf(tree, envFile, set),
+    stated: variablesOf({ ...tree, variables: () => new Map() }, envFile, set),
     ignoresCommands: how.ignoresCommands ?? false,
     settings: settingsIn(tree, whole)[1],
     onChoice: how.onChoice,

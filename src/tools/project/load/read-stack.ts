@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { variablesIn } from '../../../lab/setup/settings.ts';
 import { type BuildSection, buildSections, isComposeFileName } from './builds.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
@@ -37,11 +38,16 @@ export function stackFileOf(
 }
 
 /** The user's own `HOME` or `HOSTNAME` is not that of the swarm, but one from a file is meant for it. */
-export function variablesOf(tree: FileTree, envFiles: readonly string[]): ReadonlyMap<string, string> {
+export function variablesOf(
+  tree: FileTree,
+  envFiles: readonly string[],
+  set?: readonly string[],
+): ReadonlyMap<string, string> {
   const inherited = tree.variables();
+  const given = variablesIn(set);
   const all = envFiles.reduce<ReadonlyMap<string, string>>(
-    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables),
-    inherited,
+    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables, given),
+    new Map([...inherited, ...given]),
   );
   return new Map(
     [...all].filter(([name, value]) => !shellVariables.has(name) || value !== inherited.get(name)),

@@ -1,0 +1,70 @@
+// The variables that settings give to a workload, such as `PAUSE=30`, and what the workload has done with them.
+
+interface GivenVariable {
+  readonly value: string;
+  isRead: boolean;
+  /** The workload's own value, which the setting has replaced. */
+  replaced?: string;
+  /** The first later assignment that has undone the setting. */
+  overriddenBy?: string;
+}
+
+export class VariableSettings {
+  readonly given = new Map<string, GivenVariable>();
+  /** The names that the workload has looked up. They are kept only if there is a setting. */
+  readonly readNames = new Set<string>();
+  /** The text of the workload, which also names the variables that only other runs read. */
+  source = '';
+
+  add(variables: ReadonlyMap<string, string>): void {
+    for (const [name, value] of variables) this.given.set(name, { value, isRead: false });
+  }
+
+  get values(): ReadonlyMap<string, string> {
+    return new Map(Array.from(this.given, ([name, { value }]) => [name, value]));
+  }
+
+  /** @param value what the workload has found. A shell on another machine, for example, lacks the setting */
+  onRead(name: string, value: unknown): void {
+    if (this.given.size === 0) return;
+    this.readNames.add(name);
+    const variable = this.given.get(name);
+    if (variable !== undefined && variable.value === value) variable.isRead = true;
+  }
+
+  /** The value of the setting, or undefined without one. */
+  read(name: string): string | undefined {
+    const value = this.given.get(name)?.value;
+    this.onRead(name, value);
+    return value;
+  }
+
+  /**
+   * The value that an assignment of the workload stores. A setting replaces the value with which the workload starts: the
+   * one that it assigns before its first read, or takes from an env file. A later change wins, so in
+   * `TAG=1; deploy; TAG=2; deploy` the setting `TAG=0` replaces only the 1.
+   * @param location that of the assignment
+   */
+  assigned(name: string, value: string, isFromFile: boolean, location = 'a later command'): string {
+    const variable = this.given.get(name);
+    if (variable === undefined || value === variable.value) return value;
+    const { isRead, replaced } = variable;
+    if (!isRead || value === replaced || (isFromFile && replaced === undefined)) {
+      variable.replaced = value;
+      return variable.value;
+    }
+    variable.overriddenBy ??= location;
+    return value;
+  }
+
+  /** The environment of a program. What the program looks up in it counts as read. */
+  watched(env: Map<string, string>): Map<string, string> {
+    if (this.given.size === 0) return env;
+    const get = (name: string): string | undefined => {
+      const value = Map.prototype.get.call(env, name);
+      this.onRead(name, value);
+      return value;
+    };
+    return Object.assign(env, { get });
+  }
+}
