@@ -16,6 +16,7 @@ import { JobProcess } from '../../../tools/jobs/job-process.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { comparisonText } from '../../../tools/report/comparison.ts';
 import { verdictTags } from '../../../tools/report/report.ts';
+import { unreadVariable } from '../../../tools/run/settings.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { deferSignals, interruptionText } from '../ending.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
@@ -43,7 +44,7 @@ export function compareCommand(
 ): Promise<number> {
   return withHtmlFile(test.flags, [test.command, ...files], async (html) => {
     const hasFiles = files.length > 1;
-    const combinations = combinationsOf(test.flags.vary ?? [], hasFiles ? files : []);
+    const combinations = combinationsOf(test, hasFiles ? files : []);
     const variants = combinations.map((values): Variant => {
       const file = hasFiles ? values[0]?.[1] : files[0];
       const path = file && test.command === 'run' ? fileOrIncluded(file) : file;
@@ -121,20 +122,21 @@ async function runAll(
   return results;
 }
 
-/** @throws ScenarioFailure if a flag is wrong, no variant can run, or no value of a name changes anything */
+/** @throws ScenarioFailure if a flag is wrong, no variant can run, or no variant reads a variable */
 function requireEffects(variants: readonly Variant[], results: readonly (VariantResult | undefined)[]): void {
   const wrong = results.find((each) => each?.error === 'usage');
   if (wrong !== undefined) throw new UsageError(wrong.problems.join('\n'));
   const errors = new Set(results.map((each) => each?.error && each.problems.join('\n')));
   const [error] = errors;
   if (errors.size === 1 && error !== undefined) throw new ScenarioFailure(error);
-  const settings = variants.flatMap(({ varied }, i) =>
-    varied.map((text) => ({ name: settingName(text), isIdle: results[i]?.unchanged?.includes(text) })),
+  const settings = variants.flatMap(({ flags: { set = [] }, varied }, i) =>
+    [...set, ...varied]
+      .map(settingName)
+      .map((name) => ({ name, isUnread: results[i]?.unread?.includes(name) })),
   );
-  const [idle] =
-    groupsOf(settings, ({ name }) => name).find((all) => all.every(({ isIdle }) => isIdle)) ?? [];
-  if (idle !== undefined)
-    throw new UsageError(`--vary ${idle.name} changes nothing in this test: add another value`);
+  const [unread] =
+    groupsOf(settings, ({ name }) => name).find((all) => all.every(({ isUnread }) => isUnread)) ?? [];
+  if (unread !== undefined) throw unreadVariable(unread.name);
 }
 
 /** The user's command line for one variant, without the flags of the comparison and without the other files. */

@@ -19,9 +19,10 @@ import { EverySet } from '../../../tools/tolerance/search.ts';
 import { type CampaignFlags, campaignOptionsOf } from '../campaign/flags.ts';
 import { runSeeds } from '../campaign/seeds.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
+import { flagsOfSettings } from '../flag-settings.ts';
 import type { RunFlags } from '../run/flags.ts';
 import { failureLines, judgeRuns, measuredRun, runProgram } from '../run/program.ts';
-import { checkSettingsOf, isScenario, programsIn } from '../run/programs.ts';
+import { checkSettingsOf, isScenario, otherRunsOf, programsIn } from '../run/programs.ts';
 import { checkFlags } from '../run/run.ts';
 import { runSweep } from '../run-sweep.ts';
 import { runSearch, searchOptionsOf, type ToleranceFlags } from '../tolerance.ts';
@@ -50,6 +51,8 @@ export interface VariantResult extends Omit<ComparisonRow, 'values'> {
   readonly notes?: readonly string[];
   /** The settings in `varied` whose values the test has already. */
   readonly unchanged?: readonly string[];
+  /** The variables that this variant does not read. */
+  readonly unread?: readonly string[];
 }
 
 /** @param onProgress receives the share of its runs that is done */
@@ -60,14 +63,11 @@ export async function runVariant(
   const { file, varied, flags } = variant;
   const { display } = Progress;
   Progress.display = { watch: () => {}, drawBar: (bar) => bar && onProgress(bar.share) };
-  let check: Pick<VariantResult, 'notes' | 'unchanged'> = {};
+  let check: Pick<VariantResult, 'notes' | 'unchanged' | 'unread'> = {};
   try {
-    const all = [...(flags.set ?? []), ...varied];
-    check = await checkSettingsOf(file, { ...flags, set: all }, varied);
-    const own = {
-      set: [...(flags.set ?? []), ...varied.filter((each) => !check.unchanged?.includes(each))],
-      isVariant: true,
-    };
+    const own = { ...flagsOfSettings(variant.command, [...(flags.set ?? []), ...varied]), isVariant: true };
+    const others = variant.command === 'run' && otherRunsOf({ ...variant.flags, ...own });
+    check = await checkSettingsOf(file, { ...flags, ...own }, { ...others, varied });
     if (variant.command === 'run') return { ...check, ...(await ofRun(file, { ...variant.flags, ...own })) };
     if (variant.command === 'campaign')
       return { ...check, ...(await ofCampaign(file, { ...variant.flags, ...own })) };
