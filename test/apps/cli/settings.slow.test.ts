@@ -50,15 +50,25 @@ describe('--set', () => {
     ['web.replicas=x', 'is rejected by Docker: invalid argument "x"'],
     ['web.constraint-add=ssd', 'is rejected by Docker: constraint expected one operator'],
     ['web.network-add=none-such', 'network none-such not found'],
-    ['web.update-order=stop-first', 'changes nothing'],
-    ['web.constraint-add=node.role==worker', 'changes nothing'],
-    ['web.image=nginx:latest', 'changes nothing'],
-    ['workers=2', 'changes nothing'],
+    ['PAUSE=1', 'no run reads the variable PAUSE'],
+    ['faults=crsh', 'is not a fault'],
+    ['engine=7', 'the setting engine'],
     ['managers=0', 'must be a whole number from 1'],
     ['replicas=2', 'is no setting'],
   ])('refuses %s in one sentence', async (setting, message) => {
     const { code, text } = await swarmlab(`run web.sh --set ${setting}`);
     expect([code, text.trim().split('\n')]).toEqual([2, [expect.stringContaining(message)]]);
+  });
+
+  test("accepts the test's own values, and says that they change nothing", async () => {
+    const own = [
+      'web.update-order=stop-first',
+      'web.constraint-add=node.role==worker',
+      'web.image=nginx:latest',
+      'workers=2',
+    ];
+    const { code, text } = await swarmlab(`run web.sh --set ${own.join(' --set ')}`);
+    expect([code, text.match(/(?<=note: ).*(?= changes nothing)/g)]).toEqual([0, own]);
   });
 
   test('adds machines like the last one, each to the zone that has the fewest', async () => {
@@ -93,7 +103,7 @@ describe('--set', () => {
   });
 
   test.each(['web', 'shop_web'])('changes %s in a project, and its export', async (name) => {
-    const flags = `--set ${name}.replicas=3 --set workers=1 --property 'shop_web.running = 3' --export shop.out.sh`;
+    const flags = `--set ${name}.replicas=3 --set workers=1 --property 'shop_web.running = 3' --verbose --export shop.out.sh`;
     const { code, text } = await swarmlab(`run shop.yml ${flags}`);
     expect([code, text]).toEqual([0, expect.stringContaining('the swarm has 3 managers\n')]);
     expect(read('shop.out.sh')).toContain('web: { image: nginx, deploy: { replicas: 3 } }');
@@ -287,7 +297,13 @@ describe('--vary', () => {
 
   test.each([
     ['wbe.replicas=1,2', 'names no service'],
-    ['web.replicas=1', 'changes nothing'],
+    ['workers=1,2 --set workers=3', 'workers is both in --set and in --vary'],
+    [
+      'web.restart-delay=1s..5s',
+      'list durations and other values with commas, as in web.restart-delay=1s,5s',
+    ],
+    ['faults=none,crash', 'campaign chooses its own faults'],
+    ['PAUSE=1,2 --vary MODE=a', 'no run reads the variable PAUSE'],
     ['workers=1..11 --vary web.replicas=1..10', 'gives 110 variants, and the limit is 100'],
     ['workers=3..1', 'write 1..3'],
     ['workers', 'needs a list'],

@@ -108,6 +108,7 @@ export const lab: Signatures = {
   loadBalancer: ['lb', { backends: ['worker1:80'] }],
   addMachine: ['worker9', settings],
   random: [anything, 5],
+  variable: ['PAUSE', '30'],
   whyNot: [host, optional(service)],
   explain: [optional(service)],
   // `lines.forEach(lab.say, lab)` passes an index.
