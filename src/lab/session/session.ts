@@ -273,6 +273,7 @@ export class Session implements PropertyHost {
   hosts(names: readonly string[]): readonly string[] {
     const known = this.#swarm.world.hostNames();
     return names.flatMap((given) => {
+      text('the name of a machine', given);
       const name = this.targetName(given);
       if (known.includes(name) || !isSelector(name)) return requireMachine(known, name);
       return selectMachines(layoutOf(this.#swarm), name).map((machine) => machine.name);

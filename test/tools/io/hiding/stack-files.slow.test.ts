@@ -4,6 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inProcess, inProcessWith } from '../../../apps/cli/in-process.ts';
+import { needs } from '../../../support/installed.ts';
 import { folderWith } from '../../project/folders.ts';
 
 const files = {
@@ -26,7 +27,8 @@ test('a plan and a trace have none of them, and the plan still runs', async () =
   const folder = folderWith(files);
   const outputs = ['--plan', 'plan.json', '--trace', 'trace.jsonl'];
   await inProcess(['run', ...stack, '--faults', 'daemon-restart manager1', ...outputs], folder);
-  const [plan, trace] = ['plan.json', 'trace.jsonl'].map((name) => readFileSync(join(folder, name), 'utf8'));
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const [plan, trace] = [read('plan.json'), read('trace.jsonl')];
   expect(plan).toContain('MODE: production');
   expect(trace).toContain('"./api","redacted"');
   expect(plan + trace).not.toMatch(passwords);
@@ -34,11 +36,15 @@ test('a plan and a trace have none of them, and the plan still runs', async () =
   expect((await inProcess(['run', 'plan.json'], folder)).code).toBe(0);
 });
 
-test('the JSON of `check` has none of them, and the fixed file keeps them in private', async () => {
-  const folder = folderWith(files);
-  const { out } = await inProcessWith('fix')(['check', ...stack, '--json', '--fixed', 'fixed.yml'], folder);
-  expect(JSON.parse(out).mended).toMatch(/--requirepass redacted/);
-  expect(out).not.toMatch(passwords);
-  expect(readFileSync(join(folder, 'fixed.yml'), 'utf8')).toContain('--requirepass InlineRedisPw77');
-  if (process.platform !== 'win32') expect(statSync(join(folder, 'fixed.yml')).mode & 0o077).toBe(0);
-});
+test(
+  'the JSON of `check` has none of them, and the fixed file keeps them in private',
+  needs('posix'),
+  async () => {
+    const folder = folderWith(files);
+    const { out } = await inProcessWith('fix')(['check', ...stack, '--json', '--fixed', 'fixed.yml'], folder);
+    expect(JSON.parse(out).mended).toMatch(/--requirepass redacted/);
+    expect(out).not.toMatch(passwords);
+    expect(readFileSync(join(folder, 'fixed.yml'), 'utf8')).toContain('--requirepass InlineRedisPw77');
+    expect(statSync(join(folder, 'fixed.yml')).mode & 0o077).toBe(0);
+  },
+);
