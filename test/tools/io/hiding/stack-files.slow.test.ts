@@ -36,15 +36,12 @@ test('a plan and a trace have none of them, and the plan still runs', async () =
   expect((await inProcess(['run', 'plan.json'], folder)).code).toBe(0);
 });
 
-test(
-  'the JSON of `check` has none of them, and the fixed file keeps them in private',
-  needs('posix'),
-  async () => {
-    const folder = folderWith(files);
-    const { out } = await inProcessWith('fix')(['check', ...stack, '--json', '--fixed', 'fixed.yml'], folder);
-    expect(JSON.parse(out).mended).toMatch(/--requirepass redacted/);
-    expect(out).not.toMatch(passwords);
-    expect(readFileSync(join(folder, 'fixed.yml'), 'utf8')).toContain('--requirepass InlineRedisPw77');
-    expect(statSync(join(folder, 'fixed.yml')).mode & 0o077).toBe(0);
-  },
-);
+test('the JSON of `check` has none of them, and the fixed file keeps them in private', async () => {
+  needs('posix');
+  const folder = folderWith(files);
+  const { out } = await inProcessWith('fix')(['check', ...stack, '--json', '--fixed', 'fixed.yml'], folder);
+  expect(JSON.parse(out).mended).toMatch(/--requirepass redacted/);
+  expect(out).not.toMatch(passwords);
+  expect(readFileSync(join(folder, 'fixed.yml'), 'utf8')).toContain('--requirepass InlineRedisPw77');
+  expect(statSync(join(folder, 'fixed.yml')).mode & 0o077).toBe(0);
+});
