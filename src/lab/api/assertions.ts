@@ -1,9 +1,10 @@
-// The part of the lab object that judges a run: assertions, properties and measurements.
+// The part of the lab object that judges a run: assertions, properties, measurements and records.
 
 import { AssertionFailure, ScenarioFailure } from '../base/failure.ts';
 import { boolean, callback, text } from '../base/validate.ts';
 import { endProperty, expectCondition, expectInstantly, stateProperty } from '../operations/conditions.ts';
 import { measure } from '../operations/measure.ts';
+import { record } from '../operations/record.ts';
 import type { Probe } from '../properties/conditions/probe.ts';
 import type { Measurement, Meter } from '../properties/meter.ts';
 import type { CustomProperty } from '../properties/stated-property.ts';
@@ -104,6 +105,16 @@ export class LabAssertions extends LabListeners {
       return live(driver.recordAs(['measure', condition], () => driver.call(measure, [condition])));
     const custom = this.#custom(this, alwaysProperty(condition));
     return live(driver.call(({ properties }) => properties.measure(custom)));
+  }
+
+  /**
+   * Records a figure of your own: `lab.record('deploy', lab.seconds - start)`. `swarmlab run` prints it, and `--vary`
+   * and `--csv` give it a column. If a name is recorded again, the last value counts.
+   * @throws ScenarioFailure if the value is not a finite number
+   */
+  record(name: string, value: number): void {
+    const { driver } = this;
+    driver.recordAs(['record', String(name), String(value)], () => driver.call(record, name, value));
   }
 
   #custom(lab: Lab, property: LabProperty): CustomProperty {

@@ -28,6 +28,7 @@ import { program } from './program.ts';
 import { raceCommands } from './races.ts';
 import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
+import { recordCommand } from './record.ts';
 import { restartCommands } from './restarts.ts';
 import { say } from './say.ts';
 import { setupCommands } from './setup.ts';
@@ -41,6 +42,7 @@ const definitions = [
   wait,
   property,
   measureCommand,
+  recordCommand,
   say,
   verdicts,
   load,

@@ -19,6 +19,7 @@ export function copySession(original: Session, copy: Session): void {
   copyRestarts(original, copy);
   for (const [name, world] of original.forks) copy.forks.set(name, world);
   for (const [name, seed] of original.forkSeeds) copy.forkSeeds.set(name, seed);
+  for (const [name, value] of original.records) copy.records.set(name, value);
   for (const image of original.describedImages) copy.describedImages.add(image);
   for (const [image, describedAt] of original.lateImages) addLateImage(copy, image, describedAt);
   copy.unchecked = original.unchecked;

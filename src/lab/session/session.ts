@@ -118,6 +118,8 @@ export class Session implements PropertyHost {
   readonly forks = new Map<string, string>();
   /** In a clone with a seed: that seed, by the name of each fork that is older than the clone. */
   readonly forkSeeds = new Map<string, string>();
+  /** The figures of `lab record` by name, from all worlds of the session. */
+  readonly records = new Map<string, number>();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */

@@ -58,6 +58,7 @@ const printingCommands = [
   'save',
   'measure',
   'outages',
+  'record',
 ];
 const worldCommands = ['load-world', 'fork', 'node'];
 /** The wait for a condition that is not measured, and the timeout of the probes for `lab expect`. */

@@ -99,6 +99,7 @@ export const lab: Signatures = {
   expectEqual: ['one', anything, anything],
   property: [either('has quorum', property)],
   measure: [either('has quorum', () => true)],
+  record: ['deploy', 5],
   invariant: ['true', () => true],
   rejection: [() => {}],
   image: ['nginx', optional({ pull: '1s' }), settings],

@@ -62,6 +62,7 @@ test('lists all commands', () => {
       'race',
       'random',
       'reboot',
+      'record',
       'registry',
       'repair',
       'restart',

@@ -97,6 +97,9 @@ const allSteps = values.map(
     [`expect --not '${condition}'`, (lab) => lab.expectNot(condition)],
     [`property --persistent '${condition}'`, (lab) => lab.property(condition)],
     [`measure '${condition}'`, (lab) => lab.measure(condition)],
+    ['record drift -0.5', (lab) => lab.record('drift', -0.5)],
+    ['record drift 1e999', (lab) => lab.record('drift', Number.POSITIVE_INFINITY)],
+    ["record '' 1", (lab) => lab.record('', 1)],
     ['property --end all', (lab) => lab.endProperty('all')],
     ['faults outlast', (lab) => lab.faults.outlast()],
     ['fork start', (lab) => lab.fork('start')],
@@ -130,6 +133,7 @@ const stateOf = ({ digest, session }: CommandHarness) => ({
   results: session.properties.results,
   failures: session.properties.failures,
   measurements: readingsOf(session),
+  records: session.records,
 });
 
 test('methods and commands have the same effects and the same refusals', inFullRun, () => {

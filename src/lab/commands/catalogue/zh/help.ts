@@ -300,6 +300,10 @@ export const commandHelp: LabHelp = {
   },
   'lab random': { short: '输出一个 0 到 BOUND - 1 之间的随机整数，由种子决定' },
   'lab reboot': { short: '像 `reboot` 一样正常重启机器', long: stops },
+  'lab record': {
+    short: '记录一个你自己的数值，例如一次部署用了多少秒',
+    long: '`swarmlab run` 在结束时会输出它，`--vary` 和 `--csv` 会为它添加一列。同一个名称再次记录时，以最后的数值为准。',
+  },
   'lab registry': { short: '启动镜像仓库，或关闭它，让所有拉取都失败' },
   'lab repair': {
     short: '清除所有故障：机器、网络、时钟、磁盘、防火墙和镜像仓库',

@@ -1,0 +1,25 @@
+// `lab record`: a figure of the script's own.
+
+import { exactly } from '../../simulation/docker/command-line/command.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { record } from '../operations/record.ts';
+import type { LabCommand } from './command.ts';
+
+const decimal = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i;
+
+export const recordCommand = {
+  name: 'record',
+  usage: 'NAME NUMBER',
+  short: 'Record a figure of your own, such as the seconds that a deployment took',
+  long: '`swarmlab run` prints it at its end, and `--vary` and `--csv` give it a column. If a name is recorded again, the last number counts.',
+  arity: exactly(2),
+  // A negative number is no flag.
+  takesText: true,
+  run: ({ args: [name = '', value = ''], session }) => {
+    if (!decimal.test(value.trim()))
+      throw new ScenarioFailure(
+        `the value of ${name} must be a number without a unit, such as 12 or -0.5, not ${JSON.stringify(value)}`,
+      );
+    record(session, name, Number(value));
+  },
+} as const satisfies LabCommand;
