@@ -54,6 +54,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--annotations',
     '--fixed',
     '--measure',
+    '--csv',
     '--explain',
     '--trace',
     '--plan',

@@ -163,6 +163,13 @@ const run = program
       'write a self-contained page with the chapters and the timeline, or with --seeds the measurements',
     ),
   )
+  .addOption(
+    new OutputOption(
+      '--csv',
+      outputKinds.csv,
+      'write the verdict, measurements and records of each seed and variant; implies --keep-going',
+    ).implies({ keepGoing: true }),
+  )
   .addOption(new OutputOption('--trace', outputKinds.trace, 'write every event as a line of JSON'))
   .addOption(
     new OutputOption(

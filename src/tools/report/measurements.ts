@@ -29,7 +29,9 @@ export function measurementLines(summary: MeasurementSummary): readonly string[]
   const { condition, seeds, notMeasured } = summary;
   const [only] = seeds;
   const isSingle = only !== undefined && seeds.length === 1 && notMeasured === undefined;
-  const [found, ...details] = isSingle ? outageLines(only) : percentileLines(summary);
+  const [found, ...details] = isSingle
+    ? [...outageLines(only), ...requestTexts(summary)]
+    : percentileLines(summary);
   const headline = [...startLines(seeds), found].join(', then ');
   return [`${condition}: ${headline}`, ...details];
 }
@@ -66,8 +68,33 @@ export function measurementText(summary: MeasurementSummary): string {
   return [...measurementLines(summary), ...histogram, ...longestPhaseLines(summary)].join('\n  ');
 }
 
-export function secondsText(seconds: number): string {
+function secondsText(seconds: number): string {
   return seconds === 0 ? '0s' : rounded(seconds * second);
+}
+
+export function lengthText(seconds: number): string {
+  return Number.isFinite(seconds) ? secondsText(seconds) : didNotEnd;
+}
+
+/** A small mean keeps two digits, so that it never reads as 0. */
+export function meanText(mean: number): string {
+  return String(Number(mean < 1 ? mean.toPrecision(2) : mean.toFixed(1)));
+}
+
+/** Only none is 0%, and only all is 100%. */
+export function percentText(share: number): string {
+  return `${Number.isInteger(share) ? 100 * share : Math.min(99, Math.max(1, Math.round(100 * share)))}%`;
+}
+
+export function affectedText({ share, seeds }: MeasurementSummary): string {
+  return `${Math.round(share * seeds.length)} of ${seeds.length}`;
+}
+
+/** Empty if no request has failed. */
+function requestTexts({ failedRequests = 0, failedShare = 0 }: MeasurementSummary): readonly string[] {
+  if (failedRequests === 0) return [];
+  const failed = count(Number(meanText(failedRequests)), 'failed request');
+  return [`${failed}, ${percentText(failedShare)} of those sent during an outage`];
 }
 
 function openText(seconds: number): string {
@@ -92,8 +119,7 @@ function outageLines({ outages, longest, total, wasTrue }: SeedMeasurement): rea
 }
 
 function percentileLines(summary: MeasurementSummary): readonly string[] {
-  const { seeds, share, median, p90, longest, longestSeed, notMeasured = [] } = summary;
-  const text = (seconds: number): string => (Number.isFinite(seconds) ? secondsText(seconds) : didNotEnd);
+  const { seeds, share, median, p90, longest, total, longestSeed, notMeasured = [] } = summary;
   const named = (some: readonly { readonly seed: string }[]): string =>
     `${count(some.length, 'seed')} (${listOf(
       some.map(({ seed }) => seed),
@@ -109,9 +135,14 @@ function percentileLines(summary: MeasurementSummary): readonly string[] {
   const slowest = seeds.find(({ seed }) => seed === longestSeed);
   if (slowest === undefined) return [`no outage in ${count(seeds.length, 'seed')}`, ...remarks];
   const longestText = Number.isFinite(longest) ? secondsText(longest) : openText(observedSeconds(slowest));
+  const means = [
+    ...(Number.isFinite(total) ? [`total ${secondsText(total)}`] : []),
+    ...requestTexts(summary),
+  ];
   return [
     `an outage in ${Math.round(share * seeds.length)} of ${count(seeds.length, 'seed')}`,
-    `median ${text(median)}, 90th percentile ${text(p90)}, longest ${longestText} in seed ${slowest.seed}`,
+    `median ${lengthText(median)}, 90th percentile ${lengthText(p90)}, longest ${longestText} in seed ${slowest.seed}`,
+    ...(means.length > 0 ? [`mean of all seeds: ${means.join(', ')}`] : []),
     ...remarks,
   ];
 }

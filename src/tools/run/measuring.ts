@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
+import type { RequestCounts } from '../../lab/observe/outages/recorder.ts';
 import { measuredProperty } from '../../lab/operations/measure.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import type { Measurement } from '../../lab/properties/meter.ts';
@@ -9,7 +10,12 @@ import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Workload } from './workload.ts';
 
-export type Reading = Measurement | { readonly condition: string; readonly problem: string };
+export interface FinalMeasurement extends Measurement {
+  /** Only for `responds`: the requests of all its outages together. */
+  readonly requests?: RequestCounts;
+}
+
+export type Reading = FinalMeasurement | { readonly condition: string; readonly problem: string };
 
 /** @throws ScenarioFailure that names the place of a malformed condition, such as a flag */
 export function parseMeasured(place: string, text: string): Property {
@@ -47,7 +53,16 @@ export function readingsOf({ properties }: Session): readonly Reading[] {
     return ('condition' in property ? [alike[0]] : alike).map((meter, i) => {
       const { problem } = meter;
       const condition = i === 0 ? property.text : `${property.text} (${i + 1})`;
-      return problem === undefined ? { ...meter.read(), condition } : { condition, problem };
+      if (problem !== undefined) return { condition, problem };
+      const measurement = meter.read();
+      const countsRequests = 'condition' in property && property.condition.kind === 'responds';
+      return { ...measurement, condition, ...(countsRequests && { requests: requestsOf(measurement) }) };
     });
   });
+}
+
+function requestsOf({ outages }: Measurement): RequestCounts {
+  const sum = (key: keyof RequestCounts): number =>
+    outages.reduce((total, { requests }) => total + (requests?.[key] ?? 0), 0);
+  return { failed: sum('failed'), sent: sum('sent') };
 }

@@ -1,8 +1,8 @@
 // What the runs of a sweep together have measured. Lengths are in seconds, as in the lab object.
 
 import { groupsOf } from '../../lab/base/groups.ts';
-import { type Measurement, notMeasuredText } from '../../lab/properties/meter.ts';
-import type { Reading } from '../run/measuring.ts';
+import { notMeasuredText } from '../../lab/properties/meter.ts';
+import type { FinalMeasurement, Reading } from '../run/measuring.ts';
 import { percentilesOf } from './distribution.ts';
 import type { Gap } from './gaps.ts';
 
@@ -10,7 +10,7 @@ import type { Gap } from './gaps.ts';
  * The outages of a condition with one seed. If one of them did not end, `longest` and `total` are `Infinity`.
  * An outage that was cut short counts with its length so far.
  */
-export interface SeedMeasurement extends Omit<Measurement, 'condition'> {
+export interface SeedMeasurement extends Omit<FinalMeasurement, 'condition'> {
   readonly seed: string;
 }
 
@@ -26,6 +26,14 @@ export interface MeasurementSummary {
   readonly median: number;
   readonly p90: number;
   readonly longest: number;
+  /** The number of outages, as the mean of `seeds`. */
+  readonly outageCount: number;
+  /** The length of all outages of a seed together, as the mean of `seeds`. */
+  readonly total: number;
+  /** Only for `responds`: the number of failed requests, as the mean of `seeds`. */
+  readonly failedRequests?: number;
+  /** Only for `responds`, from 0 to 1: the share that failed of the requests that were sent during an outage. */
+  readonly failedShare?: number;
   /** The seed of the longest outage. Absent if there was none. */
   readonly longestSeed?: string;
   /** Those with which it was measured. */
@@ -53,11 +61,26 @@ export function summariesOf(runs: readonly MeasuredRun[]): readonly MeasurementS
       condition: alike[0].condition,
       share: sorted.length / seeds.length,
       ...percentilesOf(sorted.map(({ longest }) => longest)),
+      ...meansOf(seeds),
       ...(slowest && { longestSeed: slowest.seed }),
       seeds,
       ...(notMeasured.length > 0 && { notMeasured }),
     };
   });
+}
+
+function meansOf(
+  seeds: readonly SeedMeasurement[],
+): Pick<MeasurementSummary, 'outageCount' | 'total' | 'failedRequests' | 'failedShare'> {
+  const mean = (read: (seed: SeedMeasurement) => number): number =>
+    seeds.reduce((sum, each) => sum + read(each), 0) / seeds.length;
+  const failed = mean(({ requests }) => requests?.failed ?? 0);
+  const sent = mean(({ requests }) => requests?.sent ?? 0);
+  return {
+    outageCount: mean(({ outages }) => outages.length),
+    total: mean(({ total }) => total),
+    ...(seeds[0]?.requests && { failedRequests: failed, failedShare: sent === 0 ? 0 : failed / sent }),
+  };
 }
 
 /** One for each condition that no run could measure, as with a misspelled service. A test with one does not pass. */
@@ -77,7 +100,7 @@ function byCondition(runs: readonly MeasuredRun[]) {
 function seedMeasurement({
   condition: _,
   ...values
-}: Measurement & { readonly seed: string }): SeedMeasurement {
+}: FinalMeasurement & { readonly seed: string }): SeedMeasurement {
   if (values.outages.every(({ isOver, isCutShort }) => isOver || isCutShort)) return values;
   return { ...values, longest: Number.POSITIVE_INFINITY, total: Number.POSITIVE_INFINITY };
 }

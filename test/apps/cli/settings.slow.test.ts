@@ -236,20 +236,22 @@ describe('--vary', () => {
       "run crash.sh --vary web.replicas=1..2 --vary 'web.env-add=,\"A=1,2\"' --measure 'web.running >= 1' --html page.html",
     );
     expect(code).toBe(1);
+    const long = expect.stringMatching(/^\d\d/);
     expect(out.split('\n').map((line) => line.trim().split(/ {2,}/))).toEqual([
       ['crash.sh: 4 variants, 2 passed'],
       [''],
-      ['web.replicas', 'web.env-add', 'verdict', 'failed seeds', 'longest outage of web.running >= 1'],
-      ['1', '(as written)', 'FAILED', '1 of 1', expect.stringMatching(/^\d\d/)],
-      ['1', 'A=1,2', 'FAILED', '1 of 1', expect.stringMatching(/^\d\d/)],
-      ['2', '(as written)', 'passed', '0 of 1', '0s'],
-      ['2', 'A=1,2', 'passed', '0 of 1', '0s'],
+      ['outages of web.running >= 1'],
+      ['web.replicas', 'web.env-add', 'verdict', 'failed property', 'outages', 'total', 'longest'],
+      ['1', '(as written)', 'FAILED', 'web.running >= 1 within 10s', '1', long, long],
+      ['1', 'A=1,2', 'FAILED', 'web.running >= 1 within 10s', '1', long, long],
+      ['2', '(as written)', 'passed', '-', '0', '0s', '0s'],
+      ['2', 'A=1,2', 'passed', '-', '0', '0s', '0s'],
       [''],
       ['For the full report of web.replicas=1 web.env-add=(as written):'],
-      ["swarmlab run crash.sh --measure 'web.running >= 1'"],
+      ["swarmlab run crash.sh --measure 'web.running >= 1' --keep-going"],
       [''],
     ]);
-    expect(read('page.html').match(/class="figure"/g)).toHaveLength(8);
+    expect(read('page.html').match(/class="figure"/g)).toHaveLength(12);
   });
 
   test('gives the same records in one process and in several', inFullRun, () => {

@@ -14,10 +14,12 @@ import { Progress } from '../../../tools/io/progress.ts';
 import { commandForUser } from '../../../tools/io/user-shell.ts';
 import { JobProcess } from '../../../tools/jobs/job-process.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
-import { comparisonText } from '../../../tools/report/comparison.ts';
+import { comparisonText } from '../../../tools/report/comparison-text.ts';
+import { csvVerdict } from '../../../tools/report/figures.ts';
 import { verdictTags } from '../../../tools/report/report.ts';
 import { unreadVariable } from '../../../tools/run/settings.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { openCsv } from '../csv-file.ts';
 import { deferSignals, interruptionText } from '../ending.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
@@ -50,6 +52,7 @@ export function compareCommand(
       const path = file && test.command === 'run' ? fileOrIncluded(file) : file;
       return { ...test, file: path, varied: settingsIn(values.slice(Number(hasFiles))) };
     });
+    const writeCsv = openCsv(test.command === 'run' ? test.flags.csv : undefined);
     const results = await runAll(variants, test.command === 'run' ? {} : test.flags);
     requireEffects(variants, results);
     const interruption = interruptionText(`${results.filter(Boolean).length} of ${variants.length} variants`);
@@ -58,10 +61,20 @@ export function compareCommand(
       const set = varied.filter((text) => !result.unchanged?.includes(text));
       const others = hasFiles ? files.filter((each) => each !== file) : [];
       const values = (combinations[i] ?? []).map(([name, value]) => [name, value || '(as written)'] as const);
-      return { ...result, values, command: commandOf(args, others, set) };
+      // A variant of `run` continues after a violation, so its command must too, or it would print other figures.
+      const keepsGoing =
+        test.command === 'run' && result.failedProperties?.length && !args.includes('--keep-going');
+      return {
+        ...result,
+        values,
+        command: commandOf(keepsGoing ? [...args, '--keep-going'] : args, others, set),
+      };
     });
     const title = `${files.join(', ') || test.flags.swarm}`;
     await report(title, rows, test, html);
+    await writeCsv?.(
+      rows.flatMap((row) => (row.csv ?? [csvVerdict('', row)]).map((run) => [...row.values, ...run])),
+    );
     if (interruption !== undefined) printError(interruption);
     return rows.every(({ verdict }) => verdict === 'held') ? exitCodes.passed : exitCodes.failed;
   });
@@ -141,10 +154,12 @@ function requireEffects(variants: readonly Variant[], results: readonly (Variant
 
 /** The user's command line for one variant, without the flags of the comparison and without the other files. */
 function commandOf(args: readonly string[], others: readonly string[], set: readonly string[]): string {
-  const takesValue = (word = ''): boolean => /^--(?:vary|html)$/.test(word);
+  const takesValue = (word = ''): boolean => /^--(?:vary|html|csv)$/.test(word);
   const kept = args.filter(
     (word, i) =>
-      !/^--(?:vary|html|json|quiet)(?:=|$)/.test(word) && !takesValue(args[i - 1]) && !others.includes(word),
+      !/^--(?:vary|html|csv|json|quiet)(?:=|$)/.test(word) &&
+      !takesValue(args[i - 1]) &&
+      !others.includes(word),
   );
   return ['swarmlab', ...kept, ...set.flatMap((text) => ['--set', text])].map(quoted).join(' ');
 }
@@ -187,7 +202,9 @@ async function report(
     import('../../../tools/report/html/page.ts'),
     import('../../../tools/report/html/comparison.ts'),
   ]);
-  const tag = isUnjudged ? { ...verdictTags.held, text: 'RESULT' } : verdictTags[verdict];
+  // A comparison in which some designs fail and others pass has done its job.
+  const isMixed = failed.length > 0 && failed.length < rows.length;
+  const tag = isUnjudged || isMixed ? { ...verdictTags.held, text: 'RESULT' } : verdictTags[verdict];
   html.write(
     page({ title: `swarmlab ${test.command} ${title}`, verdict: tag, headline }, [
       comparisonHtml(rows),
@@ -202,10 +219,12 @@ async function report(
 }
 
 /** The keys of a variant in JSON. */
-function recordOf({ values, verdict, data, notes = [], problems, caveats = [], command }: Row): object {
+function recordOf(row: Row): object {
+  const { values, verdict, failedProperties, data, notes = [], problems, caveats = [], command } = row;
   return {
     values: Object.fromEntries(values),
     verdict,
+    failedProperties,
     ...data,
     notes,
     problems,

@@ -7,9 +7,8 @@ import { prepareCampaign } from '../../../tools/campaign/setup.ts';
 import { runnerOf } from '../../../tools/campaign/strategy.ts';
 import { Progress } from '../../../tools/io/progress.ts';
 import type { ComparisonRow, Figure } from '../../../tools/report/comparison.ts';
-import { didNotEnd, secondsText } from '../../../tools/report/measurements.ts';
+import { type CsvRow, figuresJson, tableFigures } from '../../../tools/report/figures.ts';
 import type { Caveat } from '../../../tools/sweep/caveats.ts';
-import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import { reviewed } from '../../../tools/sweep/review.ts';
 import { answerOf } from '../../../tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../tools/tolerance/prepare.ts';
@@ -20,8 +19,9 @@ import { type CampaignFlags, campaignOptionsOf } from '../campaign/flags.ts';
 import { runSeeds } from '../campaign/seeds.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { flagsOfSettings } from '../flag-settings.ts';
+import { csvRows, distinctRuns, failedPropertiesIn, failedRuns, figuresOf } from '../run/figures.ts';
 import type { RunFlags } from '../run/flags.ts';
-import { failureLines, judgeRuns, measuredRun, runProgram } from '../run/program.ts';
+import { failureLines, judgeRuns, runProgram } from '../run/program.ts';
 import { checkSettingsOf, isScenario, otherRunsOf, programsIn } from '../run/programs.ts';
 import { checkFlags } from '../run/run.ts';
 import { runSweep } from '../run-sweep.ts';
@@ -43,6 +43,8 @@ export type Variant = ComparedTest & {
 export interface VariantResult extends Omit<ComparisonRow, 'values'> {
   /** The figures as members of JSON. */
   readonly data?: object;
+  /** Only with `--csv`: a row for each run. */
+  readonly csv?: readonly CsvRow[];
   readonly caveats?: readonly Caveat[];
   /** The reasons why the variant fails, other than a violated property. */
   readonly problems: readonly string[];
@@ -87,8 +89,8 @@ function seedsFigure(failed: number, seeds: number): Figure {
 }
 
 async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantResult> {
-  // A run that ended at its violation would not measure the outages after it.
-  const flags = { ...own, ...(own.measure && { keepGoing: true }) };
+  // A run that ended at its violation would lack the outages and records after it.
+  const flags = { ...own, keepGoing: true };
   checkFlags(flags);
   const file = given ?? flags.swarm ?? '';
   const programs = await programsIn(given, flags);
@@ -104,7 +106,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
     const request = requests.get(name);
     assert(request !== undefined, 'a sweep makes the runs of its strategy');
     const options = { sharesSometimes: flags.seeds !== undefined, hasStory: !isScenario(request.program) };
-    return { ...(await runProgram(request, flags, options)).outcome, scenario: request.program.name };
+    return (await runProgram(request, flags, options)).outcome;
   };
   const { outcomes, problems } = await runSweep(
     { runs: () => requests.keys(), run },
@@ -115,7 +117,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
   const seedsOf = (runs: typeof outcomes): readonly string[] => [
     ...new Set(runs.map(({ result }) => result.seed)),
   ];
-  const [seeds, failedSeeds] = [seedsOf(outcomes).length, seedsOf(judged.failed)];
+  const [seeds, failedSeeds] = [seedsOf(outcomes).length, seedsOf(failedRuns(judged))];
   // A variant can break the workload itself, for example by removing a machine that the workload names.
   const errors = new Set(
     judged.failed
@@ -123,28 +125,22 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
       .slice(0, 1)
       .flatMap(failureLines),
   );
-  const measurements = summariesOf(outcomes.map(measuredRun));
-  const finite = (seconds: number) => (Number.isFinite(seconds) ? seconds : didNotEnd);
+  const figures = figuresOf(programs, outcomes);
+  const bySeed = distinctRuns(outcomes).flatMap((each) => figuresOf(programs, [each]));
   return {
     verdict: problems.length > 0 && judged.verdict === 'held' ? 'not tested' : judged.verdict,
+    failedProperties: failedPropertiesIn(outcomes),
     figures: [
-      seedsFigure(failedSeeds.length, seeds),
-      ...measurements.map(({ condition, longest }) => ({
-        heading: `longest outage of ${condition}`,
-        ...(Number.isFinite(longest) ? { text: secondsText(longest), value: longest } : { text: didNotEnd }),
-      })),
+      ...(seeds > 1 ? [seedsFigure(failedSeeds.length, seeds)] : []),
+      ...figures.flatMap((all) =>
+        tableFigures(
+          all,
+          bySeed.filter(({ scenario }) => scenario === all.scenario),
+        ),
+      ),
     ],
-    data: {
-      seeds,
-      failedSeeds,
-      measurements: measurements.map(({ condition, share, median, p90, longest }) => ({
-        condition,
-        share,
-        median: finite(median),
-        p90: finite(p90),
-        longest: finite(longest),
-      })),
-    },
+    data: { seeds, failedSeeds, ...figuresJson(figures) },
+    ...(flags.csv !== undefined && { csv: csvRows(programs, judged) }),
     caveats: judged.caveats,
     problems: [...(errors.size > 0 ? errors : judged.problems.map(({ message }) => message)), ...problems],
   };
@@ -162,6 +158,7 @@ async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promi
   const seeds = summary.seeds.length + summary.furtherSeeds;
   return {
     verdict,
+    failedProperties: failedPropertiesIn(summary.failed),
     figures: [seedsFigure(failedSeeds.length, seeds)],
     data: { seeds, failedSeeds },
     caveats,

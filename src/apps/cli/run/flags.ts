@@ -30,6 +30,8 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   readonly isTour?: true;
   /** The file to write the page of the run to. With `seeds`, it needs `measure`. */
   readonly html?: string;
+  /** The file to write the figures of each run to. */
+  readonly csv?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly verbose?: boolean;

@@ -31,6 +31,7 @@ import { rounded } from '../../../tools/sweep/evidence-text.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
 import { type MeasuredRun, unmeasuredIn } from '../../../tools/sweep/measurements.ts';
 import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
+import type { RecordingRun } from '../../../tools/sweep/records.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { mayDiagnose } from '../ending.ts';
@@ -43,6 +44,7 @@ export interface ProgramOutcome extends RunOutcome {
   /** Why it failed, unless the workload has said so itself. */
   readonly problems: readonly string[];
   readonly readings: readonly Reading[];
+  readonly records: RecordingRun['records'];
 }
 
 export interface ProgramRun {
@@ -142,16 +144,24 @@ export async function runProgram(
   // A scenario has no exit code to show.
   const [violation = problems[0]] = checked.run.session.properties.failures.map(propertyFailureText);
   const failure = isScenario(program) ? (stopText(checked.run) ?? violation) : result.failure;
-  const readings = readingsOf(checked.run.session);
+  const { session } = checked.run;
   return {
     checked,
-    outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems, readings },
+    outcome: {
+      ...outcomeOf(name, checked),
+      scenario: program.name,
+      result: { ...result, failure },
+      problems,
+      readings: readingsOf(session),
+      records: [...session.records],
+    },
   };
 }
 
-function withoutSwarm({ file, seed, name }: RunRequest, failure: string): ProgramOutcome {
+function withoutSwarm({ file, program, seed, name }: RunRequest, failure: string): ProgramOutcome {
   return {
     run: name,
+    scenario: program.name,
     properties: [],
     workload: { verdict: 'violated', at: 0, cause: failure },
     result: {
@@ -167,6 +177,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
     },
     problems: [`${file}: ${failure}`],
     readings: [],
+    records: [],
   };
 }
 

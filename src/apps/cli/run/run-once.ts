@@ -26,24 +26,25 @@ import { masked } from '../../../tools/io/hiding/masks.ts';
 import { inert, outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
-import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
+import { recordsMember } from '../../../tools/report/figures.ts';
+import { measurementJson } from '../../../tools/report/measurements.ts';
 import type { Report } from '../../../tools/report/report.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
 import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
-import { shownCaveats } from '../caveat-flags.ts';
-import { summariesOf } from '../../../tools/sweep/measurements.ts';
+import type { Judgement } from '../../../tools/sweep/judge.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
+import { shownCaveats } from '../caveat-flags.ts';
 import { deferSignals } from '../ending.ts';
 import { printChapters, textsFor, titleOf } from './chapters.ts';
+import { figuresOf, figureTexts } from './figures.ts';
 import type { RunFlags } from './flags.ts';
 import {
   checkProgram,
   failureLines,
   judgeRuns,
-  measuredRun,
   outageNotes,
   type ProgramOutcome,
   type RunRequest,
@@ -69,6 +70,7 @@ interface FinishedRun {
 }
 
 /**
+ * @param onJudged receives the run with its verdict
  * @param onPage receives the run's part of the page of `--html`
  * @returns the exit code
  */
@@ -76,6 +78,7 @@ export async function runOnce(
   request: RunRequest,
   flags: RunFlags,
   options: CheckOptions,
+  onJudged: (judgement: Judgement<ProgramOutcome>) => void,
   onPage?: (page: NarratedRun) => void,
 ): Promise<number> {
   const { file, program, name } = request;
@@ -106,6 +109,7 @@ export async function runOnce(
   // A signal must not end the process between a violation and its report. With `--step`, Ctrl-C is the way out.
   if (!outcome.result.passed && !flags.step) deferSignals();
   const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
+  onJudged(review);
   const result = reviewedResult(outcome.result, review);
   const diagnosis =
     checked && (isForReader || onPage) && (await failureReport(request, checked, review, flags));
@@ -139,7 +143,7 @@ async function pageOf(
   const { request, outcome, result, review } = finished;
   const broken = checked?.broken;
   const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
-  const { measurementHtml } = await import('../../../tools/report/html/measurements.ts');
+  const { figuresHtml } = await import('../../../tools/report/html/measurements.ts');
   const { reportParts } = await import('../../../tools/report/html/report.ts');
   const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
   return {
@@ -151,7 +155,7 @@ async function pageOf(
     caveats: review.caveats.map(({ text }) => text),
     timeline: [
       await rerunChart({ run, isExpected: (each) => isSameFailure(broken, each) }, /* isWhole */ true),
-      summariesOf([measuredRun(outcome)]).map(measurementHtml),
+      figuresOf([request.program], [outcome]).map(figuresHtml),
     ],
   };
 }
@@ -187,13 +191,15 @@ function printVerdict(finished: FinishedRun, flags: RunFlags): void {
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
     withCaveatCount(summaryText(finished, painter(stream)), shownCaveats(review.caveats, flags));
-  const measurements = summariesOf([measuredRun(outcome)]);
+  const figures = figuresOf([program], [outcome]);
+  const measurements = figures.flatMap((each) => each.measurements);
   const text = (stream: NodeJS.WriteStream): string =>
-    [...measurements.map((each) => inert(measurementText(each))), headline(stream)].join('\n');
+    [...figures.flatMap(figureTexts).map(inert), headline(stream)].join('\n');
   if (json) {
     const more = {
       ...(keepGoing && { properties: outcome.properties }),
       ...(measurements.length > 0 && { measurements }),
+      ...recordsMember(figures),
       ...caveatsMember(review.caveats),
       wallMilliseconds: Math.round(wallMilliseconds),
     };

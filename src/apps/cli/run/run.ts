@@ -12,11 +12,14 @@ import { maskedTraceLine } from '../../../tools/io/hiding/trace.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
+import type { CsvRow } from '../../../tools/report/figures.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
+import { type CsvWriter, openCsv } from '../csv-file.ts';
 import { interruptionText, stopDeferring } from '../ending.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
 import { textsFor } from './chapters.ts';
+import { csvRows } from './figures.ts';
 import type { RunFlags } from './flags.ts';
 import { announceSettings, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
@@ -28,6 +31,7 @@ import { runOnce } from './run-once.ts';
 export function runCommand(given: string | undefined, flags: RunFlags): Promise<number> {
   return withHtmlFile(flags, ['run', given ?? ''], async (html) => {
     checkFlags(flags);
+    const writeCsv = openCsv(flags.csv);
     const path = given && fileOrIncluded(given);
     const file = path ?? flags.swarm ?? '';
     await announceSettings(path, flags, otherRunsOf(flags));
@@ -38,11 +42,11 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
       );
     if (flags.seeds !== undefined) {
       const { runSeeds } = await import('./seeds.ts');
-      return await runSeeds(file, programs, flags.seeds, flags, html).catch(rethrowIn(file));
+      return await runSeeds(file, programs, flags.seeds, flags, html, writeCsv).catch(rethrowIn(file));
     }
 
     const runAll = (): Promise<number> =>
-      withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace, html));
+      withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace, html, writeCsv));
     if (flags.export === undefined) return await runAll();
     const { withExport } = await import('./export.ts');
     return await withExport({ file, out: flags.export }, programs[0], flags, runAll);
@@ -67,8 +71,10 @@ async function runEach(
   flags: RunFlags,
   options: CheckOptions,
   html: HtmlFile | undefined,
+  writeCsv: CsvWriter | undefined,
 ): Promise<number> {
   const pages: NarratedRun[] = [];
+  const rows: CsvRow[] = [];
   let exitCode: number = exitCodes.passed;
   for (const [i, program] of programs.entries()) {
     if (i > 0 && !(await stopDeferring())) {
@@ -82,10 +88,12 @@ async function runEach(
       { file, program, seed, name: seed },
       flags,
       options,
+      (judgement) => rows.push(...csvRows(programs, judgement)),
       html && ((page) => pages.push(page)),
     ).catch(rethrowIn(file));
     exitCode ||= code;
   }
+  await writeCsv?.(rows);
   html?.write(
     (await import('../../../tools/chapters/html.ts')).storyHtml(basename(file), pages, textsFor(flags)),
   );

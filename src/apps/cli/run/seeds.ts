@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
-import { distinctBy, type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
@@ -13,26 +13,27 @@ import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { EarlyLines } from '../../../tools/report/early-lines.ts';
 import { failureEntry } from '../../../tools/report/failure-entry.ts';
-import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
+import { recordsMember } from '../../../tools/report/figures.ts';
+import { measurementJson } from '../../../tools/report/measurements.ts';
 import { repeatRow } from '../../../tools/report/repeat.ts';
 import { type Entry, lastOf, listRows, numbered, row, verdictTags } from '../../../tools/report/report.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
-import { shownCaveats } from '../caveat-flags.ts';
-import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
+import { shownCaveats } from '../caveat-flags.ts';
+import type { CsvWriter } from '../csv-file.ts';
 import { mayDiagnose } from '../ending.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import { textOptionsOf } from '../text-options.ts';
+import { csvRows, distinctRuns, failedRuns, figuresOf, figureTexts } from './figures.ts';
 import type { RunFlags } from './flags.ts';
 import {
   causeKeyOfRun,
   diagnoseRun,
   judgeRuns,
-  measuredRun,
   type ProgramOutcome,
   type RunRequest,
   remarksOn,
@@ -67,6 +68,7 @@ export async function runSeeds(
   seeds: readonly string[],
   flags: RunFlags,
   html?: HtmlFile,
+  writeCsv?: CsvWriter,
 ): Promise<number> {
   const requests = new Map(
     seeds.flatMap((seed) =>
@@ -97,8 +99,7 @@ export async function runSeeds(
   // A file can set its own seed, so these are the seeds that ran, not the requested ones.
   const ran = [...new Set(outcomes.map(({ result }) => result.seed))];
   const runs = distinctRuns(outcomes).length;
-  const lacksEvidence = judgement.problems.length > 0;
-  const failed = distinctRuns(lacksEvidence ? outcomes : judgement.failed);
+  const failed = failedRuns(judgement);
   if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), ran, flags);
   const wallMilliseconds = Math.round(performance.now() - start);
   if (problems.length === 0 && ran.length < new Set(seeds).size) {
@@ -118,14 +119,9 @@ export async function runSeeds(
       longest,
     })),
   );
-  const measured = programs.map(({ name, title }) => ({
-    title,
-    summaries: summariesOf(
-      distinctRuns(outcomes).flatMap((run) => (run.request.program.name === name ? measuredRun(run) : [])),
-    ),
-  }));
-  const measurements = measured.flatMap(({ title, summaries }) =>
-    summaries.map((each) => ({ title, ...each })),
+  const figures = figuresOf(programs, outcomes);
+  const measurements = figures.flatMap(({ scenario = programs[0]?.title, measurements }) =>
+    measurements.map((each) => ({ title: scenario, ...each })),
   );
   const summary = {
     file,
@@ -140,14 +136,15 @@ export async function runSeeds(
     verdict,
     ...(outages.length > 0 && { outages }),
     ...(measurements.length > 0 && { measurements }),
+    ...recordsMember(figures),
     ...notSimulatedIn(outcomes),
     ...caveatsMember(caveats),
   };
   const tally = painted(verdict, `${summary.passed} passed, ${failed.length} failed`);
   const counts = `${count(ran.length, 'seed')}${runs === ran.length ? '' : `, ${runs} runs`}`;
   const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
-  for (const { title, ...each } of flags.json ? [] : measurements)
-    print(inert(`${programs.length > 1 ? `${title}: ` : ''}${measurementText(each)}`));
+  for (const text of flags.json ? [] : figures.flatMap(figureTexts)) print(inert(text));
+  await writeCsv?.(csvRows(programs, judgement));
   html?.write(
     (await import('../../../tools/report/html/measurements.ts')).measurementsPage(
       {
@@ -155,7 +152,7 @@ export async function runSeeds(
         verdict: verdictTags[verdict],
         headline: `${counts}: ${summary.passed} passed, ${failed.length} failed`,
       },
-      measured,
+      figures,
       [...caveats.map(({ text }) => text), ...remarks],
     ),
   );
@@ -200,7 +197,6 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
     checked?.broken && (await causeKeyOfRun(request, flags, { failure: checked.broken, checked }));
   return {
     ...outcome,
-    scenario: request.program.name,
     cause,
     request,
     outages,
@@ -217,11 +213,6 @@ function failedCommandLines(outcomes: readonly SeedsOutcome[]): readonly string[
     (alike) =>
       `note: ${alike[0].command} failed without stopping the script in ${count(alike.length, 'run')}, first with seed ${alike[0].seed}`,
   );
-}
-
-/** The first run of each program with each seed that was really used. */
-function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[] {
-  return distinctBy(outcomes, ({ request, result }) => [request.program.name, result.seed]);
 }
 
 async function printFailures(

@@ -1,13 +1,24 @@
-// The measurements of `swarmlab run --html`.
+// The measurements and records of `swarmlab run --html`.
 
 import type { MeasurementSummary } from '../../sweep/measurements.ts';
+import type { RunFigures } from '../figures.ts';
 import { didNotEnd, lengthsOf, measurementLines } from '../measurements.ts';
+import { recordLine } from '../records.ts';
 import type { Report } from '../report.ts';
 import { histogram } from './histogram.ts';
 import { type Html, html } from './html.ts';
-import { listSection, note, page, plate, section } from './page.ts';
+import { list, listSection, note, page, plate, section } from './page.ts';
 
-export function measurementHtml(summary: MeasurementSummary): Html {
+/** Each measurement, and then the records. */
+export function figuresHtml({ measurements, records, seeds }: RunFigures): readonly Html[] {
+  const lines = records.map((each) => recordLine(each, seeds));
+  return [
+    ...measurements.map(measurementHtml),
+    ...(lines.length > 0 ? [html`<h3>Recorded</h3>${list(lines)}`] : []),
+  ];
+}
+
+function measurementHtml(summary: MeasurementSummary): Html {
   const [headline, ...details] = measurementLines(summary);
   const { times, open } = lengthsOf(summary);
   const chart =
@@ -15,21 +26,18 @@ export function measurementHtml(summary: MeasurementSummary): Html {
   return html`<h3>${headline}</h3>${chart}${details.map(note)}`;
 }
 
-/** The page of many seeds. @param measurements those of each scenario */
+/** The page of many seeds. @param figures those of each scenario */
 export function measurementsPage(
   header: Pick<Report, 'verdict' | 'headline'> & { readonly title: string },
-  measurements: readonly {
-    readonly title: string | undefined;
-    readonly summaries: readonly MeasurementSummary[];
-  }[],
+  figures: readonly RunFigures[],
   remarks: readonly string[],
 ): string {
   return page(header, [
-    measurements.map(({ title = 'Outages', summaries }) =>
+    figures.map((each) =>
       section(
-        title,
-        note('Each seed counts with its longest outage.'),
-        html`<div class="columns">${summaries.map((each) => plate(measurementHtml(each)))}</div>`,
+        each.scenario ?? 'Outages',
+        note('In the charts and percentiles, each seed counts with its longest outage.'),
+        html`<div class="columns">${figuresHtml(each).map((part) => plate(part))}</div>`,
       ),
     ),
     listSection('Caveats', remarks),

@@ -112,11 +112,17 @@ const histogram = `
 .bin.empty { min-height: 0; }
 .beyond .bin { border: 1px solid var(--bad); background: var(--hatch); }
 .bin span { position: absolute; bottom: 100%; left: 50%; translate: -50%; }
-.plain:has(.figure) tbody th { width: auto; }
-.plain:has(.figure) td:not(:has(.figure)) { min-width: 0; }
-.figure { display: grid; grid-template-columns: 7em minmax(96px, 1fr); align-items: center; gap: 8px; text-align: right; }
-.figure i { height: 14px; min-width: 2px; border-radius: 0 2px 2px 0; background: var(--h4); forced-color-adjust: none; print-color-adjust: exact; }
-.figure i.endless { border: 1px solid var(--bad); background: var(--hatch); }
+.comparison .plain { overflow-wrap: normal; }
+.comparison .plain tbody th { width: auto; }
+.comparison .plain td { min-width: 0; }
+.comparison .figure { display: block; min-width: 72px; margin: 0; font-size: inherit; }
+.comparison small, .comparison code { white-space: nowrap; }
+.comparison small { color: var(--ink-2); }
+.figure > span { position: relative; display: block; height: 10px; margin-top: 2px; forced-color-adjust: none; }
+.figure i, .figure b { position: absolute; inset-block: 0; min-width: 2px; }
+.figure i { border-radius: 2px; background: var(--h4); }
+.figure i.endless { width: 100%; border: 1px solid var(--bad); background: var(--hatch); }
+.figure b { border-inline: 1px solid var(--ink); background: linear-gradient(var(--ink), var(--ink)) center / 100% 2px no-repeat; }
 .bins .tick { top: 100%; }
 .limit { position: absolute; inset-block: 0; padding-right: 4px; border-right: 2px dashed var(--ink); translate: -100%; font-weight: 650; line-height: 1; }
 .tick { position: absolute; padding-top: 3px; translate: -50%; font-size: 11px; color: var(--ink-2); white-space: nowrap; }
@@ -191,6 +197,8 @@ const media = `
   .plain tr + tr { margin-top: 6px; padding-top: 6px; }
   .plain th [data-name]::before { content: attr(data-name) "="; }
   .plain td::before { content: attr(data-heading) ": "; font-size: 13px; color: var(--ink-2); }
+  .comparison .figure { display: inline; }
+  .comparison code { white-space: normal; overflow-wrap: anywhere; }
   .grid td { min-width: 36px; padding: 0 2px; }
   .grid th { max-width: 110px; }
   .grid thead span { display: inline-block; max-height: 140px; overflow: hidden; writing-mode: vertical-rl; rotate: 180deg; }

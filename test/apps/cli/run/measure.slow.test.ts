@@ -16,7 +16,7 @@ test('many seeds give the same distribution as text, JSON, a page and the result
   const { out, code } = await inProcess([...args, '--html', 'a.html'], folder);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^has quorum: an outage in 3 of 3 seeds\n {2}median 1[\d.]+s, 90th percentile [\d.]+s, longest [\d.]+s in seed \d\n +\d+s to \d+s {2}#+ \d\n/,
+    /^has quorum: an outage in 3 of 3 seeds\n {2}median 1[\d.]+s, 90th percentile [\d.]+s, longest [\d.]+s in seed \d\n {2}mean of all seeds: total 1[\d.]+s\n +\d+s to \d+s {2}#+ \d\n/,
   );
   expect(readFileSync(join(folder, 'a.html'), 'utf8')).toMatch(
     /aria-label="Recovery times\. \d+s to \d+s: \d/,
@@ -37,7 +37,7 @@ test('an outage that a violation cuts short is reported as cut short', async () 
   );
   const { out } = await inProcess([...args, '--seeds', '1,2', '--quiet'], folder);
   expect(out).toMatch(
-    /longest 2s in seed \d\n {2}cut short by the violation in 2 seeds \(1 and 2\), so it may last longer\n/,
+    /longest 2s in seed \d\n {2}mean of all seeds: total 2s\n {2}cut short by the violation in 2 seeds \(1 and 2\), so it may last longer\n/,
   );
   const json = async (...more: string[]) =>
     JSON.parse((await inProcess([...args, '--json', ...more], folder)).out);
