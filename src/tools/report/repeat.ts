@@ -24,10 +24,10 @@ export function shortReplay(replay: string, onlyProperty?: string): string {
 
 /** The row with the command that repeats a run, or none without a command. */
 export function repeatRow(command: string | undefined): readonly Row[] {
-  const hasHiddenValue = command !== undefined && masked(command) !== command;
-  return codeRow(
-    'repeat',
-    command,
-    hasHiddenValue ? 'Replace each "redacted" with the value that you gave:' : '',
-  );
+  return codeRow('repeat', command, placeholderNotice(command ?? ''));
+}
+
+/** What stands before a command in which a value will be hidden. Empty for any other command. */
+export function placeholderNotice(command: string): string {
+  return masked(command) === command ? '' : 'Replace each "redacted" with the value that you gave:';
 }

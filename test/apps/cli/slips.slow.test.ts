@@ -141,3 +141,10 @@ test('a usual caveat is listed only on request, and a footnote is not headed as 
   expect((await run(lines, ['--fail-on', 'caveat'])).err).toContain('assumes an ideal load balancer');
   expect((await run(lines, ['--json'])).out).toContain('"id":"ideal-load-balancer"');
 });
+
+test('the command of a variant says that it has a placeholder, but only if it has one', async () => {
+  const lines = [small, 'docker service create -q --name web nginx', "lab expect 'web.running = 2'"];
+  const notice = 'Replace each "redacted"';
+  expect((await run(lines, ['--vary', 'web.env-add=PASSWORD=Xk39fjq0Zp'])).out).toContain(notice);
+  expect((await run(lines, ['--vary', 'web.replicas=3'])).out).not.toContain(notice);
+});

@@ -16,9 +16,11 @@ import { JobProcess } from '../../../tools/jobs/job-process.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { comparisonText } from '../../../tools/report/comparison-text.ts';
 import { csvVerdict } from '../../../tools/report/figures.ts';
+import { placeholderNotice } from '../../../tools/report/repeat.ts';
 import { verdictTags } from '../../../tools/report/report.ts';
 import { unreadVariable } from '../../../tools/run/settings.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { shownCaveats } from '../caveat-flags.ts';
 import { openCsv } from '../csv-file.ts';
 import { deferSignals, interruptionText } from '../ending.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
@@ -190,15 +192,23 @@ async function report(
       ? caveat
       : { ...caveat, text: `with ${listOf(names, 3)}: ${caveat.text}` };
   });
+  const notice = placeholderNotice(worst?.command ?? '');
   if (test.flags.json) for (const row of rows) print(JSON.stringify(recordOf(row)));
   else {
-    const lines = [...remarks.map((text) => `note: ${text}`), ...caveatLines(caveats)].map(inert);
-    const last = worst && `For the full report of ${nameOf(worst)}:\n  ${commandForUser(worst.command)}`;
+    const lines = [
+      ...remarks.map((text) => `note: ${text}`),
+      ...caveatLines(shownCaveats(caveats, test.flags)),
+    ].map(inert);
+    const last =
+      worst &&
+      [`For the full report of ${nameOf(worst)}:`, notice, commandForUser(worst.command)]
+        .filter(Boolean)
+        .join('\n  ');
     const table = comparisonText(rows, textOptionsOf(process.stdout, test.flags));
     print([headline, table, lines.join('\n'), last].filter(Boolean).join('\n\n'));
   }
   if (html === undefined) return;
-  const [{ command, listSection, page, plate, section }, { comparisonHtml }] = await Promise.all([
+  const [{ command, listSection, note, page, plate, section }, { comparisonHtml }] = await Promise.all([
     import('../../../tools/report/html/page.ts'),
     import('../../../tools/report/html/comparison.ts'),
   ]);
@@ -213,7 +223,8 @@ async function report(
         'Caveats',
         caveats.map(({ text }) => text),
       ),
-      worst && section(`The full report of ${nameOf(worst)}`, plate(command(worst.command))),
+      worst &&
+        section(`The full report of ${nameOf(worst)}`, plate(notice && note(notice), command(worst.command))),
     ]),
   );
 }
