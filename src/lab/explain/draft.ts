@@ -1,6 +1,7 @@
 // An explanation before it is rendered in a language: the same structure, with messages instead of strings.
 
 import { equalData } from '../../simulation/model/equal.ts';
+import { distinctBy } from '../base/groups.ts';
 import type { Catalogue } from './catalogue/english.ts';
 import { type Message, msg, render, type Text } from './catalogue/message.ts';
 import type { Explanation, ExplanationLink, NodeRow, Remedy, Rule, Suggestion } from './explanation.ts';
@@ -23,6 +24,12 @@ export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | '
   readonly isNoteworthy?: true;
   /** Fixes that worked when they were tried on a copy of the world. */
   readonly youCan?: readonly Fix[];
+}
+
+/** Adds sentences below the line, except for those that are there already. */
+export function withDetails(draft: Draft, sentences: readonly Message[]): Draft {
+  const details = distinctBy([...(draft.details ?? []), ...sentences], (each) => [each]);
+  return details.length === 0 ? draft : { ...draft, details };
 }
 
 /** A rule that was taken from Docker's source code. */
@@ -48,6 +55,7 @@ export function localize(draft: Draft, catalogue: Catalogue): Explanation {
   return {
     subject,
     line: text(line),
+    ...(draft.details && { details: draft.details.map(text) }),
     chain: chain.map(link),
     ...(draft.outage && { outage: draft.outage }),
     ...(draft.requestOutage && { requestOutage: draft.requestOutage }),

@@ -9,7 +9,7 @@ import { causeOf } from '../observe/cause/cause-of.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
 import { causeText } from './cause-text.ts';
-import { type Draft, localize } from './draft.ts';
+import { type Draft, localize, withDetails } from './draft.ts';
 import { chainOf, type Explanation } from './explanation.ts';
 import { focusOf } from './focus.ts';
 import { withForecast } from './future/forecast.ts';
@@ -19,6 +19,7 @@ import { explainRequest } from './network/request.ts';
 import { explainLastRoute, explainRequestRoute } from './network/request-route.ts';
 import { explainSharedName, isShared, serviceNames, stackOf } from './network/service-names.ts';
 import { explainNode, explainNodeId } from './nodes/node.ts';
+import { withReturns } from './origins/availability.ts';
 import { causesOf } from './origins/causes.ts';
 import { withUnsimulatedCommands } from './origins/container-commands.ts';
 import { withFaultsInForce } from './origins/faults-in-force.ts';
@@ -36,13 +37,15 @@ import { type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
 import { withData } from './services/data.ts';
-import { latestOutage } from './services/outages.ts';
+import { countDetails } from './services/further-obstacles.ts';
+import { latestOutage, slowStartDetails } from './services/outages.ts';
 import { explainResource } from './services/resources.ts';
 import { explainRemoved, explainService } from './services/service.ts';
 import { explainStandalone, findStandalone } from './tasks/container.ts';
 import { explainHistory } from './tasks/forgotten-tasks.ts';
 import { isFinishedOneShot } from './tasks/own-exit.ts';
-import { explainSlot, explainTask, findTask, isIdOf } from './tasks/task.ts';
+import { explainSlot } from './tasks/slot.ts';
+import { findTask, isIdOf } from './tasks/task.ts';
 import { explainTerm } from './terms.ts';
 import { troubledServices, troubledSubjects } from './triage.ts';
 import { explainUnknown, recordedServices } from './unknown-subject.ts';
@@ -90,7 +93,11 @@ export function draftExplanation(run: RunRecord, subject: string, catalogue: Cat
         withData(
           record,
           subject.trim(),
-          withFaultsAndForecast(record, subject.trim(), withOutage(record, withOtherSwarms(record, found))),
+          withFaultsAndForecast(
+            record,
+            subject.trim(),
+            withOutage(record, withOtherSwarms(record, withReturns(record, found))),
+          ),
         ),
       ),
     );
@@ -124,7 +131,10 @@ function withFaultsAndForecast(record: RunRecord, subject: string, found: Draft)
 function withOutage(record: RunRecord, found: Draft): Draft {
   const service = record.state()?.findByName('service', found.subject);
   const outage = service && latestOutage(record, service);
-  return { ...found, ...(outage && { outage }) };
+  return withDetails(
+    { ...found, ...(outage && { outage }) },
+    service ? slowStartDetails(record, service) : [],
+  );
 }
 
 function withRulePage(explanation: Draft): Draft {
@@ -233,7 +243,11 @@ function find(record: RunRecord, subject: string): Draft | undefined {
 function explainNamedService(record: RunRecord, service: Service): Draft {
   const unknown = explainUnknown(record, 'service', service.id, service.spec.name);
   if (unknown !== undefined) return unknown;
-  const found = explainService(record, service);
+  const [draft, state] = [explainService(record, service), record.state()];
+  const found = withDetails(
+    draft,
+    state ? countDetails(record, { swarm: record.swarm, state, service }) : [],
+  );
   const rated: Draft = isFinishedOneShot(record, service)
     ? { ...found, isWell: true, isNoteworthy: true }
     : found;
@@ -284,7 +298,7 @@ function explainContainer(record: RunRecord, subject: string): Draft | undefined
     const id = event.after.status.container?.id ?? '';
     return subject.endsWith(`.${event.id}`) || (id !== '' && isIdOf(subject, id));
   });
-  return owner && explainTask(record, findTask(record, owner.event.id));
+  return owner && explainSlot(record, findTask(record, owner.event.id));
 }
 
 /** Explains the last committed change that has a description. */

@@ -110,6 +110,8 @@ export interface Explanation<Text = string> {
   readonly subject: string;
   /** The cause, in at most 18 words and a quotation from Docker. For a term, its definition, and the chain is empty. */
   readonly line: Text;
+  /** Further obstacles, each of which is enough by itself, and facts without which the line would mislead. */
+  readonly details?: readonly Text[];
   /** What the commands that are still running wait for. Absent if none waits for the subject. */
   readonly waits?: Text;
   /** At most six links, oldest first. The first is something that the user did or configured, if that is known. */

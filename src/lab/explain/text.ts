@@ -22,6 +22,7 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     text === undefined ? [] : [label(text)];
   return [
     line,
+    ...(explanation.details ?? []),
     ...note((text) => text, explanation.waits),
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
     ...(outage === undefined ? [] : outageText(outage, catalogue)),

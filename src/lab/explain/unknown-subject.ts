@@ -2,14 +2,17 @@
 // the swarm's state was replaced. What was last recorded about it may be outdated, so its containers are listed.
 
 import type { Service } from '../../simulation/model/objects.ts';
+import { shouldRun } from '../observe/converged.ts';
 import { msg } from './catalogue/message.ts';
-import type { Draft } from './draft.ts';
+import type { ChainLink, Draft } from './draft.ts';
 import { chainOf } from './explanation.ts';
-import { currentOutage, runningContainers } from './origins/availability.ts';
+import { currentOutage, isContainerRunning, runningContainers } from './origins/availability.ts';
+import { lastDisruption } from './origins/disruptions.ts';
 import { rootLink } from './origins/links.ts';
 import { fitLine, list } from './phrases.ts';
 import { explainLeader } from './raft/election.ts';
 import { leadersOf, managerOn, type RunRecord } from './record.ts';
+import { taskOf } from './tasks/task.ts';
 
 /** The services that were never removed, as they were last stored by any swarm of the run. The newest is last. */
 export function recordedServices(record: RunRecord): readonly Service[] {
@@ -59,11 +62,29 @@ export function explainUnknown(
         : msg('runningContainers', containers.length > 0 ? list(containers, max) : ''),
     ]);
   const line = fitLine(lineWith(6), lineWith(2));
-  if (leaders.length === 0) return { ...explainLeader(record), subject, line };
+  if (leaders.length === 0) {
+    const leader = explainLeader(record);
+    return { ...leader, subject, line, chain: chainOf(leader.chain, lostMachineLinks(record, id)) };
+  }
   const resets = record.events.filter(
     (event) => event.body.kind === 'write-files' || record.foundings.includes(event),
   );
   const reset = resets.findLast(({ to }) => to === subject) ?? resets.at(-1);
   const chain = [...(reset ? [rootLink(record, reset)] : []), ...(outage?.cause ? [outage.cause.link] : [])];
   return { subject, line, chain: chainOf(chain) };
+}
+
+/** The faults of the machines on which tasks of a service were last recorded as running, and run no longer. */
+function lostMachineLinks(record: RunRecord, serviceId: string): readonly ChainLink[] {
+  const tasks = new Map(record.changesOf('task').map((change) => [change.event.id, taskOf(change)]));
+  return [...tasks.values()]
+    .filter(
+      (task) =>
+        task.serviceId === serviceId &&
+        shouldRun(task) &&
+        task.nodeId !== '' &&
+        !isContainerRunning(record, task),
+    )
+    .flatMap(({ nodeId }) => lastDisruption(record, record.nodeName(nodeId), record.last.seq)?.link ?? [])
+    .slice(0, 2);
 }

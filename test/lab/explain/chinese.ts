@@ -17,6 +17,7 @@ const kept = [/“[^”]*”|"[^"]*"/g, /\b(docker|lab) [^。，]*/g, /on-failur
 
 function textsOf({
   line,
+  details = [],
   chain,
   rule,
   next,
@@ -26,7 +27,16 @@ function textsOf({
   nodes = [],
 }: Explanation): readonly string[] {
   return [
-    ...[line, ...chain.map(({ sentence }) => sentence), rule?.text, next, ifOnly, youCan, since?.what],
+    ...[
+      line,
+      ...details,
+      ...chain.map(({ sentence }) => sentence),
+      rule?.text,
+      next,
+      ifOnly,
+      youCan,
+      since?.what,
+    ],
     ...nodes.flatMap((node) => [
       ...node.rejected,
       ...(node.ifOnly?.changes ?? []),

@@ -14,12 +14,14 @@ const newSwarm = 'lab crash manager1; lab wipe manager1; lab restart manager1; s
 
 test('a replacement is blamed neither on a later command nor on a later fault', async () => {
   const web = 'docker service create -q --name web --replicas 3 nginx';
-  for (const script of [
-    'lab crash worker1; sleep 60; docker service scale -d web=5',
-    'docker node update --availability drain worker1; sleep 60; lab crash worker1',
+  for (const [script, state] of [
+    ['lab crash worker1; sleep 60; docker service scale -d web=5', 'down'],
+    ['docker node update --availability drain worker1; sleep 60; lab crash worker1', 'drained'],
   ]) {
     const why = await explainerAfter(`${web}; ${script}; sleep 30`);
-    expect(firstLine(why('web'))).toMatch(/^web runs (\d) of \1 tasks: web\.\d is new\.$/);
+    expect(firstLine(why('web'))).toMatch(
+      new RegExp(String.raw`^web runs (\d) of \1 tasks: web\.\d is new, because worker1 is ${state}\.$`),
+    );
   }
 });
 
@@ -65,9 +67,7 @@ describe('a subject that no manager knows', () => {
 
   test('is explained by its own swarm if only the leader of another runs', async () => {
     const why = await explainerAfter(`${feed}; lab crash manager2; ${newSwarm}; sleep 60`, 3, 1);
-    expect(firstLine(why('worker1'))).toBe(
-      'worker1 was last recorded as ready; there is no leader to check it.',
-    );
+    expect(firstLine(why('worker1'))).toBe('worker1 is up and runs 1 task, but there is no leader.');
     expect(why('worker1')).toContain('manager1 is in another swarm');
   });
 });

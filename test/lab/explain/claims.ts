@@ -217,7 +217,7 @@ const claims: readonly Claim[] = [
     wasAgo,
   ),
   claim(
-    `^${host} is down since ${time}`,
+    `^${host} (?:is|.* lists it as) down since ${time}`,
     (record, name, since) =>
       nodeOf(record, name)?.status.state === 'down' &&
       isSince(record, name, since, ({ status }) => status.state),

@@ -7,7 +7,8 @@ import { sessionAfter } from '../shell/run.ts';
 import { explainIn } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
-export async function explainerAfter(script: string, managers = 1, workers = 2) {
+/** @param workers their number, which further flags of `lab cluster` may follow */
+export async function explainerAfter(script: string, managers = 1, workers: number | string = 2) {
   const { session } = await sessionAfter(
     `lab cluster --managers ${managers} --workers ${workers}\n${script}`,
   );

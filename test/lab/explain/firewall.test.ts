@@ -75,7 +75,7 @@ test('a leader with a closed port loses leadership and is marked down', () => {
   expect(linkOf(election, closing).root).toBe('fault');
   expect(election.since?.what).toBe('the port closure');
   const node = explained({ managers: 3 }, script, 'manager1');
-  expect(node.line).toMatch(/^manager1 is down since /);
+  expect(node.line).toMatch(/^manager1 has been cut off for .* down since /);
   expect(node.since?.what).toBe('the port closure');
 });
 

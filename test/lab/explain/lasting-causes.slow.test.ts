@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { explainerAfter } from './explainer.ts';
 
 const firstLine = (text: string) => text.split('\n')[0];
-const chainOf = (text: string) => text.split(/^\S/m)[1];
+const chainOf = (text: string) => /(?:^ .*\n?)+/m.exec(text)?.[0];
 const create = 'docker service create -d --name web';
 
 describe('a program that exits without its dependency', () => {
@@ -45,9 +45,8 @@ test('a manager whose certificate is not valid cannot vote', async () => {
   expect(firstLine(why('leader'))).toBe(
     'There is no leader: 1 of 3 managers is reachable; a quorum needs 2.',
   );
-  expect(chainOf(why('leader'))).toMatch(
-    /The clock of manager2 jumps.*manager2 cannot vote: .* certificate/s,
-  );
+  expect(why('leader')).toMatch(/\nmanager2 cannot vote: .* certificate/);
+  expect(chainOf(why('leader'))).toMatch(/The clock of manager2 jumps/);
 });
 
 test('a node that was removed lacks no task of a global service', async () => {

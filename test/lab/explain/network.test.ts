@@ -179,5 +179,7 @@ test('an error response that a dependency still causes is not said to succeed no
     lab.wait('30s');
     lab.request('manager1:8080');
   });
-  expect(explain(played, 'request').line).toMatch(/with status 500, and would fail again\.$/);
+  const { line, details } = explain(played, 'request');
+  expect(line).toMatch(/with status 500\.$/);
+  expect(details).toEqual(['api runs 1 of 1 tasks, but it needs db, which is down.']);
 });

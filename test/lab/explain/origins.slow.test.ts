@@ -61,7 +61,7 @@ test.each([
     'managers that joined again',
     'leader',
     rejoin,
-    /leave -f" on manager3.*leave -f" on manager2.*still counted.*ejects/s,
+    /still counted.*leave -f" on manager3.*leave -f" on manager2.*ejects/s,
     /"docker swarm init"/,
   ],
   [

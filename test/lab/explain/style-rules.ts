@@ -14,10 +14,10 @@ export function styleViolations(record: RunRecord, explanation: Explanation): re
 }
 
 function textViolations(record: RunRecord, explanation: Explanation): string[] {
-  const { line, chain, rule, next, ifOnly, youCan } = explanation;
+  const { line, details = [], chain, rule, next, ifOnly, youCan } = explanation;
   const faults: string[] = [];
   const others = [rule?.text, next, ifOnly, youCan].filter((text) => text !== undefined);
-  const texts = [line, ...chain.map(({ sentence }) => sentence), ...others];
+  const texts = [line, ...details, ...chain.map(({ sentence }) => sentence), ...others];
   if (wordsIn(line.replace(quotes, 'QUOTE')) > 18)
     faults.push(`the line has ${wordsIn(line)} words: ${line}`);
   for (const text of texts) {
@@ -44,7 +44,10 @@ function textViolations(record: RunRecord, explanation: Explanation): string[] {
   return faults;
 }
 
-function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanation): string[] {
+function chainViolations(
+  record: RunRecord,
+  { line, details = [], chain, nodes, subject }: Explanation,
+): string[] {
   const faults: string[] = [];
   if (chain.length > 6) faults.push(`${chain.length} links`);
   if (chain.every(({ root }) => root === undefined)) faults.push(`the chain of ${subject} has no root`);
@@ -59,7 +62,9 @@ function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanati
       ) ?? [];
     // A flag may follow the name.
     const other = `${facts.command}`.split(/[ =]/).includes(service?.spec.name ?? '') ? undefined : named;
-    if (root === 'command' && other !== undefined) faults.push(`starts at another service: ${sentence}`);
+    const isNeeded = [line, ...details].some((text) => text.includes(`needs ${other},`));
+    if (root === 'command' && other !== undefined && !isNeeded)
+      faults.push(`starts at another service: ${sentence}`);
   }
   chain.forEach(({ at, event: seq, root, sentence }, i) => {
     const event = record.eventOf(seq);

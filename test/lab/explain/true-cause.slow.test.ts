@@ -144,7 +144,7 @@ test('a drained node names its standalone containers', async () => {
 
 test('a dead manager is not marked down without a leader', async () => {
   const why = await explainerAfter('lab crash manager1 manager2; sleep 60', 3, 0);
-  expect(why('manager1')).toMatch(/no leader to mark it down.*R-R29/s);
+  expect(why('manager1')).toMatch(/no leader to update its status.*R-R29/s);
 });
 
 test.each([

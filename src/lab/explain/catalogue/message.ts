@@ -49,6 +49,14 @@ export function argumentsOf({ args }: Message): readonly string[] {
   });
 }
 
+/** Whether a message, or one inside it, has one of these IDs. */
+export function mentions({ id, args }: Message, ...ids: readonly (keyof Catalogue)[]): boolean {
+  return (
+    ids.includes(id) ||
+    args.flat().some((value) => isMessage<keyof Catalogue>(value) && mentions(value, ...ids))
+  );
+}
+
 function isMessage<Id extends string>(value: unknown): value is Message<Id> {
   return typeof value === 'object' && value !== null && 'id' in value && 'args' in value;
 }

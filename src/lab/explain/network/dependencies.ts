@@ -10,7 +10,6 @@ import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts'
 import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causeText } from '../cause-text.ts';
 import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
@@ -27,18 +26,22 @@ export interface Gap {
 }
 
 /** The service that a program waits for, or without which it has failed. */
-export function dependencyOf(record: RunRecord, { loss, obstacle }: Gap): Service | undefined {
+export function dependencyOf(record: RunRecord, gap: Gap): Service | undefined {
+  const address = lackedAddress(gap);
+  return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
+}
+
+export function lackedAddress({ loss, obstacle }: Gap): string | undefined {
   const lacked =
     loss?.kind === 'dependency' ? loss.address : loss?.kind === 'unhealthy' ? loss.lacks : undefined;
-  const address = obstacle?.kind === 'dependency' ? obstacle.address : lacked;
-  return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
+  return obstacle?.kind === 'dependency' ? obstacle.address : lacked;
 }
 
 function networksOf({ networks }: TaskSpec): readonly string[] {
   return networks.map(({ target }) => target);
 }
 
-function sharesNetwork(client: TaskSpec, target: Service): boolean {
+export function sharesNetwork(client: TaskSpec, target: Service): boolean {
   return networksOf(client).some((id) => networksOf(target.spec.task).includes(id));
 }
 
@@ -57,7 +60,7 @@ export function attachAdvice(record: RunRecord, client: Service, target: Service
 }
 
 /** Says that a task and a service have no network in common. Undefined if they have one. */
-function gapLink(record: RunRecord, client: Task, target: Service): ChainLink | undefined {
+export function gapLink(record: RunRecord, client: Task, target: Service): ChainLink | undefined {
   if (sharesNetwork(client.spec, target)) return undefined;
   const names = (spec: TaskSpec) =>
     spec.networks.length === 0
@@ -101,23 +104,6 @@ export function absenceOf(record: RunRecord, service: Service): ServiceCause | u
   return cause?.running === 0 && ['shortfall', 'too few wanted'].includes(cause.kind) ? cause : undefined;
 }
 
-/** Why a task cannot reach another service: they share no network, or that service runs no task. */
-export function unreachableLinks(record: RunRecord, client: Task, target: Service): readonly ChainLink[] {
-  if (target.id === client.serviceId) return [];
-  const absence = absenceOf(record, target);
-  return [
-    gapLink(record, client, target) ?? [],
-    absence ? linkAt(record.present, target.spec.name, causeText(absence).line) : [],
-  ].flat();
-}
-
-/** Adds why a task could not reach the dependency without which it has failed. */
-export function withDependency(record: RunRecord, draft: Draft, gap: Gap): Draft {
-  const target = gap.obstacle?.kind === 'dependency' ? undefined : dependencyOf(record, gap);
-  const links = target && gap.loss ? unreachableLinks(record, gap.loss.task, target) : [];
-  return links.length > 0 ? { ...draft, chain: chainOf([...draft.chain, ...links]) } : draft;
-}
-
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
 export function explainDependency(record: RunRecord, task: Task): Draft | undefined {
   const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
@@ -134,7 +120,6 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
     chain: chainOf([
       ...specLinks(record, task),
       { ...link(msg('imageNeeds', name, address)), root: 'image' },
-      ...(target ? unreachableLinks(record, task, target) : []),
       ...peers,
     ]),
     rule: nameRule,
@@ -142,3 +127,28 @@ export function explainDependency(record: RunRecord, task: Task): Draft | undefi
 }
 
 export const nameRule: CitedRule = sourceRule('R-N12', msg('ruleNameResolution'));
+
+/** Whether a name ever belonged to a service or a container, as its name, short ID, hostname or alias. */
+export function isAnyName(record: RunRecord, dnsName: string): boolean {
+  const [name = ''] = dnsName
+    .toLowerCase()
+    .replace(/^tasks\./, '')
+    .split('.');
+  const ofTasks = record.changesOf('task').flatMap(({ event }) => {
+    if (event.action === 'remove') return [];
+    const { serviceAnnotations, spec, status } = event.after;
+    return [
+      serviceAnnotations.name,
+      spec.container.hostname,
+      status.container?.id.slice(0, 12),
+      ...spec.networks.flatMap(({ aliases }) => aliases),
+    ];
+  });
+  const ofContainers = record.standalone.all.flatMap(({ container: { config, hostname, networks } }) => [
+    config.name,
+    hostname,
+    ...networks.flatMap(({ aliases }) => aliases),
+  ]);
+  // A template such as `{{.Node.Hostname}}` is not expanded here, so it matches every name.
+  return [...ofTasks, ...ofContainers].some((each) => each?.toLowerCase() === name || each?.includes('{{'));
+}

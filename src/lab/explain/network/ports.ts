@@ -2,7 +2,7 @@
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { type Message, mentions, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -23,7 +23,8 @@ export function explainPort(
   if (number === undefined) return undefined;
   const publisher = publisherOf(record, Number(number), protocol);
   const ofService = publisher && explainService(publisher);
-  if (ofService !== undefined && !ofService.isWell) return ofService;
+  if (ofService !== undefined && (!ofService.isWell || mentions(ofService.line, 'notServing')))
+    return ofService;
   const { clause, chain } = publication(record, Number(number), protocol);
   return { subject, line: msg('because', `${number}/${protocol}`, clause), chain, isWell: true };
 }

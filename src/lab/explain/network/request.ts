@@ -20,11 +20,12 @@ import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
+import { withNeeds } from '../services/needs.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
 import { taskOf } from '../tasks/task.ts';
 import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
-import { nameRule, networkGap } from './dependencies.ts';
+import { isAnyName, nameRule, networkGap } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
 import { explainForeignAddress } from './foreign-address.ts';
 import { explainHostsEntry } from './hosts-entry.ts';
@@ -127,7 +128,11 @@ function explainOutcome(record: RunRecord, request: Request): Draft {
     explainUnknownName(past, request, service, outcome) ??
     // Blame an unpublished port only if no service publishes it now either.
     (serviceOf(record, target) ? undefined : explainClosedPort(past, request, service, outcome));
-  if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
+  if (found !== undefined) {
+    const draft = { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
+    const lacksNeed = found.chain.some(({ sentence }) => sentence.id === 'imageWaitsForDependency');
+    return service && lacksNeed ? withNeeds(past, service, outcome, draft) : draft;
+  }
   const client = target.kind === 'container' ? past.taskOf(target.taskId) : undefined;
   const noSharedNetwork =
     client && service && ending.kind === 'unknown' ? networkGap(past, client, service) : undefined;
@@ -194,7 +199,8 @@ function explainByService(incident: Incident, service: Service | undefined, outc
   const lasting = service && trouble && retry !== 'succeeds' ? incident.lasting(service, trouble) : undefined;
   if (lasting !== undefined) {
     const line = fitLine(msg('lead', outcome, lasting.line), msg('sentence', outcome));
-    return { ...lasting, subject: 'request', line };
+    const details = [...(line.id === 'lead' ? [] : [lasting.line]), ...(lasting.details ?? [])];
+    return { ...lasting, subject: 'request', line, ...(details.length > 0 && { details }) };
   }
   const { line, chain, ...notes } = pastCausesOf(past, request, trouble?.chain);
   // For a timeout, cite the service's problem only if it shares a cause that the replays found: a task that
@@ -254,6 +260,7 @@ function explainHop(incident: Incident, { hop, reason, link, rule }: BrokenHop, 
   const cited = rule ?? lasting?.rule ?? fault?.rule ?? replays?.rule;
   return {
     ...lasting,
+    ...(lasting && { details: [lasting.line, ...(lasting.details ?? [])] }),
     ...(fault?.youCan && { youCan: fault.youCan }),
     ...(cited && { rule: cited }),
     ...(replays?.ifOnly && { ifOnly: replays.ifOnly }),
@@ -296,31 +303,6 @@ function explainUnknownName(
   return clientNetworks.some((id) => serverNetworks.includes(id))
     ? undefined
     : because(msg('shareNoNamedNetwork'));
-}
-
-/** Whether a name ever belonged to a service or a container, as its name, short ID, hostname or alias. */
-function isAnyName(record: RunRecord, dnsName: string): boolean {
-  const [name = ''] = dnsName
-    .toLowerCase()
-    .replace(/^tasks\./, '')
-    .split('.');
-  const ofTasks = record.changesOf('task').flatMap(({ event }) => {
-    if (event.action === 'remove') return [];
-    const { serviceAnnotations, spec, status } = event.after;
-    return [
-      serviceAnnotations.name,
-      spec.container.hostname,
-      status.container?.id.slice(0, 12),
-      ...spec.networks.flatMap(({ aliases }) => aliases),
-    ];
-  });
-  const ofContainers = record.standalone.all.flatMap(({ container: { config, hostname, networks } }) => [
-    config.name,
-    hostname,
-    ...networks.flatMap(({ aliases }) => aliases),
-  ]);
-  // A template such as `{{.Node.Hostname}}` is not expanded here, so it matches every name.
-  return [...ofTasks, ...ofContainers].some((each) => each?.toLowerCase() === name || each?.includes('{{'));
 }
 
 /** The causes of the last change to the service's tasks before the request ended. */

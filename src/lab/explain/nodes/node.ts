@@ -9,8 +9,8 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { runningContainersOn } from '../../observe/running.ts';
-import { msg } from '../catalogue/message.ts';
-import { type ChainLink, type CitedRule, type Draft, docsRule, sourceRule } from '../draft.ts';
+import { mentions, msg } from '../catalogue/message.ts';
+import { type ChainLink, type CitedRule, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
@@ -22,10 +22,11 @@ import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
 import { heartbeatSilence, timerOrigin } from '../origins/origins.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
-import { duration, list } from '../phrases.ts';
+import { duration, list, quantity } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
 import { explainLeader } from '../raft/election.ts';
+import { managerReach } from '../raft/manager-reach.ts';
 import { type Change, containerOf, type Event, type RunRecord, stateOf } from '../record.ts';
 import { isIdOf } from '../tasks/task.ts';
 import { explainUnknown } from '../unknown-subject.ts';
@@ -45,7 +46,15 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const id = record.nodeId(host);
   if (id === undefined) return explainOutsider(record, host);
   const draft = explainMember(record, host, id);
-  return draft && withRotationWait(record, id, draft);
+  if (draft === undefined) return undefined;
+  const availability = record.state()?.get('node', id)?.spec.availability ?? 'active';
+  const isUnsaid =
+    availability !== 'active' && !mentions(draft.line, 'nodeInactive', 'drainedWithContainers');
+  const inactive = msg(
+    'sentence',
+    msg('nodeIs', host, msg('state', availability === 'drain' ? 'drained' : 'paused')),
+  );
+  return withRotationWait(record, id, withDetails(draft, isUnsaid ? [inactive] : []));
 }
 
 function explainMember(record: RunRecord, host: string, id: string): Draft | undefined {
@@ -77,10 +86,14 @@ function explainMember(record: RunRecord, host: string, id: string): Draft | und
   const leak = explainLeak(record, host, node, stateChange);
   if (leak !== undefined) return leak;
   const outage = currentOutage(record, host);
-  if (outage !== undefined && node.status.state !== 'down')
+  if (outage !== undefined && (node.status.state !== 'down' || record.leader() === undefined))
     return explainUnnoticed(record, host, node, outage, stateChange);
   if (record.leader() === undefined) {
-    const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
+    const line = msg(
+      'nodeStateWithoutLeader',
+      host,
+      quantity(runningContainersOn(record.world, host).length, 'task'),
+    );
     return { ...explainLeader(record), subject: host, line };
   }
   switch (node.status.state) {
@@ -137,7 +150,10 @@ function explainUnnoticed(
       ...noLeader,
       subject: host,
       line: msg('outageWithoutLeader', host, textWithDuration),
-      chain: chainOf([...(cause ? [cause.link] : []), ...noLeader.chain]),
+      chain: chainOf([
+        ...(cause && !managerReach(record).members.includes(host) ? [cause.link] : []),
+        ...noLeader.chain,
+      ]),
       ...(advice !== undefined && { youCan: advice }),
     };
   }
@@ -218,6 +234,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   }
   const { isHealthy } = heartbeatSilence(record, host, expired);
   const disruption = lastDisruption(record, host, expired.seq);
+  const outage = currentOutage(record, host);
   const recovery = restoreHosts(record, [host]);
   const isMet = (world: SwarmWorld) => isReady(world, node.id);
   const advice = verifiedAdvice(record, [recovery, ...faultRepairs(record)], { isMet });
@@ -240,7 +257,9 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   ];
   return {
     subject: host,
-    line: msg('nodeDownAfterSilence', host, formatTime(stateChange.at), duration(silent), duration(limit)),
+    line: outage
+      ? msg('outageMarkedDown', host, outage.textWithDuration, formatTime(stateChange.at))
+      : msg('nodeDownAfterSilence', host, formatTime(stateChange.at), duration(silent), duration(limit)),
     chain: chainOf(chain),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: ruleOf(periods),

@@ -4,13 +4,14 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Draft, Fix } from '../draft.ts';
+import { withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { departedManagers, removeNode } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { managerReach } from '../raft/manager-reach.ts';
-import { explainNoLeader } from '../raft/quorum.ts';
+import { absenceDetails, explainNoLeader } from '../raft/quorum.ts';
 import { type Change, type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined unless the machine runs, and no longer is this node. */
@@ -19,7 +20,8 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Dr
     ? originsOf(record, [{ kind: 'left', host, nodeId }])
     : [];
   if (chain.length === 0) return undefined;
-  const { hasQuorum, members, group } = managerReach(record);
+  const reach = managerReach(record);
+  const { hasQuorum, members, group } = reach;
   // Without a quorum, the managers can neither remove the node nor admit it again.
   if (!hasQuorum && members.includes(host)) {
     const noLeader = explainNoLeader(record);
@@ -27,7 +29,14 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Dr
     return { ...noLeader, subject: host, line, chain: chainOf(noLeader.chain, chain) };
   }
   const youCan = removalAdvice(record, nodeId);
-  return { subject: host, line: msg('leftAndListed', host), chain, ...(youCan && { youCan }) };
+  const isWiped = chain.some(({ event }) => record.eventOf(event).body.kind === 'wipe');
+  const draft = {
+    subject: host,
+    line: msg('leftAndListed', host, isWiped),
+    chain,
+    ...(youCan && { youCan }),
+  };
+  return withDetails(draft, members.includes(host) ? absenceDetails(record, reach) : []);
 }
 
 /**

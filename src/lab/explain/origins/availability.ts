@@ -3,11 +3,13 @@
 
 import { hasFailedToListen, listenAddress } from '../../../simulation/cluster/membership/listen.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
 import { machineOutage } from '../../observe/cause/outages.ts';
 import { isServing, type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
-import { type Message, msg } from '../catalogue/message.ts';
-import { duration } from '../phrases.ts';
+import { argumentsOf, type Message, msg } from '../catalogue/message.ts';
+import type { Draft } from '../draft.ts';
+import { duration, list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption } from './disruptions.ts';
 
@@ -70,10 +72,29 @@ export function currentOutage(record: RunRecord, host: string): Unavailability |
         ]
       : hasNoDaemon
         ? [msg('hasNoEngine'), msg('noEngineFor', time)]
-        : cause?.event.body.kind === 'stop'
-          ? [msg('isShutDown'), msg('shutDownAgo', time)]
-          : [msg('hasLostPower'), msg('lostPowerAgo', time)];
+        : cause?.event.body.kind === 'stop' && world.willRestart(host)
+          ? [msg('isRebooting'), msg('isRebooting')]
+          : cause?.event.body.kind === 'stop'
+            ? [msg('isShutDown'), msg('shutDownAgo', time)]
+            : [msg('hasLostPower'), msg('lostPowerAgo', time)];
   return { state, text, textWithDuration: cause === undefined ? text : withDuration, cause };
+}
+
+/** Says when the machines that the line or its details name are back, if they are restarting. */
+export function withReturns({ world }: RunRecord, draft: Draft): Draft {
+  const named = new Set([draft.line, ...(draft.details ?? [])].flatMap(argumentsOf));
+  const returning = world.hostNames().filter((host) => named.has(host) && world.willRestart(host));
+  if (returning.length === 0) return draft;
+  const last = Math.max(...returning.map((host) => world.hostOf(host).restartAt ?? 0));
+  const sentence = msg('comingBack', list(returning, 3), returning.length, duration(last - world.now));
+  return { ...draft, details: [sentence, ...(draft.details ?? [])] };
+}
+
+/** Whether a node is down for good, because its machine has joined again as a new node. */
+export function isOldEntry(state: Reader, { description, meta, status }: Node): boolean {
+  const isNewer = (other: Node) =>
+    other.description?.hostname === description?.hostname && other.meta.createdAt > meta.createdAt;
+  return status.state === 'down' && description !== undefined && state.list('node').some(isNewer);
 }
 
 /** Whether the task's container is actually running, whatever the managers believe. */

@@ -19,8 +19,18 @@ export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, d
   const all = faultsInForce(record).filter((event) => focus !== undefined || isBeforeChainEnds(event));
   if (all.length === 0) return draft;
   const hosts = machinesOf(record, focus, draft);
+  // One link stands for the faults that have hit several managers at once.
+  const merged = draft.chain.filter(({ sentence }) => sentence.id === 'managersUnreachable');
   const faults = all
     .filter(({ seq }) => record.hits.get(seq)?.some((host) => hosts.has(host)))
+    .filter(
+      ({ at, seq }) =>
+        !merged.some(
+          (link) =>
+            link.at === at &&
+            record.hits.get(seq)?.every((host) => argumentsOf(link.sentence).includes(host)),
+        ),
+    )
     .map((event) => rootLink(record, event))
     .filter(({ event, sentence }) =>
       draft.chain.every((link) => link.event !== event || link.sentence.id !== sentence.id),

@@ -147,7 +147,10 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
   const { availability } = node.spec;
   return {
     text: msg('readiness', msg('state', state), msg('state', availability)),
-    reason: msg('state', state === 'ready' ? availability : state),
+    reason:
+      state === 'ready' || availability === 'active'
+        ? msg('state', state === 'ready' ? availability : state)
+        : msg('allOf', [msg('state', state), msg('state', availability === 'drain' ? 'drained' : 'paused')]),
     remedies: [
       ...(state === 'ready'
         ? []

@@ -1,10 +1,12 @@
 // Read access to the scheduler's state: the nodes, their free resources, and the tasks that hold them.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { type NodeInfo, untrackTask } from '../../../simulation/manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../../../simulation/manager/scheduler/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { isOldEntry } from '../origins/availability.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
 import { cpuUnit, decimal, memoryUnit } from './filter-findings.ts';
 
@@ -16,14 +18,27 @@ export interface SchedulerView {
 }
 
 /**
- * Undefined if no scheduler runs on `host`.
+ * Undefined if no scheduler runs on `host`. It leaves out the old entries of machines that have joined again.
  * @param host default: the leader
  */
 export function schedulerViewOf(world: SwarmWorld, host = leaderOf(world)?.[0]): SchedulerView | undefined {
   const manager = host === undefined ? undefined : managerOn(world, host);
   const scheduler = manager?.leadership?.reactors?.scheduler;
   if (manager === undefined || scheduler === undefined) return undefined;
-  return { scheduler, store: reader(manager.store), now: world.now };
+  const store = reader(manager.store);
+  const nodes = new Map(scheduler.nodes);
+  for (const [id, info] of scheduler.nodes) {
+    if (isOldEntry(store, info.node)) nodes.delete(id);
+    else if (info.node.status.state === 'down') nodes.set(id, afterReturn(info));
+  }
+  return { scheduler: { ...scheduler, nodes }, store, now: world.now };
+}
+
+/** A node that is down holds the reservations and ports of its lost tasks, but only until it returns. */
+function afterReturn(down: NodeInfo): NodeInfo {
+  const info = { ...down, tasks: new Map(down.tasks), hostPorts: new Set(down.hostPorts) };
+  for (const [id, { active }] of down.tasks) if (!active) untrackTask(info, id);
+  return info;
 }
 
 /** Describes the tasks that reserve CPU or memory on a node, with the amounts. */

@@ -4,7 +4,7 @@
 import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
+import { type ChainLink, type Draft, sourceRule, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { departedManagers } from '../future/advice.ts';
 import { removalAdvice } from '../nodes/removal.ts';
@@ -17,7 +17,7 @@ import { list } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
 import { deposal, type StepDown, stepDownOf } from './deposal.ts';
 import { followersOf, managerReach } from './manager-reach.ts';
-import { explainNoLeader } from './quorum.ts';
+import { absenceDetails, explainNoLeader } from './quorum.ts';
 import { gapLinks, quorumGapBefore } from './quorum-gap.ts';
 import {
   drawBefore,
@@ -56,7 +56,7 @@ export function explainLeader(record: RunRecord, serviceId?: string): Draft {
   const [elected, because] = described;
   const members = manager.members.size;
   const followers = followersOf(record, host, manager);
-  const outage = currentOutage(record, host);
+  const [outage, reach] = [currentOutage(record, host), managerReach(record)];
   if (outage !== undefined || 2 * followers <= members) {
     const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
     const lacksMajority = msg('reachesFewManagers', followers, members);
@@ -69,21 +69,24 @@ export function explainLeader(record: RunRecord, serviceId?: string): Draft {
       ]),
       rule: sourceRule('R-R4', msg('ruleCheckQuorum')),
     };
-    return withOrigins(record, draft, quorumFacts(managerReach(record)));
+    return withDetails(withOrigins(record, draft, quorumFacts(reach)), absenceDetails(record, reach));
   }
   const [departed] = departedManagers(record);
   const youCan = departed && removalAdvice(record, departed.id);
-  return {
-    ...elected,
-    ...(youCan && { youCan }),
-    chain: chainOf(
-      [...elected.chain, ...formerLeaderLinks(record, host)],
-      originsOf(record, quorumFacts(managerReach(record))),
-    ),
-    subject: 'leader',
-    line:
-      members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
-  };
+  return withDetails(
+    {
+      ...elected,
+      ...(youCan && { youCan }),
+      chain: chainOf(
+        [...elected.chain, ...formerLeaderLinks(record, host)],
+        originsOf(record, quorumFacts(reach)),
+      ),
+      subject: 'leader',
+      line:
+        members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
+    },
+    absenceDetails(record, reach),
+  );
 }
 
 /** Explains why there is no leader. Blames a split vote only if the managers could elect a leader. */

@@ -76,9 +76,11 @@ export function hasQuorumLeader(record: RunRecord): boolean {
 /** How many managers follow the leader and have a working link to it in both directions, itself included. */
 export function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
   return [...members.values()].filter(
-    ({ host }) =>
-      host === leader ||
-      (managerOn(record.world, host)?.raft.leader === raft.id &&
+    ({ host, raftId }) =>
+      raftId === raft.id ||
+      // After a wipe, the machine of a member may run another member.
+      (managerOn(record.world, host)?.raft.id === raftId &&
+        managerOn(record.world, host)?.raft.leader === raft.id &&
         !record.world.isPaused(host) &&
         canCall(record.world, host, leader) &&
         canCall(record.world, leader, host)),

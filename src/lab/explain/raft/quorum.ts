@@ -4,10 +4,11 @@
 
 import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
-import { type Message, msg } from '../catalogue/message.ts';
-import { absenceTexts } from '../cause-text.ts';
-import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
-import { chainOf } from '../explanation.ts';
+import { quorumCause } from '../../observe/cause/votes.ts';
+import { type Message, mentions, msg } from '../catalogue/message.ts';
+import { absenceTexts, causeText } from '../cause-text.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
+import { chainOf, isUserCause } from '../explanation.ts';
 import { departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
@@ -36,7 +37,13 @@ export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(reach.hasQuorum ? withQuorum(record, reach, goal) : withoutQuorum(record, reach, goal)),
   };
-  if (reach.hasQuorum) return draft;
+  return withDetails(
+    reach.hasQuorum ? draft : withQuorumOrigins(record, reach, draft),
+    absenceDetails(record, reach),
+  );
+}
+
+function withQuorumOrigins(record: RunRecord, reach: ManagerReach, draft: Draft): Draft {
   // The link of the last manager stands for all that were lost with it.
   const merged = areLostAtOnce(reach.silent) ? reach.silent.slice(0, -1).map(({ host }) => host) : [];
   return withOrigins(
@@ -44,6 +51,35 @@ export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
     draft,
     quorumFacts(reach).filter((fact) => !('host' in fact && merged.includes(fact.host))),
   );
+}
+
+/** Why each member outside the largest group cannot vote. */
+export function absenceDetails({ swarm }: RunRecord, { absent }: ManagerReach): readonly Message[] {
+  const rejoined = absent.filter(
+    ({ host, why }) => why === 'left' && swarm.memoryOf(host)?.identity !== undefined,
+  );
+  return [
+    ...absenceTexts(absent.filter((member) => !rejoined.includes(member))).map(([, text]) => text),
+    ...rejoined.map(({ host }) => msg('oldMemberCannotVote', host)),
+  ];
+}
+
+/** Adds a lost quorum, with its origins, to the explanation of a subject that waits for the managers. */
+export function withLostQuorum(record: RunRecord, draft: Draft): Draft {
+  const cause = quorumCause(record.swarm);
+  if (cause === undefined || mentions(draft.line, 'hasNoLeader', 'serviceWithoutLeader')) return draft;
+  const reach = managerReach(record);
+  const { line } = causeText(cause);
+  const { chain } = withQuorumOrigins(record, reach, {
+    subject: 'leader',
+    line,
+    chain: silenceLinks(reach.silent),
+  });
+  const origins = [...draft.chain.filter(isUserCause).slice(0, 1), ...chain.slice(0, 2)];
+  return withDetails({ ...draft, chain: chainOf(draft.chain, origins) }, [
+    line,
+    ...absenceDetails(record, reach),
+  ]);
 }
 
 type Conclusion = Pick<Draft, 'line' | 'rule' | 'youCan'>;
@@ -120,10 +156,6 @@ function linksSince(disruption: Disruption | undefined, record: RunRecord, reach
     ...campaignLinks(record, reach, stepDown?.seq ?? disruption?.event.seq),
     ...commandErrors(record, disruption),
     ...lockLinks(record, reach.members),
-    // The fault itself says that a machine is off, frozen or cut off.
-    ...absenceTexts(
-      reach.absent.filter(({ why }) => !['off', 'frozen', 'cut off', 'locked'].includes(why)),
-    ).map(([host, text]) => linkAt(record.last, host, text)),
   ];
   if (disruption !== undefined) return outageLinks;
   const previous = raftNotes(record, 'raft.elected').at(-1);

@@ -5,7 +5,7 @@
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import type { Service, Task } from '../../../simulation/model/objects.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
@@ -88,7 +88,7 @@ export function withHindsight(
       return draft;
     // The last change of a task may descend from a later fault, which has only delayed the replacement.
     const ended = { kind: 'task ended', task: cause.loss.task } as const;
-    return withOrigins(record, { ...draft, line: replacementLine(summary, cause) }, [ended]);
+    return withOrigins(record, { ...draft, line: replacementLine(record, summary, cause) }, [ended]);
   }
   const ambiguity = explainSharedName(record, shared);
   return {
@@ -102,24 +102,38 @@ export function withHindsight(
 }
 
 function replacementLine(
+  record: RunRecord,
   summary: Message,
   { task, loss }: Extract<ServiceCause, { kind: 'replaced' }>,
 ): Message {
   const plain = msg('because', summary, msg('isNewTask', task));
-  // What is wrong with the machine now may have begun after the task was replaced.
-  if (loss.kind === 'machine' || loss.kind === 'node left') return plain;
-  const reason = msg('wasReplaced', task, lossClause(loss, msg('itsPredecessor')));
-  return fitLine(msg('because', summary, reason), plain);
+  const isOfMachine =
+    loss.kind === 'machine' ||
+    loss.kind === 'node left' ||
+    (loss.kind === 'given up' && loss.why !== 'restart');
+  const clause = isOfMachine ? nodeLossClause(record, loss.task) : lossClause(loss, msg('itsPredecessor'));
+  if (clause === undefined) return plain;
+  const reason = msg('wasReplaced', task, clause);
+  return fitLine(msg('because', summary, reason), fitLine(msg('sentence', reason), plain));
+}
+
+/** The state of its node when a task was given up. What is wrong with the machine now may have begun later. */
+function nodeLossClause(record: RunRecord, task: Task): Message | undefined {
+  const stateOf = (node: Node | undefined) =>
+    node?.spec.availability === 'drain' ? 'drained' : node?.status.state === 'down' ? 'down' : undefined;
+  const state = stateOf(record.nodeBefore(task.nodeId, endOf(record, task)?.seq ?? 0));
+  const isOver = stateOf(record.state()?.get('node', task.nodeId)) !== state;
+  return state && msg('machinesAre', record.nodeName(task.nodeId), 1, state, isOver);
 }
 
 /** Undefined also for the gap of a stop-first update, which the spec asks for. */
 export function lastOutageOf(record: RunRecord, service: Service): ServiceOutage | undefined {
   const outage = lastEndedOutage(record, service);
-  return outage && !record.updates.some((each) => isUpdateGap(outage, each)) ? outage : undefined;
+  return outage && !record.updates.some((each) => isUpdateGap(record, outage, each)) ? outage : undefined;
 }
 
 /** Traces why the task ended, unless a fault or command began the outage directly, or the task recovered. */
-function outageCauses(record: RunRecord, { start, end }: ServiceOutage): readonly ChainLink[] {
+export function outageCauses(record: RunRecord, { start, end }: ServiceOutage): readonly ChainLink[] {
   const { at, event, task } = start;
   if (event === undefined) {
     const sentence = msg('beginsToHang', record.taskName(task), shortImage(task.spec.container.image));

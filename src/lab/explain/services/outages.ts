@@ -1,22 +1,54 @@
 // The outages of a service in a recorded run, and the phases of the latest one.
 
+import { second } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { desiredTaskCount, hasRunOnce } from '../../observe/converged.ts';
 import { type OutagePhases, shortOutage } from '../../observe/outages/phases.ts';
 import type { ServiceOutage } from '../../observe/outages/service-outages.ts';
-import type { RecordedUpdate, RunRecord } from '../record.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { secondsText } from '../phase-text.ts';
+import { containerOf, type RecordedUpdate, type RunRecord } from '../record.ts';
 import { replayPhases } from '../replay.ts';
+import { lastReaching } from './circumstances.ts';
 
 /** Whether a stop-first update has stopped the last old task, and one of its new tasks has ended the outage. */
-export function isUpdateGap({ start, end }: ServiceOutage, { at, update }: RecordedUpdate): boolean {
+export function isUpdateGap(
+  record: RunRecord,
+  outage: ServiceOutage,
+  { at, update }: RecordedUpdate,
+): boolean {
+  const { start, end } = outage;
   const { config, createdTasks } = update;
   return (
     config.order === 'stop-first' &&
+    slowStartOf(record, outage) === undefined &&
     at <= start.at &&
     createdTasks.has(end.task.id) &&
     !createdTasks.has(start.task.id)
   );
+}
+
+/** How long the program took to listen after Swarm had taken its task for ready, if that is most of the outage. */
+function slowStartOf(record: RunRecord, { start, end }: ServiceOutage): number | undefined {
+  const ready = end.event === undefined ? lastReaching(record, [end.task], TaskState.Running) : undefined;
+  const wait = end.at - Math.max(start.at, ready?.at ?? end.at);
+  return wait >= shortOutage && 2 * wait > end.at - start.at ? wait : undefined;
+}
+
+/** Names the missing health check, if a slow program has made up most of the last outage. */
+export function slowStartDetails(record: RunRecord, service: Service): readonly Message[] {
+  const outage =
+    record.outages.downSince(service.id) === undefined ? lastEndedOutage(record, service) : undefined;
+  const wait = outage && slowStartOf(record, outage);
+  if (outage === undefined || wait === undefined) return [];
+  const { task, machine } = outage.end;
+  const isChecked =
+    (containerOf(record.world, machine, task.id) ?? task.spec.container).healthCheck !== undefined;
+  return isChecked
+    ? []
+    : [msg('listenedLate', record.taskName(task), secondsText(wait / second)), msg('readyWithoutCheck')];
 }
 
 /** The last outage that is over. A moment without a task does not hide a longer outage before it. */

@@ -12,11 +12,11 @@ import { causeOf, closedPortOfService, isBlocked, serviceCause } from '../../obs
 import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../observe/cause/facts.ts';
 import { releaseFailure } from '../../observe/cause/no-rollback.ts';
 import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
-import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
+import { jobProgress, shouldRun } from '../../observe/converged.ts';
 import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
-import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { dataAdvice } from '../future/data-advice.ts';
@@ -41,15 +41,50 @@ import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-histor
 import { explainTask, findTask } from '../tasks/task.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { dataSurprise, volumeLinks } from './data.ts';
+import { withFurtherObstacles } from './further-obstacles.ts';
 import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
+import { withNeeds, withPastNeed } from './needs.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
 import { withRace } from './races.ts';
 import { lastSettingLinks, overlapOf, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
 export function explainService(record: RunRecord, service: Service): Draft {
-  return withRace(record, service, explainWithSurprise(record, service));
+  const draft = withRace(record, service, explainWithSurprise(record, service));
+  const state = record.state();
+  if (state === undefined) return draft;
+  const scope = { swarm: record.swarm, state, service };
+  const summary = summaryOf(serviceCause(scope));
+  const found = withNeeds(
+    record,
+    service,
+    summary,
+    draft.isWell ? draft : withFurtherObstacles(record, scope, draft),
+  );
+  return withPastNeed(record, service, summary, found);
+}
+
+function summaryOf({ service: { spec }, running, wanted }: ServiceCause): Message {
+  return isJob(spec.mode)
+    ? msg('jobSummary', spec.name, quantity(running, 'task'))
+    : msg('serviceSummary', spec.name, running, wanted);
+}
+
+/** Says what really runs, because the managers' records no longer change. */
+function explainWithoutLeader(record: RunRecord, scope: ServiceScope, cause: ServiceCause): Draft {
+  const summary = summaryOf(cause);
+  const { since: _, ...leader } = explainLeader(record, scope.service.id);
+  const draft = { ...leader, subject: scope.service.spec.name, line: msg('serviceWithoutLeader', summary) };
+  if (cause.kind !== 'shortfall') return draft;
+  const { clause } = causeText(cause);
+  const line = msg('because', summary, msg('andAlso', clause, msg('hasNoLeader', false)));
+  const found = {
+    ...draft,
+    line: fitLine(line, draft.line),
+    chain: chainOf(leader.chain, originsOf(record, serviceFacts(scope, cause))),
+  };
+  return withDetails(found, found.line === line ? [] : [msg('because', draft.subject, clause)]);
 }
 
 /** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
@@ -78,14 +113,11 @@ function explainTasks(record: RunRecord, service: Service): Draft {
   const cause = scope && serviceCause(scope);
   // A new leader will not end a problem that the service has by itself.
   const isOwnProblem = cause?.kind === 'shortfall' && isBlocked(cause);
-  if (scope === undefined || cause === undefined || (record.leader() === undefined && !isOwnProblem)) {
-    const wanted = state === undefined || isJob(mode) ? tasks.length : desiredTaskCount(state, service);
-    return {
-      ...explainLeader(record, service.id),
-      subject: name,
-      line: msg('serviceWithoutLeader', name, reported.length, wanted),
-    };
-  }
+  if (scope === undefined || cause === undefined)
+    return { ...explainLeader(record, service.id), subject: name };
+  const isDone = isJob(mode) && jobProgress(service, scope.state.tasksOfService(service.id)).isDone;
+  if (record.leader() === undefined && !isOwnProblem && !isDone)
+    return explainWithoutLeader(record, scope, cause);
   if (cause.kind === 'silent manager')
     return explainSilence(record, cause, name, causeText(cause).line, service.id);
   const gap = cause.kind === 'shortfall' || cause.kind === 'update stopped' ? cause : {};
@@ -93,7 +125,7 @@ function explainTasks(record: RunRecord, service: Service): Draft {
     const job = withOrigins(record, explainJob(record, service), serviceFacts(scope, cause));
     return withMistake(record, job, service, name, gap);
   }
-  const summary = msg('serviceSummary', name, cause.running, cause.wanted);
+  const summary = summaryOf(cause);
   const running = reported.filter((task) => isContainerRunning(record, task));
   const isLossUnnoticed = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
   const bug = isLossUnnoticed ? undefined : explainEngineBug(record, service);
@@ -122,6 +154,11 @@ function explainTasks(record: RunRecord, service: Service): Draft {
       service.spec.task.container.image,
       closed,
     );
+  }
+  const refusal = present.isWell ? serviceCause(scope, { about: 'requests' }) : undefined;
+  if (refusal?.kind === 'not serving' && ['loopback', 'errors', 'hangs'].includes(refusal.how)) {
+    const { clause, line } = causeText(refusal);
+    return { ...present, line: fitLine(msg('but', summary, clause), line), isNoteworthy: true };
   }
   if (present.isWell) return withHindsight(record, cause, summary, present, volumeLinks(record, running));
   // A task that its machine keeps killing runs for a moment.
@@ -179,6 +216,8 @@ function explainCause(
       (isUpdating(record, service) || isCausedByUpdate(record, service, tasks));
     const updateDraft = involvesUpdate ? update() : undefined;
     // If failing tasks have stopped the update, say why they fail. Otherwise keep the update's own line.
+    if (updateDraft !== undefined && obstacle.kind === 'no node' && isPaused(service))
+      return { ...updateDraft, line };
     if (updateDraft !== undefined)
       return isFailing(cause) && isUpdatePausedOrRolledBack(service)
         ? { ...updateDraft, line: stoppedUpdateLine(record, cause) }

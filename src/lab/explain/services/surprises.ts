@@ -5,16 +5,13 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Fix, sourceRule } from '../draft.ts';
 import { isUserCause, maxRoots } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
-import { networkGap, unreachableLinks } from '../network/dependencies.ts';
 import { couldRun, isHeartbeatTimeout, returnLinks } from '../nodes/node.ts';
 import { causesOf } from '../origins/causes.ts';
 import { changeLink, endsWaitForOldTask, linkAt } from '../origins/links.ts';
@@ -22,7 +19,7 @@ import { changeThatMade, commandedChanges } from '../origins/spec-origins.ts';
 import { list } from '../phrases.ts';
 import { branchOf } from '../placement/decision.ts';
 import { skippedNodes } from '../placement/global-service.ts';
-import { containerOf, type RunRecord, stateOf } from '../record.ts';
+import { type RunRecord, stateOf } from '../record.ts';
 import { lastReaching } from './circumstances.ts';
 
 export interface Surprise {
@@ -38,7 +35,6 @@ export interface Surprise {
 export function surpriseOf(record: RunRecord, service: Service): Surprise | undefined {
   const running = record.state()?.tasksOfService(service.id).filter(shouldRun) ?? [];
   return (
-    lostDependency(record, running) ??
     overlapOf(record, service) ??
     oldVolume(record, running) ??
     skippedNodes(record, service) ??
@@ -47,20 +43,6 @@ export function surpriseOf(record: RunRecord, service: Service): Surprise | unde
     changeInPlace(record, service) ??
     unlabelledGroup(record, running, service)
   );
-}
-
-/** Detects a program that has started, and has since lost a service for which it has no alternative. */
-function lostDependency(record: RunRecord, [task]: readonly Task[]): Surprise | undefined {
-  if (task === undefined) return undefined;
-  const { needs } = containerOf(record.world, record.nodeName(task.nodeId), task.id)?.behaviour ?? {};
-  for (const { name, others = [], atLeast } of needs?.services ?? []) {
-    const target = atLeast === 0 || others.length > 0 ? undefined : serviceAnswering(record.state(), name);
-    const links = target ? unreachableLinks(record, task, target) : [];
-    if (target === undefined || links.length === 0) continue;
-    const youCan = networkGap(record, task, target)?.youCan ?? serviceAdvice(record, target.id);
-    return { clause: msg('needsService', target.spec.name), links, youCan };
-  }
-  return undefined;
 }
 
 /** Detects an old and a new task that ran side by side, where the user would not expect it. */

@@ -203,7 +203,7 @@ function lastCountedFailure(record: RunRecord, { updater }: UpdateProgress): Eve
 
 /** The time for which the update has left its service without a task. */
 function gapLinks(record: RunRecord, updater: RecordedUpdate): readonly ChainLink[] {
-  const gap = record.outages.ended.findLast((outage) => isUpdateGap(outage, updater));
+  const gap = record.outages.ended.findLast((outage) => isUpdateGap(record, outage, updater));
   if (gap === undefined) return [];
   const { start, end } = gap;
   const sentence = msg('stopFirstGap', secondsText((end.at - start.at) / second));

@@ -10,7 +10,7 @@ import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { changeService } from '../future/advice.ts';
 import { serviceAdvice } from '../future/service-advice.ts';
 import { hasSteps, verifiedAdvice } from '../future/trial.ts';
-import { type Gap, withDependency } from '../network/dependencies.ts';
+import type { Gap } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
@@ -27,7 +27,7 @@ export function withMistake(
   who: string | Message,
   gap: Gap,
 ): Draft {
-  const found = namedMistake(record, withDependency(record, draft, gap), service, who, gap);
+  const found = namedMistake(record, draft, service, who, gap);
   // Prefer giving a machine what it lacks, which keeps the user's change, even if an update must then be resumed.
   const isEnough = gap.loss?.kind === 'lack' ? hasSteps : isFullRepair;
   if (found.isWell || isEnough(found.youCan)) return found;

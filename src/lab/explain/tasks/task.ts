@@ -11,10 +11,7 @@ import { formatDuration } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
-import { gapFacts } from '../../observe/cause/facts.ts';
 import { missingSourceOf } from '../../observe/cause/lacks.ts';
-import { gapOf } from '../../observe/cause/obstacles.ts';
-import { slotsOf } from '../../observe/cause/slots.ts';
 import { hasStarted } from '../../observe/programs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, docsRule, type Fix, sourceRule } from '../draft.ts';
@@ -26,7 +23,6 @@ import { explainUnreportedTask } from '../nodes/silent-manager.ts';
 import { currentOutage, runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
-import { withOrigins } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
 import { duration, fitLine, quote, repeats } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
@@ -34,7 +30,6 @@ import { explainPlaced } from '../placement/placement.ts';
 import { type Change, containerOf, type RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
 import { missingSourceAdvice } from './missing-source.ts';
-import { withMistake } from './mistakes.ts';
 import { explainRevived } from './revived.ts';
 import {
   exitsText,
@@ -86,25 +81,6 @@ export function findTask(record: RunRecord, subject: string): readonly Change<'t
 
 export function isWantedTask(task: Task | undefined): boolean {
   return task !== undefined && task.desiredState <= TaskState.Complete;
-}
-
-/** Like `explainTask`. If no task of the slot serves, the chain starts at the origins of the facts behind that. */
-export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {
-  const [draft, state] = [explainTask(record, changes), record.state()];
-  const task = state?.get('task', changes[0]?.event.id ?? '');
-  const service = task && state?.get('service', task.serviceId);
-  if (!draft || !state || !service || task.desiredState === TaskState.Remove) return draft;
-  const scope = { swarm: record.swarm, state, service };
-  const slot = slotsOf(scope).find(([newest]) => newest.id === task.id);
-  const gap = slot && gapOf(scope, slot);
-  if (!gap) return draft;
-  return withMistake(
-    record,
-    withOrigins(record, draft, gapFacts(scope, gap)),
-    service,
-    record.taskName(task),
-    gap,
-  );
 }
 
 export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {

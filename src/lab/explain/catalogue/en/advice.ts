@@ -33,7 +33,6 @@ export const advice = {
   labelMustBeTrueAtData: (host: string, service: string) =>
     `If that label is not true of ${host}, correct the constraint: on another machine, ${service} would lack its data.`,
   attachNetwork: (service: string, network: string) => `Attach ${service} to the network ${network}`,
-  needsService: (service: string) => `it needs ${service}, which it cannot reach`,
   workAroundBug: () => 'Work around the bug',
   rebalance: () => 'Rebalance with a rolling restart',
   activateNode: () => 'Activate the node',

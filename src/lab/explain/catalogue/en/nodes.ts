@@ -9,6 +9,14 @@ export const nodes = {
   noEngineFor: (elapsed: string) => `has had no engine for ${elapsed}`,
   isShutDown: () => 'is shut down',
   shutDownAgo: (elapsed: string) => `shut down ${elapsed} ago`,
+  isRebooting: () => 'is rebooting',
+  comingBack: (hosts: string, n: number, left: string) =>
+    `${hosts} ${n === 1 ? 'is coming back by itself' : 'are coming back by themselves'}, in ${left}.`,
+  oldEntryOf: (host: string) => `the old entry of ${host}`,
+  outageMarkedDown: (node: string, outage: string, time: string) =>
+    `${node} ${outage}; the swarm lists it as down since ${time}.`,
+  nodeStateWithoutLeader: (node: string, tasks: string) =>
+    `${node} is up and runs ${tasks}, but there is no leader.`,
   hasLostPower: () => 'has lost power',
   lostPowerAgo: (elapsed: string) => `lost power ${elapsed} ago`,
   isLocked: () => 'is locked',
@@ -50,6 +58,8 @@ export const nodes = {
   neverTriedToJoin: (host: string) => `${host} is not in the swarm: nobody has run docker swarm join there.`,
   notJoined: (host: string, hasFailed: boolean) =>
     `${host} is not in the swarm: its last attempt to join ${hasFailed ? 'has failed' : 'has not succeeded yet'}.`,
+  clocksDisagree: (host: string) =>
+    `The clock of ${host} disagrees with the clock that dated the root certificate of the swarm.`,
   nodeWasRemoved: (node: string) => `${node} is no longer in the swarm: it was removed.`,
   certificateExpired: (node: string) => `${node} cannot connect to the swarm: its certificate has expired.`,
   ruleCertificateExpiry: () =>
@@ -60,8 +70,6 @@ export const nodes = {
     `The agent of ${node} keeps calling ${known}, and has never heard of ${current}.`,
   ruleKnownManagers: () =>
     'A worker learns the addresses of the managers only from a manager that it can reach.',
-  nodeStateWithoutLeader: (node: string, state: string) =>
-    `${node} was last recorded as ${state}; there is no leader to check it.`,
   outageUnnoticed: (node: string, outage: string, state: string) =>
     `${node} ${outage}; the swarm still lists it as ${state}.`,
   certificateNotYetValid: (host: string) =>
@@ -96,12 +104,13 @@ export const nodes = {
   agentReconnects: (node: string, attempts: number) =>
     `The agent of ${node} is running but has lost its session. It retries ${attempts === 1 ? 'once' : `${attempts} times`} with random backoff and does not register in time.`,
   outageWithoutLeader: (node: string, outage: string) =>
-    `${node} ${outage}; there is no leader to mark it down.`,
+    `${node} ${outage}; there is no leader to update its status.`,
   drainedWithContainers: (node: string, time: string, n: number) =>
     `${node} is drained since ${time}: it gets no new tasks, but still runs ${n} standalone ${n === 1 ? 'container' : 'containers'}.`,
   drainSparesContainers: (node: string, containers: string) =>
     `${node} still runs ${containers}: a drain stops only the tasks of services.`,
-  leftAndListed: (host: string) => `${host} has left the swarm, and stays listed until docker node rm.`,
+  leftAndListed: (host: string, isWiped: boolean) =>
+    `${host} has ${isWiped ? 'lost its membership with its disk' : 'left the swarm'}, and stays listed until docker node rm.`,
   theAddressChange: () => 'the address change',
   restoreAddress: (host: string, address: string) => `Give ${host} its address ${address} back.`,
   oldManagerEntry: (host: string) =>

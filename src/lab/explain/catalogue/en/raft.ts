@@ -86,6 +86,8 @@ export const raft = {
   ruleQuorum: () => 'All changes and queries go through the leader, which needs a quorum of the managers.',
   withoutQuorum: () =>
     'Without a quorum, running containers keep their published ports. Rescheduling, scaling and joining stop.',
+  oldMemberCannotVote: (host: string) =>
+    `${host} has joined again as a new node. Its old entry never votes, but still counts in Raft.`,
   managersUnreachable: (hosts: string, causes: string) => `${hosts} become unreachable: ${causes}.`,
   staleRead: (host: string) =>
     `${host} answers a list request from its local store: it still acts as the leader.`,

@@ -99,6 +99,10 @@ export const scheduler = {
     `The scheduler has spread the tasks over ${label}: ${counts}.`,
   tasksWithValue: (tasks: number, value: string) => `${tasks} with ${value}`,
   nodeIs: (node: string, state: string) => `${node} is ${state}`,
+  onlyOldEntryMatches: (node: string) =>
+    `${node} has joined again with a new ID and no labels. Only its old entry meets the constraints.`,
+  severalObstacles: (node: string, reasons: string) =>
+    `${node} has several obstacles, each enough by itself: ${reasons}.`,
   nodeNoLongerMatches: (node: string) => `${node} no longer matches`,
   unknownConstraintKey: (key: string) =>
     `The scheduler does not know the key ${key}. That of a node label starts with node.labels., as in node.labels.zone.`,

@@ -31,8 +31,20 @@ export const services = {
     `${host} has become leader ${count} times without a restart, so ${count} job orchestrators each create the task.`,
   ruleLeakedOrchestrators: () =>
     'Docker does not stop the job orchestrator of a former leader, and starts another when it leads again. Restarting Docker on that manager ends them.',
-  serviceWithoutLeader: (service: string, running: number, desired: number) =>
-    `${service} cannot change, because there is no leader: ${running} of ${desired} tasks were last recorded as running.`,
+  serviceWithoutLeader: (summary: string) => `${summary}, but cannot change, because there is no leader.`,
+  jobSummary: (job: string, tasks: string) => `${job} runs ${tasks}`,
+  needsFailing: (who: string, path: readonly string[], state: string) =>
+    `${who || 'it'} needs ${path.join(', which needs ')}, which ${state}`,
+  needIs: (why: 'down' | 'removed' | 'unreachable'): string =>
+    why === 'removed' ? 'was removed' : `is ${why}`,
+  needWasDown: (outage: string) => `was down for ${outage}`,
+  serviceListShows: (running: number, desired: number, reason: string) =>
+    `docker service ls shows ${running}/${desired}, because ${reason}.`,
+  countsStaleTasks: (tasks: string) => `it still counts ${tasks}, last reported as running`,
+  countsReports: () => 'it counts the tasks that their nodes have last reported as running',
+  countsOnlyDueTasks: () => 'its total counts only the tasks whose desired state is running',
+  tagMeansOtherImage: (service: string, image: string) =>
+    `${service} has no digest, and the tag ${image} now means another image than at first. A rollback keeps the tag.`,
   serviceSummary: (service: string, running: number, desired: number) =>
     `${service} runs ${running} of ${desired} tasks`,
   oldContainerRuns: (task: string, node: string, isCutOff: boolean) =>
@@ -80,6 +92,9 @@ export const services = {
   runsWithFile: (node: string, task: string, name: string, time: string) =>
     `The agent of ${node} runs ${task} with ${name} as it was stored at ${time}.`,
   recovered: (outage: string) => `it was down for ${outage}`,
+  listenedLate: (task: string, time: string) =>
+    `The program of ${task} listened only ${time} after its task was running.`,
+  failedBefore: (clause: string) => `Another problem began before its machine was lost: ${clause}.`,
   isNewTask: (task: string) => `${task} is new`,
   startedWithoutData: () => 'its newest task started without the old data',
   stackWell: (stack: string) => `No service of the stack ${stack} shows a problem.`,

@@ -36,7 +36,6 @@ export const advice: typeof english = {
   labelMustBeTrueAtData: (host, service) =>
     zh`如果 ${host} 并不符合这个标签，请修改约束：在另一台机器上，${service} 会缺少它的数据。`,
   attachNetwork: (service, network) => zh`把 ${service} 连接到网络 ${network}`,
-  needsService: (service) => zh`它依赖 ${service}，但无法访问该服务`,
   workAroundBug: () => '绕过这个缺陷',
   rebalance: () => '通过滚动重启重新均衡任务',
   activateNode: () => '激活节点',

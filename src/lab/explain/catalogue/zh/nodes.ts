@@ -12,6 +12,11 @@ export const nodes: typeof english = {
   noEngineFor: (elapsed) => zh`已有 ${elapsed}没有运行 Docker 引擎`,
   isShutDown: () => '已关机',
   shutDownAgo: (elapsed) => zh`在 ${elapsed}前关机`,
+  isRebooting: () => '正在重启',
+  comingBack: (hosts, _n, left) => zh`${hosts} 将在 ${left}后自行恢复。`,
+  oldEntryOf: (host) => zh`${host} 的旧条目`,
+  outageMarkedDown: (node, outage, time) => zh`${node} ${outage}；集群从 ${time} 起将它列为已下线。`,
+  nodeStateWithoutLeader: (node, tasks) => zh`${node} 在线并运行着 ${tasks}，但没有领导者。`,
   hasLostPower: () => '已断电',
   lostPowerAgo: (elapsed) => zh`在 ${elapsed}前断电`,
   isLocked: () => '已锁定',
@@ -45,6 +50,7 @@ export const nodes: typeof english = {
   neverTriedToJoin: (host) => zh`${host} 不在集群中：没有人在它上面运行过 docker swarm join。`,
   notJoined: (host, hasFailed) =>
     zh`${host} 不在集群中：它最近一次加入${hasFailed ? '失败了' : '还没有成功'}。`,
+  clocksDisagree: (host) => zh`${host} 的时钟与签发集群根证书时所用的时钟不一致。`,
   nodeWasRemoved: (node) => zh`${node} 已不是集群的节点：它被移除了。`,
   certificateExpired: (node) => zh`${node} 无法连接集群：它的证书已过期。`,
   ruleCertificateExpiry: () => '节点需要有效的证书才能续期，所以必须在证书过期之前联系到领导者。',
@@ -52,7 +58,6 @@ export const nodes: typeof english = {
   callsFormerManagers: (node, known, current) =>
     zh`${node} 的 agent 不断连接 ${known}，并不知道 ${current}。`,
   ruleKnownManagers: () => '工作节点只能从它连得上的管理节点那里得知各管理节点的地址。',
-  nodeStateWithoutLeader: (node, state) => zh`按最后的记录，${node} ${state}；现在没有领导者，所以无从得知。`,
   outageUnnoticed: (node, outage, state) => zh`${node} ${outage}；集群仍将它列为${state}。`,
   certificateNotYetValid: (host) => zh`${host} 无法连接：按它自己的时钟，它的证书尚未生效。`,
   ruleGraceAfterElection: () => '选举之后，节点有六个心跳周期的宽限期向新的领导者注册。',
@@ -82,7 +87,8 @@ export const nodes: typeof english = {
   drainedWithContainers: (node, time, n) =>
     zh`${node} 从 ${time} 起被排空：它不再接受新任务，但仍运行着 ${n} 个独立容器。`,
   drainSparesContainers: (node, containers) => zh`${node} 仍在运行 ${containers}：排空只停止服务的任务。`,
-  leftAndListed: (host) => zh`${host} 已离开集群，在运行 docker node rm 之前仍会被列出。`,
+  leftAndListed: (host, isWiped) =>
+    zh`${host} ${isWiped ? '已随磁盘失去成员身份' : '已离开集群'}，在运行 docker node rm 之前仍会被列出。`,
   theAddressChange: () => '地址变更',
   restoreAddress: (host, address) => zh`恢复 ${host} 原来的地址 ${address}。`,
   oldManagerEntry: (host) => zh`${host} 已重新加入，但它的旧条目仍被列为管理节点。`,

@@ -72,6 +72,8 @@ export const raft: typeof english = {
   ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',
   withoutQuorum: () =>
     '没有法定人数时，运行中的容器和它们发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
+  oldMemberCannotVote: (host) =>
+    zh`${host} 已作为新节点重新加入。它的旧条目不会再投票，但仍被计为 Raft 成员。`,
   managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
   staleRead: (host) => zh`${host} 用自己的副本回答了列表请求：它仍以为自己是领导者。`,
   operatorExpiresTimeout: (host) => zh`你让 ${host} 的选举超时立即到期。`,

@@ -79,6 +79,8 @@ export const scheduler: typeof english = {
   spreadResult: (label, counts) => zh`调度器按 ${label} 分散任务的结果：${counts}。`,
   tasksWithValue: (tasks, value) => zh`${value} ${tasks} 个`,
   nodeIs: (node, state) => zh`${node} 的状态是${state}`,
+  onlyOldEntryMatches: (node) => zh`${node} 重新加入后有了新的 ID，且没有标签。只有它的旧条目满足约束。`,
+  severalObstacles: (node, reasons) => zh`${node} 有多个障碍，每一个都足以阻止调度：${reasons}。`,
   nodeNoLongerMatches: (node) => zh`${node} 不再满足约束`,
   unknownConstraintKey: (key) =>
     zh`调度器不认识键 ${key}。节点标签的键以 node.labels. 开头，例如 node.labels.zone。`,

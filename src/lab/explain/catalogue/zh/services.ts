@@ -29,8 +29,18 @@ export const services: typeof english = {
     zh`${host} 未经重启就当选了 ${count} 次领导者，于是 ${count} 个作业编排器各自创建了这个任务。`,
   ruleLeakedOrchestrators: () =>
     '管理节点卸任时，Docker 不会停止它的作业编排器；再次当选时又会启动一个。重启该节点上的 Docker 才会结束它们。',
-  serviceWithoutLeader: (service, running, desired) =>
-    zh`${service} 保持原样，因为没有领导者：按最后的记录，${desired} 个任务中有 ${running} 个在运行。`,
+  serviceWithoutLeader: (summary) => zh`${summary}，但无法变更，因为没有领导者。`,
+  jobSummary: (job, tasks) => zh`${job} 运行着 ${tasks}`,
+  needsFailing: (who, path, state) => zh`${who || '它'}依赖 ${path.join('，后者依赖 ')}，而该服务${state}`,
+  needIs: (why) => ({ down: '已中断', removed: '已被删除', unreachable: '无法访问' })[why],
+  needWasDown: (outage) => zh`曾中断 ${outage}`,
+  serviceListShows: (running, desired, reason) =>
+    zh`docker service ls 显示 ${running}/${desired}，因为${reason}。`,
+  countsStaleTasks: (tasks) => zh`它仍计入 ${tasks}，其最后上报的状态是运行中`,
+  countsReports: () => '它统计的是节点最后上报为运行中的任务',
+  countsOnlyDueTasks: () => '它的总数只包含期望状态为运行的任务',
+  tagMeansOtherImage: (service, image) =>
+    zh`${service} 没有摘要，而标签 ${image} 现在指向的镜像与最初不同。回滚会保留该标签。`,
   serviceSummary: (service, running, desired) =>
     running > desired
       ? zh`${service} 应有 ${desired} 个任务，实际有 ${running} 个在运行`
@@ -72,6 +82,8 @@ export const services: typeof english = {
   runsWithFile: (node, task, name, time) =>
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
   recovered: (outage) => zh`它曾中断 ${outage}`,
+  listenedLate: (task, time) => zh`${task} 的程序在任务运行 ${time} 之后才开始监听。`,
+  failedBefore: (clause) => zh`在它的机器失联之前，另一个问题就已出现：${clause}。`,
   isNewTask: (task) => zh`${task} 是新任务`,
   startedWithoutData: () => '它最新的任务启动时没有原来的数据',
   stackWell: (stack) => zh`${stack} 的服务都没有显示出问题。`,
