@@ -98,10 +98,14 @@ export function ExplanationView({
   readonly isHeaded?: boolean;
 }): JSX.Element {
   const t = texts.value;
-  const { line, chain, data, faults, rule, next, ifOnly, suggestions, nodes } = explained[language.value];
+  const { line, details, chain, data, faults, rule, next, ifOnly, suggestions, nodes } =
+    explained[language.value];
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
+      {details?.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
       <Chain chain={chain} onCause={onCause} />
       {faults !== undefined && (
         <>
