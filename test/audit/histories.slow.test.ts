@@ -29,7 +29,7 @@ async function findingsOf(audit: (findings: Findings) => unknown) {
 }
 
 test.each<[string, History['steps'], string]>([
-  ['two lost machines', history.steps, 'line nodeDownAfterSilence'],
+  ['two lost machines', history.steps, 'line outageMarkedDown'],
   [
     'a new swarm',
     [{ code: `${newSwarm} docker('swarm init', 'manager3');`, wait: 30 }],

@@ -110,7 +110,7 @@ const cases: readonly Case[] = [
     flags: pinned,
     steps: ['crash manager1 at 30s', 'cut worker1 at 32s for 55s'],
     checks: 'blame',
-    says: /web.1 is new\.\n +\S+ +The network cuts off worker1/,
+    says: /web.1 is new, because worker1 was down\.\n +\S+ +The network cuts off worker1/,
   },
   {
     name: 'a forecast knows that a program will listen',

@@ -155,6 +155,7 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   nodeMarked: ([host, state], truth) => isListed(truth, host, wordsIn(state)[0]),
   nodeStaysEmpty: (args, truth) => isReady(args, truth) && containersOf(truth.now, args[0]).length === 0,
   nodeDownAfterSilence: isDown,
+  outageMarkedDown: (args, truth) => isInState(truth, args[0], args[1]) && isDown(args, truth),
   downAsManagerFails: isDown,
   knowsNoManager: isDown,
   nodeAwaited: ([, host, state], truth) => isListed(truth, host, wordsIn(state)[0]),

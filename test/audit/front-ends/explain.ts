@@ -38,6 +38,7 @@ const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Pr
   next: ({ findings, draft: { next }, world }) => next && checkForecast(findings, next, futureOf(world)),
   data: { unchecked: 'the check of empty starts reads the whole text' },
   subject: { unchecked: 'it is the question' },
+  details: { unchecked: 'further-obstacles.test.ts stages each of its sentences' },
   waits: { unchecked: 'it lists the running commands, and an incident asks between its commands' },
   faults: { unchecked: 'it lists inputs, and says that they may not have contributed' },
   since: { unchecked: 'it only sets the origin of relative times' },
