@@ -53,6 +53,20 @@ describe('the machines come before the records', () => {
     expect(headOf(explain('why-not worker1 for big.1'))[0]).toBe('worker1 does not qualify for big.1: down.');
   });
 
+  test('a machine that is shut down is not coming back', async () => {
+    const explain = await explainerAfter(
+      'ssh worker1 docker run -d --name box nginx; ssh worker1 poweroff || true; sleep 30',
+    );
+    expect(headOf(explain('worker1'))).toEqual([expect.stringMatching(/^worker1 shut down [\d.]+ s ago;/)]);
+    expect(headOf(explain('box'))).toEqual(['box does not run: worker1 is shut down.']);
+  });
+
+  test('a replacement is not blamed on a state that its node never had', async () => {
+    const explain = await explainerAfter(`docker service create -q --name web --replicas 3 nginx
+      docker node rm -f worker1; sleep 30`);
+    expect(explain('web')).toMatch(/^web runs 3 of 3 tasks: web\.\d is new\.\n.*node rm -f worker1/);
+  });
+
   test('the old member of a wiped manager does not vote', async () => {
     const explain = await explainerAfter(
       `${wipe('manager3')}; ${rejoin('manager3', 'manager')}; sleep 10`,
