@@ -7,13 +7,12 @@ import type { CsvRow } from '../../tools/report/figures.ts';
 export type CsvWriter = (rows: readonly CsvRow[]) => Promise<void>;
 
 /**
- * Empties the file at once, so that a command that fails or is killed leaves no figures of an earlier run.
+ * Checks the file at once, and changes it only when the figures are known.
  * @returns undefined without the flag
  * @throws ScenarioFailure as `OutputFile` does
  */
 export function openCsv(path: string | undefined): CsvWriter | undefined {
   if (path === undefined) return undefined;
   const file = new OutputFile('--csv', path, outputKinds.csv);
-  file.writeDraft('');
   return async (rows) => file.write((await import('../../tools/report/csv.ts')).csvText(rows));
 }

@@ -114,10 +114,9 @@ export function matchingMachines({ machines, leader }: Layout, selector: string)
 export function selectMachines(layout: Layout, selector: string): readonly Machine[] {
   const selected = matchingMachines(layout, selector);
   if (selected.length > 0 || selector === 'leader') return selected;
-  const names = listOf(
-    layout.machines.map(({ name }) => name),
-    20,
-  );
+  const key = labelKeyOf(selector) ?? '';
+  const labels = Array.from(groupsBy(layout.machines, key).keys(), (value) => `${key}=${value}`);
+  const names = listOf([...labels, ...layout.machines.map(({ name }) => name)], 20);
   throw new ScenarioFailure(
     `the target ${JSON.stringify(selector)} selects no machine: give managers, workers, leader, a label as KEY=VALUE, or one of ${names}`,
   );

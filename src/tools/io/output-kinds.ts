@@ -55,7 +55,11 @@ export const outputKinds = {
     extension: /\.sarif$/i,
   },
   // It has no `extension`, because a user's own data is often a CSV file too.
-  csv: { name: 'a table that swarmlab has written', example: 'figures.csv', content: /^.*\bseed,verdict,/ },
+  csv: {
+    name: 'a table that swarmlab has written',
+    example: 'figures.csv',
+    content: /^.*\bseed,verdict,failed property\b/,
+  },
   // A trace has every message, and so also any password that the masks miss.
   trace: {
     name: 'a trace',

@@ -180,7 +180,13 @@ async function report(
   const nameOf = ({ values }: Row): string => values.map((pair) => pair.join('=')).join(' ');
   const remarks = [
     ...new Set(rows.flatMap(({ notes = [] }) => notes)),
-    ...rows.flatMap((row) => row.problems.map((problem) => `${nameOf(row)}: ${problem}`)),
+    ...new Set(
+      rows.flatMap((row) =>
+        row.problems.map((problem) =>
+          rows.every(({ problems }) => problems.includes(problem)) ? problem : `${nameOf(row)}: ${problem}`,
+        ),
+      ),
+    ),
   ];
   const caveats = groupsOf(
     rows.flatMap((row) => (row.caveats ?? []).map((caveat) => ({ row, caveat }))),

@@ -1,6 +1,7 @@
 // Tests one variant of a comparison as its command would, but without shrinking, fixes or output.
 
 import { inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { listOf } from '../../../lab/base/wording.ts';
 import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { prepareCampaign } from '../../../tools/campaign/setup.ts';
@@ -9,6 +10,7 @@ import { Progress } from '../../../tools/io/progress.ts';
 import type { ComparisonRow, Figure } from '../../../tools/report/comparison.ts';
 import { type CsvRow, figuresJson, tableFigures } from '../../../tools/report/figures.ts';
 import type { Caveat } from '../../../tools/sweep/caveats.ts';
+import type { RunOutcome } from '../../../tools/sweep/outcome.ts';
 import { reviewed } from '../../../tools/sweep/review.ts';
 import { answerOf } from '../../../tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../tools/tolerance/prepare.ts';
@@ -70,10 +72,12 @@ export async function runVariant(
     const own = { ...flagsOfSettings(variant.command, [...(flags.set ?? []), ...varied]), isVariant: true };
     const others = variant.command === 'run' && otherRunsOf({ ...variant.flags, ...own });
     check = await checkSettingsOf(file, { ...flags, ...own }, { ...others, varied });
-    if (variant.command === 'run') return { ...check, ...(await ofRun(file, { ...variant.flags, ...own })) };
-    if (variant.command === 'campaign')
-      return { ...check, ...(await ofCampaign(file, { ...variant.flags, ...own })) };
-    return { ...check, ...(await ofTolerance(file, { ...variant.flags, ...own })) };
+    const { outcomes, ...result } = await (variant.command === 'run'
+      ? ofRun(file, { ...variant.flags, ...own })
+      : variant.command === 'campaign'
+        ? ofCampaign(file, { ...variant.flags, ...own })
+        : ofTolerance(file, { ...variant.flags, ...own }));
+    return { ...check, ...result, notes: [...(check.notes ?? []), ...failedCommandNotes(varied, outcomes)] };
   } catch (thrown) {
     const error = inFile(file ?? flags.swarm ?? '', thrown);
     if (!(error instanceof ScenarioFailure)) throw error;
@@ -84,11 +88,21 @@ export async function runVariant(
   }
 }
 
+/** A value can make Docker reject a command, and that variant would then look like the fastest or the safest. */
+function failedCommandNotes(varied: readonly string[], outcomes: readonly RunOutcome[]): readonly string[] {
+  const commands = [...new Set(outcomes.flatMap(({ failedCommands = [] }) => failedCommands))];
+  if (commands.length === 0) return [];
+  const variant = varied.length === 0 ? '' : `with ${varied.join(' ')}, `;
+  return [`${variant}${listOf(commands, 3)} failed without stopping the script, so the figures may mislead`];
+}
+
+type JudgedVariant = VariantResult & { readonly outcomes: readonly RunOutcome[] };
+
 function seedsFigure(failed: number, seeds: number): Figure {
   return { heading: 'failed seeds', text: `${failed} of ${seeds}`, value: failed };
 }
 
-async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantResult> {
+async function ofRun(given: string | undefined, own: RunFlags): Promise<JudgedVariant> {
   // A run that ended at its violation would lack the outages and records after it.
   const flags = { ...own, keepGoing: true };
   checkFlags(flags);
@@ -141,12 +155,13 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<VariantR
     ],
     data: { seeds, failedSeeds, ...figuresJson(figures) },
     ...(flags.csv !== undefined && { csv: csvRows(programs, judged) }),
+    outcomes,
     caveats: judged.caveats,
     problems: [...(errors.size > 0 ? errors : judged.problems.map(({ message }) => message)), ...problems],
   };
 }
 
-async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promise<VariantResult> {
+async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promise<JudgedVariant> {
   const campaign = await prepareCampaign(file, campaignOptionsOf(flags), flags);
   const runner = runnerOf(campaign.subject, campaign.spec.faults);
   const { summary } = await runSeeds({ ...campaign, runner }, { ...flags, json: false, verbose: false });
@@ -161,12 +176,13 @@ async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promi
     failedProperties: failedPropertiesIn(summary.failed),
     figures: [seedsFigure(failedSeeds.length, seeds)],
     data: { seeds, failedSeeds },
+    outcomes: summary.outcomes,
     caveats,
     problems: problems.map(({ message }) => message),
   };
 }
 
-async function ofTolerance(file: string | undefined, flags: ToleranceFlags): Promise<VariantResult> {
+async function ofTolerance(file: string | undefined, flags: ToleranceFlags): Promise<JudgedVariant> {
   const search = await prepareSearch(file, searchOptionsOf(flags), /* watchdog */ true);
   const runs = await runSearch(search, new EverySet(search), { ...flags, bails: () => false });
   const answer = answerOf(search.plan, runs.outcomes, runs.problems);
@@ -176,6 +192,7 @@ async function ofTolerance(file: string | undefined, flags: ToleranceFlags): Pro
   return {
     ...row,
     data: { tolerates, minimalFailures, complete },
+    outcomes: runs.outcomes,
     caveats: files.flatMap(({ caveats = [] }) => caveats),
     problems: [...problems, ...(complete ? [] : answer.notes)],
   };

@@ -61,7 +61,8 @@ function valuesOf(text: string): readonly string[] {
     throw new UsageError(
       `--vary ${name} has a value with a comma: put double quotes around it, as in '${name}="KEY=a,b",KEY=c'`,
     );
-  const values = items.flatMap((item) => {
+  const values = items.flatMap((written) => {
+    const item = written.trim();
     const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(item) ?? [];
     const [, first, last] = /^(\d+(?:\.\d+)?[a-z\d]*)\.\.(\d[\w.]*)$/i.exec(item) ?? [];
     if (first === undefined) return item;

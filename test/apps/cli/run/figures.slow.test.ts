@@ -148,15 +148,29 @@ test('a plan repeats the record of a scenario', async () => {
   expect((await swarmlab('run one.json')).text).toContain('\na b: -1.5\n');
 });
 
-test("--csv does not replace a user's own table, and leaves no earlier figures after an error", async () => {
-  write('hosts.csv', 'name,zone', 'worker1,a');
+test("--csv does not replace a user's own table, and changes nothing after an error", async () => {
+  write('hosts.csv', 'name,seed,verdict,zone', 'worker1,1,good,a');
   expect(await swarmlab('run two.ts --csv hosts.csv')).toMatchObject({
     code: 1,
     text: expect.stringContaining('that file is not a table that swarmlab has written'),
   });
   write('old.csv', 'seed,verdict,failed property', '1,passed,');
   await swarmlab('run missing.sh --csv old.csv');
-  expect([read('hosts.csv'), read('old.csv')]).toEqual([expect.stringContaining('worker1'), '']);
+  expect([read('hosts.csv'), read('old.csv')]).toEqual([
+    expect.stringContaining('worker1'),
+    expect.stringContaining('1,passed'),
+  ]);
+});
+
+test('a comparison names the variant in which a command failed unnoticed', async () => {
+  write(
+    'delay.sh',
+    'lab cluster --managers 1 --workers 0',
+    'docker service create -d --restart-delay "$DELAY" nginx',
+    'sleep 1',
+  );
+  const { out } = await swarmlab("run delay.sh --vary 'DELAY=10, 10s'");
+  expect(out.match(/^note: .* failed/gm)).toEqual(['note: with DELAY=10, delay.sh: line 2 failed']);
 });
 
 test('child processes return the same figures', inFullRun, async () => {
