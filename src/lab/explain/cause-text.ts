@@ -22,11 +22,14 @@ import type {
   ServiceCause,
   ServiceCount,
   Shortfall,
+  Stranded,
+  Surplus,
   Typo,
   WaitingCommand,
 } from '../observe/cause/cause.ts';
 import { isBlocked } from '../observe/cause/cause-of.ts';
 import { isLostToFault, isPeriodic } from '../observe/cause/losses.ts';
+import { machinesIn } from '../observe/cause/outages.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
 import { rolloutOf } from '../observe/quiescence.ts';
@@ -52,6 +55,7 @@ type Parts = readonly [clause: Message, ...details: Message[]];
 export function causeText(cause: Cause, hasPhases = false): CauseText {
   if (!('service' in cause)) {
     const [clause, ...details] = quorumParts(cause);
+    if (cause.stranded !== undefined) return strandedText(cause.stranded, clause, details);
     const line = cause.kind === 'election' ? msg('areElecting') : msg('because', msg('noQuorum'), clause);
     return { line, clause, details };
   }
@@ -67,8 +71,38 @@ export function causeText(cause: Cause, hasPhases = false): CauseText {
   return {
     line: fitLine(msg('because', summary, clause), msg('because', name, clause)),
     clause,
-    details: cause.noRollback ? [...details, noRollbackText(cause.noRollback)] : details,
+    details: [
+      ...(cause.root ? rootDetails(name, cause.root) : []),
+      ...details,
+      ...(cause.noRollback ? [noRollbackText(cause.noRollback)] : []),
+    ],
   };
+}
+
+/** Says what the service has lost, and whether a quorum would be enough to replace it. */
+function strandedText(stranded: Stranded, votes: Message, details: readonly Message[]): CauseText {
+  const { service, running, wanted, task, loss, machines } = stranded;
+  const { name } = service.spec;
+  const summary = msg('serviceSummary', name, running, wanted);
+  return {
+    line: msg('because', msg('andAlso', msg('noQuorum'), summary), lossClause(loss, task)),
+    clause: votes,
+    details: [
+      msg('quorumIsLost', votes),
+      ...details,
+      ...(machines
+        ? [
+            msg('noMachineWithQuorum', name, outagesClause(machines.outages)),
+            ...placementDetails(service.spec, machines.allowed),
+          ]
+        : []),
+    ],
+  };
+}
+
+function rootDetails(name: string, { via, cause }: NonNullable<ServiceCount['root']>): readonly Message[] {
+  const { line, details } = causeText(cause);
+  return [msg('needsInTurn', name, [...via, cause.service.spec.name]), line, ...details];
 }
 
 export function noRollbackText(verdict: UpdateVerdict): Message {
@@ -147,13 +181,7 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
         ...(ofLosses ?? shortfallParts(cause)),
         ...otherLossDetails(cause, ofLosses !== undefined),
         ...(cause.lost
-          ? [
-              msg(
-                'updaterAwaitedLost',
-                cause.lost.task,
-                list(cause.lost.outages.flatMap(({ machines }) => machines)),
-              ),
-            ]
+          ? [msg('updaterAwaitedLost', cause.lost.task, list(machinesIn(cause.lost.outages)))]
           : []),
         ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
       ];
@@ -166,7 +194,7 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
     case 'surplus':
       if (cause.why === 'revived') return [msg('oldContainerRevived', cause.name), msg('restartByUpdate')];
       if (cause.why === 'given up')
-        return [msg('oldContainerRuns', cause.name, cause.machine, cause.isCutOff), msg('givenUpStillRuns')];
+        return [msg('oldContainerRuns', cause.name, cause.machine, cause.isCutOff), ...stopDetails(cause)];
       return cause.why === 'one slot'
         ? [msg('slotRunsTwice', cause.name), msg('ruleDuplicateSlot')]
         : [msg('startsBeforeStop', cause.name)];
@@ -236,6 +264,14 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
     case 'unknown':
       return [msg('causeUnknown')];
   }
+}
+
+function stopDetails({ stop }: Surplus): readonly Message[] {
+  if (stop === undefined) return [msg('givenUpStillRuns')];
+  return [
+    msg('usesGracePeriod', formatDuration(stop.grace)),
+    ...(stop.hasOutlastedWait ? [msg('ruleOldTaskTimeout')] : []),
+  ];
 }
 
 /** Undefined if the slots have had no task before, or if their wait never ends. */
@@ -392,7 +428,7 @@ function noNodeParts(
   if (typo !== undefined) return typoParts(typo);
   const platforms = spec.task.placement.platforms.map(({ os, architecture }) => `${os}/${architecture}`);
   // If a machine that meets the constraints is available, it must lack room for the task.
-  const hasAvailableMachine = outages.flatMap(({ machines }) => machines).length < allowed.length;
+  const hasAvailableMachine = machinesIn(outages).length < allowed.length;
   const details = [
     ...placementDetails(spec, allowed),
     ...(lacks === 'platform' ? [msg('runsOnlyOn', list(platforms))] : []),
@@ -453,8 +489,10 @@ function typoParts({ written, meant, host = '' }: Typo): Parts {
 function outagesClause(outages: readonly Outage[]): Message {
   return msg(
     'allOf',
-    outages.map(({ state, machines, isOver = false }) =>
-      msg('machinesAre', list(machines, 3), machines.length, state, isOver),
+    outages.map(({ state, machines, isOver = false, isBooting }) =>
+      isBooting
+        ? msg('machinesReboot', list(machines, 3), machines.length, isOver)
+        : msg('machinesAre', list(machines, 3), machines.length, state, isOver),
     ),
   );
 }

@@ -8,9 +8,9 @@ import { wrongTargetPort } from '../../../simulation/agent/commands/listening.ts
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import { espPort, overlayPortOf, receivesEsp } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
-import { updateVerdictOf } from '../../../simulation/cluster/waits.ts';
+import { agentWaitOf, stopReasonOf, updateVerdictOf } from '../../../simulation/cluster/waits.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
-import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { defaultRestartDelay, defaultStopGracePeriod } from '../../../simulation/model/defaults.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import type { ClosedPort } from '../../../simulation/model/images/refusals.ts';
 import { isJob } from '../../../simulation/model/job.ts';
@@ -37,9 +37,10 @@ import type {
 } from './cause.ts';
 import { crowdingOf } from './crowding.ts';
 import { faultLoss, lossOf, machineLoss } from './losses.ts';
+import { missingAddressOf, serviceAnswering } from './needs.ts';
 import { whyNoRollback } from './no-rollback.ts';
-import { gapOf, ownObstacleOf } from './obstacles.ts';
-import { hostOf, machineOutage, outagesOf } from './outages.ts';
+import { gapOf, lostMachines, ownObstacleOf } from './obstacles.ts';
+import { hostOf, machineOutage, machinesIn, outagesOf } from './outages.ts';
 import { findUnreported } from './silence.ts';
 import {
   containerOf,
@@ -69,16 +70,62 @@ export interface Question {
 export function causeOf(swarm: SwarmState, question: Question): Cause | undefined {
   const state = swarm.state();
   const service = state?.findByName('service', question.service ?? '');
-  const ofService = state && service && serviceCause({ swarm, state, service }, question);
+  const scope = state && service && { swarm, state, service };
+  const ofService = scope && withRoot(scope, serviceCause(scope, question));
   // Without a quorum no task is replaced, so blame the quorum, unless the problem would remain with a quorum.
   const needsManagers =
     ofService === undefined ||
     ofService.kind === 'updating' ||
     ofService.kind === 'silent manager' ||
-    (ofService.kind === 'shortfall' && !isBlocked(ofService));
+    (ofService.kind === 'shortfall' && (!isBlocked(ofService) || awaitsMachine(ofService)));
   const quorum = needsManagers ? quorumCause(swarm) : undefined;
+  if (!quorum || !scope || ofService?.kind !== 'shortfall') return quorum ?? ofService;
   // During an election, report the lost task instead: the election only delays its replacement.
-  return quorum?.kind === 'election' && ofService?.kind === 'shortfall' ? ofService : (quorum ?? ofService);
+  if (quorum.kind === 'election') return ofService;
+  const { loss, names, tasks, running, wanted } = ofService;
+  const machines = lostMachines(scope, tasks[0]);
+  // Unavailable machines say more than how the last task has ended.
+  const why: Loss | undefined = machines
+    ? { kind: 'machine', task: tasks[0], times: 1, outages: machines.outages }
+    : loss;
+  if (why === undefined || running >= wanted) return quorum;
+  return {
+    ...quorum,
+    stranded: { ...ofService, task: names[0] ?? '', loss: why, ...(machines && { machines }) },
+  };
+}
+
+/** Whether a task waits for an unavailable machine. Only the managers can place it there once that machine is back. */
+function awaitsMachine({ obstacle }: Shortfall): boolean {
+  return obstacle.kind === 'no node' && obstacle.outages.length > 0;
+}
+
+function withRoot(scope: ServiceScope, cause: ServiceCause): ServiceCause {
+  const address = missingAddressOf(cause);
+  const root = address === undefined ? undefined : rootOf(scope, address);
+  return root ? { ...cause, root } : cause;
+}
+
+/**
+ * Follows a need to the last service on the way that has no serving task. Undefined if the service at `address` serves.
+ * @param via the services that have been passed, because services may need each other
+ */
+export function rootOf(
+  scope: ServiceScope,
+  address: string,
+  via: readonly string[] = [],
+): ServiceCount['root'] {
+  const service = serviceAnswering(scope.state, address.replace(/:\d+$/, ''));
+  if (service === undefined || [scope.service.spec.name, ...via].includes(service.spec.name))
+    return undefined;
+  const cause = serviceCause({ ...scope, service });
+  const next = missingAddressOf(cause);
+  // A program that waits for an address runs, but does not serve.
+  const isWaiting = cause.kind === 'shortfall' && next !== undefined;
+  if (cause.running > 0 && !isWaiting) return undefined;
+  return (
+    (next === undefined ? undefined : rootOf(scope, next, [...via, service.spec.name])) ?? { via, cause }
+  );
 }
 
 /** The words with which a check or a query is about the managers. */
@@ -230,9 +277,9 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[]): Shortfall | u
   if (worst === undefined) return undefined;
   const [{ task, loss, obstacle }, ...others] = worst;
   const all = worst.flatMap((gap) => (gap.loss?.kind === 'machine' ? gap.loss.outages : []));
-  const outages = groupsOf(all, (each) => each.state).map((group) => ({
-    state: group[0].state,
-    machines: [...new Set(group.flatMap(({ machines }) => machines))].sort(compareStrings),
+  const outages = groupsOf(all, (each) => [each.state, each.isBooting]).map((group) => ({
+    ...group[0],
+    machines: machinesIn(group).toSorted(compareStrings),
   }));
   const shared = loss?.kind === 'machine' ? { ...loss, outages } : loss;
   const tasks = [task, ...others.map((gap) => gap.task)] as const;
@@ -359,7 +406,31 @@ function surplusOf(
   );
   const ofManagers = isStartFirst ? 'start-first' : shouldRun(task) ? 'one slot' : 'given up';
   const why = isRevived ? 'revived' : ofManagers;
-  return { kind: 'surplus', task, name: taskName(task, machine), machine, why, isCutOff };
+  const stop = stopOf(scope, slots, task);
+  return {
+    kind: 'surplus',
+    task,
+    name: taskName(task, machine),
+    machine,
+    why,
+    isCutOff,
+    ...(stop && { stop }),
+  };
+}
+
+/** Undefined unless the task's agent has sent the stop signal, and waits for the container. */
+function stopOf(scope: ServiceScope, slots: readonly Slot[], task: Task): Surplus['stop'] {
+  const { swarm, service } = scope;
+  if (agentWaitOf(swarm, machineOf(scope, task), task.id)?.kind !== 'stop') return undefined;
+  const grace = task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
+  const hasSuccessor = slots.some(
+    (slot) => slot.includes(task) && slot.some((each) => shouldRun(each) && runs(scope, each)),
+  );
+  // Only a stop-first update or a drain makes the successor wait for this task.
+  const reason = stopReasonOf(swarm, task.id);
+  const hasWaited =
+    reason === 'drain' || (reason === 'update' && service.spec[rolloutOf(service)]?.order !== 'start-first');
+  return { grace, hasOutlastedWait: hasSuccessor && hasWaited };
 }
 
 function stoppedUpdate(scope: ServiceScope, slots: readonly Slot[]): StoppedUpdate | undefined {

@@ -27,6 +27,16 @@ export interface QuorumCause {
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
   readonly absent: readonly AbsentMember[];
+  /** The tasks that the service of the question has lost, and that only a quorum can replace. */
+  readonly stranded?: Stranded;
+}
+
+export interface Stranded extends ServiceCount {
+  /** The name of the first task. */
+  readonly task: string;
+  readonly loss: Loss;
+  /** Set if every machine that meets its constraints is unavailable, so that a quorum alone would not help. */
+  readonly machines?: Pick<NoNode, 'allowed' | 'outages'>;
 }
 
 export type ServiceCause = ServiceCount &
@@ -96,6 +106,8 @@ export interface ServiceCount {
   readonly noRollback?: UpdateVerdict | undefined;
   /** The task on a lost machine that the updater waits for. */
   readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
+  /** The services through which it needs `cause.service`, and why that service does not serve. */
+  readonly root?: { readonly via: readonly string[]; readonly cause: ServiceCause };
 }
 
 /** Slots in which no task serves. `loss` is why the last task ended, `obstacle` what holds up the next. */
@@ -136,6 +148,8 @@ export interface Surplus {
    */
   readonly why: 'start-first' | 'given up' | 'one slot' | 'revived';
   readonly isCutOff: boolean;
+  /** Set if the container has had its stop signal. `grace` is in microseconds. */
+  readonly stop?: { readonly grace: number; readonly hasOutlastedWait: boolean };
 }
 
 /** A manager whose task reports wait behind one that it sent to a lost leader (R-R243). */
@@ -258,6 +272,8 @@ export interface Outage {
   readonly machines: readonly string[];
   /** Set if the machines are available again when the cause is printed. */
   readonly isOver?: true;
+  /** Set if the machines are off, and start again by themselves. */
+  readonly isBooting?: true;
 }
 
 /** A running docker command that waits for a service to converge. */

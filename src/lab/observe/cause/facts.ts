@@ -12,14 +12,14 @@ import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { isTerminal } from '../../../simulation/model/state.ts';
-import type { Reader } from '../../../simulation/store/reader.ts';
 import { shouldRun } from '../converged.ts';
 import { rolloutOf } from '../quiescence.ts';
 import type { SettingKey } from '../service-settings.ts';
 import type { Loss, ServiceCause } from './cause.ts';
-import { serviceCause } from './cause-of.ts';
+import { rootOf } from './cause-of.ts';
+import { serviceAnswering } from './needs.ts';
 import { type Gap, gapOf } from './obstacles.ts';
-import { hasLeft, hostOf, machineOutage } from './outages.ts';
+import { hasLeft, hasSecondObstacle, hostOf, machineOutage } from './outages.ts';
 import { containerOf, type ServiceScope, slotsOf } from './slots.ts';
 import type { Votes } from './votes.ts';
 
@@ -209,29 +209,19 @@ export function lossFacts(scope: ServiceScope, loss: Loss): readonly Fact[] {
   }
 }
 
-/** Why a program cannot reach `address`. It follows one hop, because services may need each other. */
+/** Why a program cannot reach `address`. */
 function dependencyFacts(scope: ServiceScope, address: string): readonly Fact[] {
   const name = address.replace(/:\d+$/, '');
   const service = serviceAnswering(scope.state, name);
   if (service === undefined) return [{ kind: 'removed', name }];
-  const needed = { ...scope, service };
-  const cause = serviceCause(needed);
-  const waitsToo = slotsOf(needed)
+  const { cause } = rootOf(scope, address) ?? {};
+  if (cause === undefined) return [settingFact(scope.service, 'networks'), settingFact(service, 'networks')];
+  const root = { ...scope, service: cause.service };
+  // Services may need each other, and then none of them is the root.
+  const waitsToo = slotsOf(root)
     .flat()
-    .some((task) => containerOf(needed, task)?.lacks !== undefined);
-  if (cause.running === 0) return waitsToo ? [] : serviceFacts(needed, cause);
-  return [settingFact(scope.service, 'networks'), settingFact(service, 'networks')];
-}
-
-/** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
-export function serviceAnswering(state: Reader | undefined, dnsName: string): Service | undefined {
-  const name = dnsName.replace(/^tasks\./, '');
-  return (
-    state?.findByName('service', name) ??
-    state
-      ?.list('service')
-      .find(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)))
-  );
+    .some((task) => containerOf(root, task)?.lacks !== undefined);
+  return waitsToo ? [] : serviceFacts(root, cause);
 }
 
 /** Why a node takes no task. Empty if it is available. */
@@ -256,18 +246,18 @@ export function eligibilityFacts(
 ): readonly Fact[] {
   // A paused or drained node takes no new task, whatever has happened to its machine. But a node that was drained
   // after its machine had failed still has the task that the service has lost.
-  const dependsOnMachine = ({ id, spec }: Node): boolean =>
-    spec.availability === 'active' ||
-    (spec.availability === 'drain' &&
+  const allowed = nodes.filter((node) => meetsConstraints(constraints, node));
+  const dependsOnMachine = (node: Node): boolean =>
+    node.spec.availability === 'active' ||
+    hasSecondObstacle(swarm, node, allowed) ||
+    (node.spec.availability === 'drain' &&
       state
-        .tasksOfNode(id)
+        .tasksOfNode(node.id)
         .some(({ serviceId, status }) => serviceId === service.id && !isTerminal(status.state)));
   return [
-    ...nodes
-      .filter((node) => meetsConstraints(constraints, node))
-      .flatMap((node) =>
-        nodeFacts(swarm, node).filter(({ kind }) => kind !== 'unavailable' || dependsOnMachine(node)),
-      ),
+    ...allowed.flatMap((node) =>
+      nodeFacts(swarm, node).filter(({ kind }) => kind !== 'unavailable' || dependsOnMachine(node)),
+    ),
     { kind: 'nodes excluded', constraints, among: nodes.map(({ id }) => id) },
     ...constraints
       .filter((each) => nodes.some((node) => !meetsConstraints([each], node)))

@@ -20,9 +20,9 @@ import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import { rolloutOf } from '../quiescence.ts';
 import { isHealthy } from '../running.ts';
-import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
+import type { Loss, NoAddress, NoNode, Obstacle, Stranded } from './cause.ts';
 import { lossOf, machineLoss } from './losses.ts';
-import { hasLeft, hostOf, outagesOf } from './outages.ts';
+import { hasLeft, hostOf, machinesIn, outagesOf } from './outages.ts';
 import {
   containerOf,
   healthTestOf,
@@ -137,13 +137,38 @@ function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): 
   return hasLiveOldTask && rejectionsIn(task.status.err).some(({ filter }) => filter === 'host ports');
 }
 
-function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot): NoNode {
-  const { constraints } = task.spec.placement;
-  // The old entry of a machine that has joined again is down, but the machine is not.
+/** Leaves out the old entry of a machine that has joined again. That entry is down, but the machine is not. */
+function currentNodes({ swarm, state }: ServiceScope): readonly Node[] {
   const isOldEntry = (node: Node) =>
     hasLeft(swarm, hostOf(swarm, node), node.id) &&
     swarm.memoryOf(hostOf(swarm, node))?.identity !== undefined;
-  const nodes = state.list('node').filter((node) => !isOldEntry(node));
+  return state.list('node').filter((node) => !isOldEntry(node));
+}
+
+function machinesAmong(swarm: SwarmState, allowed: readonly Node[]): Pick<NoNode, 'allowed' | 'outages'> {
+  return {
+    allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
+    outages: outagesOf(swarm, allowed, /* isForNewTask */ true),
+  };
+}
+
+/** The machines that may run a replacement of a task, if none of them is available. */
+export function lostMachines(scope: ServiceScope, { nodeId, slot }: Task): Stranded['machines'] {
+  const { constraints } = scope.service.spec.task.placement;
+  // The task of a global service has no slot, and is replaced only on its own node.
+  const allowed = currentNodes(scope).filter(
+    (node) => meetsConstraints(constraints, node) && (slot > 0 || node.id === nodeId),
+  );
+  const machines = machinesAmong(scope.swarm, allowed);
+  // A machine that is down only in the managers' records takes a task once they have a quorum.
+  const outages = machines.outages.filter(({ state }) => state !== 'down');
+  return allowed.length > 0 && machinesIn(outages).length === allowed.length ? machines : undefined;
+}
+
+function noNode(scope: ServiceScope, task: Task, slot: Slot): NoNode {
+  const { swarm, service } = scope;
+  const { constraints } = task.spec.placement;
+  const nodes = currentNodes(scope);
   const allowed = nodes.filter(
     (node) => meetsConstraints(constraints, node) && [node.id, ''].includes(task.nodeId),
   );
@@ -159,8 +184,7 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
     error: task.status.err,
     ...(lacks && { lacks }),
     ...(lacks === 'resources' && { rooms }),
-    allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
-    outages: outagesOf(swarm, allowed, /* isForNewTask */ true),
+    ...machinesAmong(swarm, allowed),
     isBesideOldTask:
       service.spec[rolloutOf(service)]?.order === 'start-first' && slot.filter(shouldRun).length > 1,
     ...(typo && { typo }),

@@ -38,24 +38,62 @@ export function outagesOf(
 ): readonly Outage[] {
   const unavailable = [...new Set(nodes)].flatMap((node) => {
     const host = hostOf(swarm, node);
-    // A drained node takes no task, whatever has happened to its machine since.
-    const isOutside = hasLeft(swarm, host, node.id) && swarm.memoryOf(host)?.identity === undefined;
-    const recorded = isOutside && node.status.state === 'down' ? 'left' : recordedOutage(node);
-    const ofMachine =
-      host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
-    const state = isForNewTask && node.spec.availability === 'pause' ? 'paused' : ofMachine;
-    return state === undefined ? [] : { state, machine: node.description?.hostname ?? node.id };
+    const isInactive = isForNewTask && node.spec.availability !== 'active';
+    const states = isInactive
+      ? [
+          availabilityOutage(node),
+          hasSecondObstacle(swarm, node, nodes) ? machineOutage(swarm, host) : undefined,
+        ]
+      : [nodeOutage(swarm, node)];
+    return states.flatMap((state) =>
+      state === undefined
+        ? []
+        : {
+            state,
+            isBooting: state === 'off' && swarm.world.willRestart(host),
+            machine: node.description?.hostname ?? node.id,
+          },
+    );
   });
-  return groupsOf(unavailable, ({ state }) => state).map((group) => ({
+  return groupsOf(unavailable, ({ state, isBooting }) => [state, isBooting]).map((group) => ({
     state: group[0].state,
     machines: group.map(({ machine }) => machine).sort(compareStrings),
+    ...(group[0].isBooting && { isBooting: true }),
   }));
 }
 
-function recordedOutage({ status, spec }: Node): Outage['state'] | undefined {
-  if (status.state === 'down') return 'down';
+/**
+ * Whether the machine of a drained or paused node is unavailable too, and does not return by itself. That matters only
+ * if no node is active, because the repair of an active node's machine would be enough.
+ * @param allowed the nodes that meet the constraints
+ */
+export function hasSecondObstacle(swarm: SwarmState, node: Node, allowed: readonly Node[]): boolean {
+  const host = hostOf(swarm, node);
+  return (
+    host !== '' &&
+    allowed.every(({ spec }) => spec.availability !== 'active') &&
+    machineOutage(swarm, host) !== undefined &&
+    !swarm.world.willRestart(host)
+  );
+}
+
+function nodeOutage(swarm: SwarmState, node: Node): Outage['state'] | undefined {
+  const host = hostOf(swarm, node);
+  const isOutside = hasLeft(swarm, host, node.id) && swarm.memoryOf(host)?.identity === undefined;
+  const down = isOutside ? 'left' : 'down';
+  const recorded = node.status.state === 'down' ? down : availabilityOutage(node);
+  // A drained node has lost its tasks, whatever has happened to its machine since.
+  return host === '' || recorded === 'drained' ? recorded : (machineOutage(swarm, host) ?? recorded);
+}
+
+function availabilityOutage({ spec }: Node): Outage['state'] | undefined {
   if (spec.availability === 'active') return undefined;
   return spec.availability === 'drain' ? 'drained' : 'paused';
+}
+
+/** The machines of some outages, each once. */
+export function machinesIn(outages: readonly Outage[]): readonly string[] {
+  return [...new Set(outages.flatMap(({ machines }) => machines))];
 }
 
 /** Whether a machine can reach the leader, directly or through another manager. True if there is no leader. */

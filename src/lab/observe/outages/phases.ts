@@ -81,7 +81,7 @@ export interface Phase {
   readonly isClean?: true;
   /** The task that waits, such as `web.1`. Absent if the wait is not that of one task. */
   readonly task?: string;
-  /** The machine, image, network or address that is waited for. */
+  /** The machine, image, network, address or surplus task that is waited for. */
   readonly awaited?: string;
   /** Only in the last phase: the longest wait of another slot that is still empty, and could have ended the outage. */
   readonly otherSlot?: Phase;

@@ -118,7 +118,11 @@ function surplusStep(scope: Scope, question: Question): Step | undefined {
   const cause = serviceCause(scope, question);
   if (cause.kind !== 'surplus') return undefined;
   if (cause.isCutOff) return { kind: 'machine', awaited: cause.machine, isLasting: true };
-  return { task: cause.name, ...(stopStep(scope, cause.task) ?? scope.quorum ?? { kind: 'scheduling' }) };
+  const stop = stopStep(scope, cause.task);
+  return {
+    task: cause.name,
+    ...(stop ? { ...stop, awaited: cause.name } : (scope.quorum ?? { kind: 'scheduling' })),
+  };
 }
 
 function slotWaits(scope: Scope, slot: Slot): { readonly serves: boolean; readonly waits: readonly Wait[] } {

@@ -114,6 +114,15 @@ export const causes = {
   ruleOldTaskTimeout: () => 'Even with stop-first, a new task waits at most 60 s for the old one.',
   rollbackRequested: (service: string) =>
     `The control API restores the previous spec of ${service}: a manual rollback.`,
+  usesGracePeriod: (grace: string) =>
+    `Its container has had its stop signal, and may run until its grace period of ${grace} has ended.`,
+  quorumIsLost: (votes: string) => `The quorum is lost, because ${votes}.`,
+  noMachineWithQuorum: (service: string, outages: string) =>
+    `Even with a quorum, ${service} has no machine to run on while ${outages}.`,
+  needsInTurn: (service: string, needed: readonly string[]) =>
+    `${service} needs ${needed.join(', which needs ')}.`,
+  machinesReboot: (machines: string, n: number, isOver: boolean) =>
+    `${machines} ${isOver ? (n === 1 ? 'was' : 'were') : n === 1 ? 'is' : 'are'} rebooting`,
   exitsAtSignal: (task: string, grace: string) =>
     `${task} exits after its stop signal, before its grace period of ${grace} has ended.`,
   outlivesGrace: (task: string, grace: string) =>

@@ -17,7 +17,7 @@ function clauses({ task = '', awaited = '', state, isClean }: Phase): Readonly<R
     replicas: 'the service asks for too few tasks',
     'not restarted': `${task} is not restarted`,
     'restart delay': `${task} waits for its restart delay`,
-    'old task': `${task} waits for its old task to stop`,
+    'old task': awaited ? `the old ${awaited} is still stopping` : `${task} waits for its old task to stop`,
     pull: `${task} waits for the pull of ${awaited}`,
     'overlay join': `${task} waits until its machine has joined the overlay ${awaited}`,
     'container start': `the container of ${task} starts`,

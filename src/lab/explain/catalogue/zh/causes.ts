@@ -108,6 +108,12 @@ export const causes: typeof english = {
   stoppedTooSlowly: () => '旧任务超过 60 秒仍未停止，所以新任务与它同时运行',
   ruleOldTaskTimeout: () => '即使使用 stop-first，新任务也最多等待旧任务 60 秒。',
   rollbackRequested: (service) => zh`控制 API 恢复 ${service} 的上一个定义：这是手动回滚。`,
+  usesGracePeriod: (grace) => zh`它的容器已收到停止信号，可以一直运行到 ${grace} 的宽限期结束。`,
+  quorumIsLost: (votes) => zh`法定人数已经丢失，因为 ${votes}。`,
+  noMachineWithQuorum: (service, outages) =>
+    zh`即使达到法定人数，只要 ${outages}，${service} 就没有机器可以运行。`,
+  needsInTurn: (service, needed) => zh`${service} 依赖 ${needed.join('，后者又依赖 ')}。`,
+  machinesReboot: (machines, _n, isOver) => zh`${machines} ${isOver ? '当时' : ''}正在重启`,
   exitsAtSignal: (task, grace) => zh`${task} 收到停止信号后退出，没有用完 ${grace} 的宽限期。`,
   outlivesGrace: (task, grace) => zh`${task} 收到停止信号 ${grace} 后仍在运行，宽限期结束，被强制终止。`,
   beginsToHang: (task, image) => zh`${task} 运行的镜像 ${image} 不再响应。`,

@@ -18,7 +18,7 @@ function clauses({ task = '', awaited = '', state, isClean }: Phase): Readonly<R
     replicas: '服务要求的任务数太少',
     'not restarted': zh`${task} 不再重启`,
     'restart delay': zh`${task} 等待重启延迟`,
-    'old task': zh`${task} 等待旧任务停止`,
+    'old task': awaited ? zh`旧的 ${awaited} 仍在停止中` : zh`${task} 等待旧任务停止`,
     pull: zh`${task} 等待拉取 ${awaited}`,
     'overlay join': zh`${task} 等待它的机器加入 overlay 网络 ${awaited}`,
     'container start': zh`${task} 的容器启动`,

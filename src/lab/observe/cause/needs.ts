@@ -1,0 +1,25 @@
+// Finds the service that another service waits for. For example, front exits without api, and api exits without db.
+// cause-of.ts follows these needs to db, whose cause is the root of all three.
+
+import type { Service } from '../../../simulation/model/objects.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import type { ServiceCause } from './cause.ts';
+
+/** The address that the tasks of a service wait for, or without which they have ended. */
+export function missingAddressOf(cause: ServiceCause): string | undefined {
+  if (cause.kind === 'shortfall' && cause.obstacle.kind === 'dependency') return cause.obstacle.address;
+  const loss = 'loss' in cause ? cause.loss : undefined;
+  if (loss?.kind === 'dependency') return loss.address;
+  return loss?.kind === 'unhealthy' ? loss.lacks : undefined;
+}
+
+/** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
+export function serviceAnswering(state: Reader | undefined, dnsName: string): Service | undefined {
+  const name = dnsName.replace(/^tasks\./, '');
+  return (
+    state?.findByName('service', name) ??
+    state
+      ?.list('service')
+      .find(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)))
+  );
+}
