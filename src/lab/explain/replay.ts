@@ -10,7 +10,6 @@ import { second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
-import type { Fault } from '../../simulation/sim/fault.ts';
 import { type SavedWorld, World, WorldError } from '../../simulation/sim/world.ts';
 import { whyNoQuorum } from '../observe/blockers.ts';
 import type { Question } from '../observe/cause/cause-of.ts';
@@ -131,18 +130,16 @@ export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
 }
 
 /**
- * Replays `run` up to a virtual time, without some of its faults. A fault changes the versions of nodes, so each update
+ * Replays `run` up to a virtual time, without some of its inputs. A fault changes the versions of nodes, so each update
  * of a node gets the version that its client would have read.
  */
 export function replayWithout(
   run: ReplayableRun,
-  omitted: readonly { readonly fault: Fault }[],
+  isOmitted: (input: Input<SwarmTypes>) => boolean,
   time: number,
 ): SwarmWorld {
   const world = startOf(run);
   const inputs = run.journal.slice(world.journal.length).filter(({ at }) => at <= time);
-  const isOmitted = (input: Input<SwarmTypes>) =>
-    input.kind === 'fault' && omitted.some(({ fault }) => fault === input.fault);
   world.schedule(inputs.filter(({ input }) => !isOmitted(input) && nodeUpdateOf(input) === undefined));
   for (const { at, input } of inputs) {
     const call = nodeUpdateOf(input);

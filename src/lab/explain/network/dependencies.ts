@@ -8,7 +8,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
-import { serviceAnswering } from '../../observe/cause/facts.ts';
+import { serviceAnswering } from '../../observe/cause/needs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';

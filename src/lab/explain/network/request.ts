@@ -9,7 +9,7 @@ import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
-import { serviceAnswering } from '../../observe/cause/facts.ts';
+import { serviceAnswering } from '../../observe/cause/needs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf, isUserCause, maxLinks } from '../explanation.ts';

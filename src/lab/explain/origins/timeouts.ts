@@ -61,9 +61,15 @@ function testedFault(
   // One command may inject several faults. A later input may need an omitted fault, as a wipe needs a crash.
   const found = groupsOf(faults, ({ event }) => event.at)
     .slice(-maxTried)
-    .findLast((omitted) =>
-      attempt(WorldError, () => isAvoidedIn(replayWithout(record.run, omitted, timeout.at + margin))),
-    );
+    .findLast((omitted) => {
+      const without = () =>
+        replayWithout(
+          record.run,
+          (input) => input.kind === 'fault' && omitted.some(({ fault }) => fault === input.fault),
+          timeout.at + margin,
+        );
+      return attempt(WorldError, () => isAvoidedIn(without()));
+    });
   tested.set(record.edition, known.set(key, found?.[0].event));
   return found?.[0].event;
 }
