@@ -10,6 +10,26 @@ export function clearFaults(swarm: Swarm): void {
   if (swarm.isRegistryDown) swarm.setRegistryDown(false);
 }
 
+/**
+ * Brings machines back. A machine that is off or frozen is only started or resumed. A running machine is cleared of its
+ * faults, and gets its links to all others back.
+ */
+export function bringBack(swarm: Swarm, hosts: readonly string[]): void {
+  const { world } = swarm;
+  const running = hosts.filter((host) => world.isUp(host) && !world.isPaused(host));
+  for (const repair of dueRepairs(swarm)) {
+    const sides = repair.kind === 'link' ? [repair.from, repair.to] : 'host' in repair ? [[repair.host]] : [];
+    const repaired = repair.kind === 'restart' || repair.kind === 'resume' ? hosts : running;
+    if (sides.some((side) => side.every((host) => repaired.includes(host)))) swarm.fault(repair);
+  }
+  for (const host of running) {
+    const others = world.hostNames().filter((other) => world.isCut(host, other) || world.isCut(other, host));
+    if (others.length === 0) continue;
+    swarm.fault({ kind: 'mend', from: [host], to: others });
+    swarm.fault({ kind: 'mend', from: others, to: [host] });
+  }
+}
+
 /** Whether a fault is still in force. Links may have been restored one by one, which the journal does not sum up. */
 export function hasFaults(swarm: Swarm): boolean {
   const { world, isRegistryDown } = swarm;

@@ -5,13 +5,14 @@
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
 import type { Cause, ServiceCause } from '../../lab/observe/cause/cause.ts';
-import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
+import { causeAmong, causeOf, isBlocked } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
 import { unmetConditions } from '../../lab/operations/conditions.ts';
 import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
@@ -20,6 +21,7 @@ import { skippedSteps } from '../run/report-steps.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
 import { checkOf } from './early-check.ts';
+import { neededFaults } from './needed-faults.ts';
 import { type WholeOutage, wholeOutage } from './outage.ts';
 import { racesBehind } from './races.ts';
 import type { UserTest } from './user-test.ts';
@@ -69,6 +71,10 @@ export interface RunFailure extends StepErrors, Advice {
   /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;
   readonly outage?: WholeOutage | undefined;
+  /** The scheduled faults that the outage needs. Default: all. */
+  readonly faults?: readonly ScheduledFault[] | undefined;
+  /** Sentences about the commands that have brought about a lasting cause. */
+  readonly commands?: readonly string[] | undefined;
   readonly odds?: Odds | undefined;
   /** The races whose harmful side the failure needs. */
   readonly races?: readonly MetRace[] | undefined;
@@ -106,6 +112,27 @@ function needsHistory(cause: Cause | undefined): cause is ServiceCause {
   return cause?.kind === 'unknown' || (cause?.kind === 'update stopped' && cause.loss === undefined);
 }
 
+/** As `withOutage`, for a run whose faults and commands no search has shrunk. It also finds out which of them matter. */
+export async function withOrigins(subject: TestDefinition, given: CheckedFailure): Promise<CheckedFailure> {
+  const found = await withOutage(subject, given);
+  return await optionalStep<CheckedFailure>('explain the failure', found, async () => {
+    const faults = await neededFaults(subject, found);
+    const cause = causeInRun(found);
+    if (!mayComeFromCommand(cause)) return { ...found, faults };
+    const { commandsBehind } = await import('./history.ts');
+    return { ...found, faults, commands: commandsBehind(found, cause) };
+  });
+}
+
+/** Whether a cause, or its root, rests on a setting of a service or a node. */
+function mayComeFromCommand(cause: Cause | undefined): cause is ServiceCause {
+  if (cause === undefined || !('service' in cause)) return false;
+  const root = cause.root?.cause ?? cause;
+  return (
+    root.kind === 'too few wanted' || (root.kind === 'shortfall' && isBlocked({ obstacle: root.obstacle }))
+  );
+}
+
 /** @param test the test that found the failure, and that a fix must pass */
 export async function diagnose(
   subject: TestDefinition,
@@ -113,7 +140,7 @@ export async function diagnose(
   failure: PropertyFailure,
   test: UserTest,
 ): Promise<CheckedFailure> {
-  return await withAdvice(subject, await withOutage(subject, { failure, checked }), test);
+  return await withAdvice(subject, await withOrigins(subject, { failure, checked }), test);
 }
 
 /** Adds the culprit or the fix to a failure whose outage has been followed. */

@@ -1,8 +1,8 @@
 // Watches one outage in a run whose limit is lifted. It waits until the outage ends or nothing more can change. In the
-// second case it repairs the faults, and waits once more.
+// second case it repairs the machines that the cause names, or else all faults, and waits once more.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { isCrashLoop, isLasting, type Reading } from '../../lab/observe/cause/outage-causes.ts';
+import { isCrashLoop, isLasting, longestCause, type Reading } from '../../lab/observe/cause/outage-causes.ts';
 import { createWaitLog, type WaitLog } from '../../lab/observe/outages/phases.ts';
 import { type Outage, outageHorizon } from '../../lab/observe/outages/recorder.ts';
 import { WaitWatcher } from '../../lab/observe/outages/wait-watcher.ts';
@@ -15,10 +15,11 @@ import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { repairFault } from '../../simulation/faults/inject.ts';
-import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
-import { minute } from '../../simulation/model/duration.ts';
+import { bringBack, clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
 import { stopRun } from '../run/check-test.ts';
 import { currentCause } from '../run/violation-causes.ts';
+import { awaitedMachines } from './awaited.ts';
 
 export interface FollowedOutage {
   readonly session: Session;
@@ -26,12 +27,19 @@ export interface FollowedOutage {
   /** The cause in each second before the repair. */
   readonly readings: Reading[];
   readonly waits: WaitLog;
-  /** `drained`: the nodes whose drain was an injected fault, which the repair has undone. */
-  repair?: { readonly worldBefore: SwarmWorld; readonly drained: readonly string[] };
+  repair?: Repair;
+  /** Whether the repair has left a fault in force. */
+  hasFaultsLeft?: boolean;
   /** The last cause after the repair. */
   causeAfterRepair?: Cause | undefined;
   /** It has not ended, and the swarm has stopped changing. */
   isEndless?: boolean;
+}
+
+interface Repair {
+  readonly worldBefore: SwarmWorld;
+  /** The machines that were repaired. Empty if the repair was one of all faults. */
+  readonly machines: readonly string[];
 }
 
 /** A crash loop costs many events and seldom ends, so it is followed for a shorter time. */
@@ -48,16 +56,19 @@ export class Follower {
   readonly #from: number;
   /** The outage is followed at least until then: its limit, and any repair that is still to come. */
   readonly #deadline: number;
+  /** The causes that were left after the repairs of earlier runs, each of which repaired more than the one before. */
+  readonly #further: readonly Reading[];
   readonly #waits = createWaitLog();
   #session: Session | undefined;
   #followed: FollowedOutage | undefined;
   #isWorkloadOver = false;
   isDone = false;
 
-  constructor(property: string, from: number, deadline: number) {
+  constructor(property: string, from: number, deadline: number, further: readonly Reading[]) {
     this.#property = property;
     this.#from = from;
     this.#deadline = deadline;
+    this.#further = further;
   }
 
   watch(session: Session): void {
@@ -110,7 +121,8 @@ export class Follower {
       this.#followed = this.#find(session);
     } while (this.#followed === undefined);
     const hasEnded = yield* this.#awaitEnd(this.#followed, stated);
-    if (hasEnded || !repair(this.#followed) || !(yield* this.#awaitEnd(this.#followed, yield))) return;
+    if (hasEnded || !repair(this.#followed, this.#further) || !(yield* this.#awaitEnd(this.#followed, yield)))
+      return;
     // A repair may help only for a moment, as when a thawed machine stops a task that is not restarted.
     const outage = stated.monitor.result.outages.at(-1);
     if (outage === undefined || outage.to !== undefined) return;
@@ -149,13 +161,30 @@ export class Follower {
   }
 }
 
+/** What is left when nothing more changes takes all the remaining time. */
+export function lastingCause(readings: readonly Reading[]): Cause | undefined {
+  return longestCause(readings.slice(-quietPeriod / second), readings);
+}
+
 /** @returns false if no fault is in force */
-function repair(followed: FollowedOutage): boolean {
+function repair(followed: FollowedOutage, further: readonly Reading[]): boolean {
   const { swarm, faults } = followed.session;
   const drained = lastingDrains(faults.schedule).flatMap(({ targets }) => targets);
   if (!hasFaults(swarm) && drained.length === 0) return false;
-  followed.repair = { worldBefore: swarm.world.fork(), drained };
-  repairAll(swarm, faults.schedule);
+  const awaitedBy = (causes: readonly Reading[]): readonly string[] => [
+    ...new Set(causes.flatMap((cause) => (cause ? awaitedMachines(cause, drained) : []))),
+  ];
+  const causes = [lastingCause(followed.readings), ...further];
+  // If the last cause names no further machine, another kind of fault is in the way.
+  const machines = awaitedBy(causes).length > awaitedBy(causes.slice(0, -1)).length ? awaitedBy(causes) : [];
+  // This ends the log of waits, which must not see the repair.
+  followed.repair = { worldBefore: swarm.world.fork(), machines };
+  if (machines.length === 0) repairAll(swarm, faults.schedule);
+  else {
+    repairFault(swarm, { kind: 'drain', targets: drained.filter((name) => machines.includes(name)) });
+    bringBack(swarm, machines);
+    followed.hasFaultsLeft = hasFaults(swarm) || drained.some((name) => !machines.includes(name));
+  }
   return true;
 }
 

@@ -8,17 +8,19 @@ import { serviceCause } from '../../lab/observe/cause/cause-of.ts';
 import { causeKeyOf } from '../../lab/observe/cause/outage-causes.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { SwarmView } from '../../simulation/cluster/swarm-view.ts';
-import type { SwarmWorld } from '../../simulation/cluster/types.ts';
-import { isFault } from '../../simulation/faults/records.ts';
+import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { isFault, recordOf } from '../../simulation/faults/records.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { attempt } from '../../simulation/model/failure.ts';
+import type { Input, PlanStep } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { WorldError } from '../../simulation/sim/world.ts';
 
 /** The events of all replays together. They take about two seconds. */
 const maxEvents = 200_000;
 
+/** The first such fault at or after the time. */
 interface TimedFault {
   readonly at: number;
   readonly fault: Fault;
@@ -39,24 +41,46 @@ export function needlessFaults(
   if (affordable < 1 || reported.kind === 'unknown') return [];
   const inputs = world.journal.filter(({ at }) => at <= time);
   const early = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);
-  const whole = replayWithout(world, [], early);
+  const whole = replayWithout(world, () => false, early);
   // The rest of a run may take hours. If the trouble is there early, a replay that lacks it then goes no further.
   const firstLook = troubleAt(whole, early, reported, names) === undefined ? time : early;
   if (troubleAt(whole, firstLook, reported, names) === undefined) return [];
-  const faults = inputs.flatMap(({ at, input }) =>
-    input.kind === 'fault' && isFault(input.fault) ? { at, fault: input.fault } : [],
-  );
-  const needless: TimedFault[] = [];
-  for (const fault of faults.slice(-affordable).toReversed()) {
+  const steps = inputs.filter(({ input }) => faultsOf(input).length > 0);
+  let needless: readonly PlanStep<SwarmTypes>[] = [];
+  for (const step of steps.slice(-affordable).toReversed()) {
+    const omitted = [...new Set([...needless, step, ...repairOf(step, steps)])];
     // A later input may need an omitted fault, as a wipe needs a crash.
     const trouble = attempt(WorldError, () => {
-      const without = replayWithout(world, [...needless, fault], firstLook);
+      const without = replayWithout(
+        world,
+        (input) => omitted.some((each) => each.input === input),
+        firstLook,
+      );
       return troubleAt(without, firstLook, reported, names) && troubleAt(without, time, reported, names);
     });
     if (trouble !== undefined && equalData(trouble, troubleAt(whole, time, reported, names)))
-      needless.push(fault);
+      needless = omitted;
   }
-  return needless;
+  return needless.flatMap(({ at, input }) => faultsOf(input).map((fault) => ({ at, fault })));
+}
+
+/** An orderly stop is a command to its machine, which becomes a fault only when the containers have stopped. */
+function faultsOf(input: Input<SwarmTypes>): readonly Fault[] {
+  if (input.kind === 'fault') return isFault(input.fault) ? [input.fault] : [];
+  if (input.kind !== 'command' || input.body.kind !== 'node.stop-daemon') return [];
+  const { host, body } = input;
+  const stop: Fault = { kind: 'stop', host, ...(!body.machine && { exited: true }) };
+  return body.restart ? [stop, { kind: 'restart', host }] : [stop];
+}
+
+/** The later step that starts or thaws the machine of a fault, and that has no purpose without that fault. */
+function repairOf(step: PlanStep<SwarmTypes>, steps: readonly PlanStep<SwarmTypes>[]) {
+  const [fault, ownRepair] = faultsOf(step.input);
+  const [, repair] = (fault && !ownRepair && 'host' in fault && recordOf(fault).repair?.(fault)) || [];
+  return steps
+    .slice(steps.indexOf(step) + 1)
+    .filter(({ input }) => input.kind === 'fault' && equalData(input.fault, repair))
+    .slice(0, 1);
 }
 
 /** Runs a world on, and describes its causes. Undefined if the reported one is not among them. */

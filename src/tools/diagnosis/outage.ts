@@ -20,7 +20,7 @@ import { second } from '../../simulation/model/duration.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { openOutageOf } from '../run/violation-causes.ts';
-import { type FollowedOutage, Follower } from './follower.ts';
+import { type FollowedOutage, Follower, lastingCause } from './follower.ts';
 
 /**
  * The outage if no fault is repaired while it lasts. Part of the JSON of campaigns and tolerance searches, so the keys
@@ -38,9 +38,9 @@ export interface OutageLength {
   readonly endsWithoutData?: true;
   /** It is not over, and the swarm has stopped changing. That is after the repair, if there was a fault to repair. */
   readonly isEndless?: true;
-  /** It is not over, and was followed further after a repair of all faults. */
+  /** It is not over, and was followed further after a repair. */
   readonly repair?: {
-    /** The unavailable machines that its cause names. */
+    /** The machines that were repaired. Empty if all faults were, because no machine's return is enough. */
     readonly machines: readonly string[];
     /** How long it lasted after the repair. Absent if that did not end it. */
     readonly seconds?: number;
@@ -61,6 +61,8 @@ export interface WholeOutage {
   readonly causeWithRepairs?: Cause | undefined;
   /** The phases, with all settings that would matter once a fix has removed the later waits. */
   readonly waits: readonly Phase[];
+  /** What keeps it going if only the machines of `cause` are repaired. */
+  readonly furtherCauses?: readonly Cause[];
   /** Why the repair does not end it, if that is another cause. */
   readonly causeAfterRepair?: Cause | undefined;
   /** The sentences of `lab explain` about its election, if that took a large part of it. */
@@ -89,8 +91,15 @@ export async function wholeOutage(
     fault.duration === undefined ? Number.POSITIVE_INFINITY : beganAt + endOf(fault);
   const isRepairedBetween = (start: number, end: number): boolean =>
     reached.some((fault) => repairAt(fault) > start && repairAt(fault) <= end);
-  /** Follows the outage that begins at `start`, in a run without the repairs after `lastRepair`. */
-  const follow = async (start: number, lastRepair: number): Promise<Followed | undefined> => {
+  /**
+   * Follows the outage that begins at `start`, in a run without the repairs after `lastRepair`.
+   * @param further the causes that were left after smaller repairs
+   */
+  const follow = async (
+    start: number,
+    lastRepair: number,
+    further: readonly Reading[] = [],
+  ): Promise<Followed | undefined> => {
     const kept = reached.map((fault) => {
       const { duration: _, ...lasting } = fault;
       return repairAt(fault) > lastRepair ? lasting : fault;
@@ -100,7 +109,7 @@ export async function wholeOutage(
       : undefined;
     const deadline = start + failure.at - from;
     const repairs = kept.map(repairAt).filter(Number.isFinite);
-    const follower = new Follower(failure.property, start, Math.max(deadline, ...repairs));
+    const follower = new Follower(failure.property, start, Math.max(deadline, ...repairs), further);
     await checkDefinition(
       { ...subject, ...eventLimitOf(checked), keepsGoing: true },
       { seed: beginning.seed, faults: source },
@@ -112,7 +121,9 @@ export async function wholeOutage(
       },
     );
     const followed = follower.result();
-    const outage = await describe(followed, deadline);
+    if (followed?.hasFaultsLeft && followed.outage.to === undefined)
+      return await follow(start, lastRepair, [...further, followed.causeAfterRepair]);
+    const outage = await describe(followed, deadline, further);
     return followed && outage && { outage, readings: followed.readings, lastRepair };
   };
   // A repair can interrupt an outage for a moment, as when a machine starts a task that has been replaced.
@@ -185,6 +196,7 @@ export function isSameCause(one: Cause, other: Cause): boolean {
 async function describe(
   followed: FollowedOutage | undefined,
   deadline: number,
+  further: readonly Reading[],
 ): Promise<WholeOutage | undefined> {
   if (followed === undefined) return undefined;
   const { outage, session, readings, waits, repair, isEndless } = followed;
@@ -221,10 +233,9 @@ async function describe(
       world,
     };
   }
-  // What is left when nothing more changes takes all the remaining time.
-  const cause = longestCause(readings.slice(-quietPeriod / second), readings);
+  const cause = lastingCause(readings);
   const awaited = repair && {
-    machines: cause === undefined ? [] : awaitedMachines(cause, repair.drained),
+    machines: repair.machines,
     ...(to !== undefined && { seconds: (to - world.now) / second }),
   };
   const length = {
@@ -236,8 +247,19 @@ async function describe(
   };
   const after = to === undefined ? followed.causeAfterRepair : undefined;
   const isOther = after !== undefined && causeKeyOf(after) !== (cause && causeKeyOf(cause));
+  // If no repair ends the outage, these causes are not all that stands in its way.
+  const furtherCauses = to === undefined ? [] : further.filter((each) => each !== undefined);
   const allWaits = phasesOf(waits, from, world.now, false, /* hasAllSettings */ true);
-  return { from, length, cause, data, waits: allWaits, causeAfterRepair: isOther ? after : undefined, world };
+  return {
+    from,
+    length,
+    cause,
+    data,
+    waits: allWaits,
+    furtherCauses,
+    causeAfterRepair: isOther ? after : undefined,
+    world,
+  };
 }
 
 async function electionOf(phases: readonly Phase[], world: SwarmWorld, from: number, to: number) {
@@ -255,17 +277,5 @@ function hasRepairBetween({ journal }: SwarmWorld, from: number, to: number): bo
       input.kind === 'fault' &&
       isFault(input.fault) &&
       recordOf(input.fault).isMaintenance?.(input.fault) === true,
-  );
-}
-
-/** A node that the workload has drained or paused is no fault, so the repair has not brought it back. */
-function awaitedMachines(cause: Cause, drainedByFaults: readonly string[]): readonly string[] {
-  if (!('service' in cause)) return cause.absent.map(({ host }) => host);
-  const holder = cause.kind === 'shortfall' ? cause.obstacle : cause.kind === 'updating' ? cause.lost : cause;
-  const outages = holder !== undefined && 'outages' in holder ? holder.outages : [];
-  return outages.flatMap(({ state, machines }) =>
-    state === 'drained' || state === 'paused'
-      ? machines.filter((name) => drainedByFaults.includes(name))
-      : machines,
   );
 }

@@ -21,6 +21,7 @@ import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { faultText as injectedText } from '../../simulation/faults/records.ts';
 import { noLeader } from '../../simulation/model/calls.ts';
 import { second } from '../../simulation/model/duration.ts';
+import type { Fault } from '../../simulation/sim/fault.ts';
 import {
   causeInRun,
   isWholeReason,
@@ -48,6 +49,7 @@ interface Diagnosis {
 }
 
 const maxFaults = 4;
+const noFaultNeeded = 'none is needed for this failure';
 /** How many of a client's last requests, and of a program's last lines of output, an entry shows. */
 const maxClientLines = 5;
 
@@ -197,6 +199,17 @@ function unrepairedText({ outage }: RunFailure): string | undefined {
   return `Without a repair, ${render(msg('sentences', [msg('sentence', clause), ...details.slice(0, 1)]), english)}`;
 }
 
+/** The obstacles that would each keep the outage going after a repair of its cause. */
+function furtherTexts({ outage }: RunFailure, said: string): readonly string[] {
+  const lines = (outage?.furtherCauses ?? []).map((cause) => {
+    const root = 'service' in cause ? cause.root?.cause : undefined;
+    return render(causeText(root ?? cause).line, english);
+  });
+  return [...new Set(lines)].flatMap((line) =>
+    said.includes(line) ? [] : `There is a further obstacle. ${line}`,
+  );
+}
+
 function causeRows(found: RunFailure, { title, why, isUnknown }: Diagnosis): readonly Row[] {
   const { failure, checked, outage, culprit, explanation, fix, advice, noFix, note } = found;
   if (culprit !== undefined)
@@ -212,11 +225,13 @@ function causeRows(found: RunFailure, { title, why, isUnknown }: Diagnosis): rea
       [
         why,
         explanation && !`${title} ${why}`.includes(explanation) && explanation,
+        found.commands?.join(' '),
         ...(isUnknown ? unknownTexts(found) : []),
         unrepairedText(found),
         outage && hiddenPhaseText(outage),
         // An election that only follows a repair is no cause.
         outage?.length.isOver && outage.election,
+        ...furtherTexts(found, `${title} ${why}`),
         afterRepair && `After a repair, ${render(causeText(afterRepair).clause, english)}.`,
       ].flatMap((each) => each || []),
     ),
@@ -237,8 +252,12 @@ function commandRows(label: string, text: string, { location, line, message }: C
 function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
   const { run, faults, hits, causes } = checked;
   const [{ session }, { failure }] = [run, found];
-  const scheduled = faultRows(session.faults.schedule, session.faults.zones, hits.firstLeader);
+  const { schedule, zones } = session.faults;
+  const { faults: needed = schedule.faults } = found;
+  const leader = needed[0] === schedule.faults[0] ? hits.firstLeader : undefined;
+  const scheduled = faultRows({ ...schedule, faults: needed }, zones, leader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
+  if (schedule.faults.length > 0) return row('fault', noFaultNeeded);
   if (failure.location !== undefined && isWholeReason(run.failure?.cause)) return [];
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule. Only a cause ties them to a failed command or assertion.
@@ -246,11 +265,22 @@ function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
   const [cause, services] = [causeInRun(found), servicesOf(checked, found)];
   const needless =
     cause && causes.attempt(() => needlessFaults(session.swarm.world, failure.at, cause, services));
-  const lineOf = (at: number, text: string) => `${text} at ${formatTime(at)}`;
-  const dropped = (needless ?? []).map(({ at, fault }) => lineOf(at, injectedText(fault)));
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
-  const lines = own.map(({ at, text }) => lineOf(at, text)).filter((line) => !dropped.includes(line));
+  const dropped = (needless ?? [])
+    .filter(({ fault }) => !isAwaited(fault, found))
+    .map(({ at, fault }) => own.find((line) => line.at >= at && line.text === injectedText(fault)));
+  const lines = own
+    .filter((line) => !dropped.includes(line))
+    .map(({ at, text }) => `${text} at ${formatTime(at)}`);
+  if (lines.length === 0 && own.length > 0) return row('fault', noFaultNeeded);
   return listRows('fault', lastOf(maxFaults, lines));
+}
+
+/** Whether the end of the outage waits for the repair of a fault, which may show no effect at the violation. */
+function isAwaited(fault: Fault, { outage }: RunFailure): boolean {
+  const { machines = [], seconds } = outage?.length.repair ?? {};
+  if (seconds === undefined || !outage?.furtherCauses?.length) return false;
+  return machines.length === 0 || !('host' in fault) || machines.includes(fault.host);
 }
 
 /** @param leader the manager that led at the first fault */

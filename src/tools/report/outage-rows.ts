@@ -117,10 +117,14 @@ function notEndedText({ seconds, isEndless }: Pick<OutageLength, 'seconds' | 'is
     : `${soFarText(seconds)}, and not over after a repair`;
 }
 
-function awaitedText({ length: { repair }, cause }: WholeOutage): string {
+function awaitedText({ length: { repair }, cause, furtherCauses }: WholeOutage): string {
   const { machines = [] } = repair ?? {};
   if (machines.length === 0) return 'the faults are repaired';
-  if (cause?.kind === 'no quorum' && machines.length > 1) return 'a majority of the managers is back';
+  // If the outage waits for no particular manager, the repair has chosen some.
+  const absent = cause?.kind === 'no quorum' && !cause.stranded?.machines ? cause.absent : [];
+  const isOfAnyMajority = machines.every((name) => absent.some(({ host }) => host === name));
+  if (absent.length > 1 && isOfAnyMajority && !furtherCauses?.length)
+    return 'a majority of the managers is back';
   return `${listOf(machines, maxNames)} ${machines.length === 1 ? 'is' : 'are'} back`;
 }
 
