@@ -15,8 +15,16 @@ export function definitionOf(incident: Incident, ending: Ending) {
   return { workload, properties: [], ...withSteps() };
 }
 
-/** Stops at the ending, so that the runner repairs no fault. */
-export async function runIncident(incident: Incident, ending: Ending, options: CheckOptions = {}) {
+/**
+ * Stops at the ending, so that the runner repairs no fault.
+ * @param pollsFrom in seconds since `stepsBegin`. Polls cost more than the simulation does
+ */
+export async function runIncident(
+  incident: Incident,
+  ending: Ending,
+  options: CheckOptions = {},
+  pollsFrom = -1,
+) {
   const end = (stepsBegin + ending.until) * second;
   let snapshots: readonly Snapshot[] = [];
   const checked = await checkDefinition(
@@ -27,7 +35,7 @@ export async function runIncident(incident: Incident, ending: Ending, options: C
       stopsWhen: ({ swarm }) => swarm.world.now >= end,
       ...options,
       onSession: (session: Session) => {
-        snapshots = poll(session.swarm, stepsBegin - 1);
+        snapshots = poll(session.swarm, stepsBegin + pollsFrom);
         options.onSession?.(session);
       },
     },
@@ -45,6 +53,16 @@ function isDisturbedByRequests({ condition, steps }: Incident): boolean {
   return (
     condition === 'responds' && steps.some((step) => 'fault' in step && step.fault.kind === 'lossy-link')
   );
+}
+
+/** The polls of the end of a run. Both times are in seconds since `stepsBegin`. */
+export async function pollsBetween(
+  incident: Incident,
+  from: number,
+  until: number,
+): Promise<readonly Snapshot[]> {
+  const ending = { until, ...(isDisturbedByRequests(incident) && ({ observer: 'measure' } as const)) };
+  return (await runIncident(incident, ending, {}, from)).snapshots;
 }
 
 /** The polled runs of the variants of one incident. None is made twice. */

@@ -42,7 +42,7 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
   );
   const total = new Set([...wrong.incidents.keys(), ...wrong.histories.keys()]).size;
   print(
-    `${seeds.length} workloads, ${withData} with data: ${total} have a false claim (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
+    `${seeds.length} workloads, ${withData} with data: ${total} (${((100 * total) / seeds.length).toFixed(1)} %) fail a check of truth or completeness (${wrong.incidents.size} incidents and ${wrong.histories.size} histories), and ${silent.size} lack a cause`,
   );
   print(
     `${checked.get('fix') ?? 0} fixes and ${checked.get('advice') ?? 0} pieces of advice were run. ${emptyStarts} empty starts were looked for in a text. Findings of a harmful fix, of advice that is refused or has no effect, or of an empty start that is not mentioned: ${grave.length}`,

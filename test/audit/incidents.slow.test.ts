@@ -261,13 +261,13 @@ const cases: readonly Case[] = [
     says: /45s {2}the program of web.1 starts/,
   },
   {
-    name: 'a fault is not blamed for a node that was drained before it',
+    name: 'a fault is named beside an earlier drain, because the node needs both repairs',
     frontEnd: 'explain early',
     flags: { '--mode': 'global', '--constraint': 'node.role==worker' },
     asked: 50,
     steps: ['5 node update --availability drain worker2', 'pause worker2 at 37s for 1m'],
     checks: 'blame',
-    says: /skips worker2: drain.*Also in force:.*worker2 freezes/s,
+    says: /availability drain worker2.*worker2 freezes.*skips worker2: drain/s,
   },
   {
     name: 'a fault is blamed for a node that was drained after it',
@@ -296,6 +296,15 @@ const cases: readonly Case[] = [
     steps: ['crash worker1 at 30s', 'cut manager1 at 32s'],
     checks: 'phase no node',
     says: /waits for a suitable node(?! \(--constraint)/,
+  },
+  {
+    name: 'a machine that is off and cut off is not back once it runs',
+    frontEnd: 'report',
+    workers: 1,
+    limit: 60,
+    steps: ['crash worker1 at 30s', 'cut manager1 at 32s'],
+    checks: 'stated repair',
+    says: /isolation of manager1.*until the faults are repaired.*further obstacle.*worker1 is cut off/s,
   },
   {
     name: 'the stop grace period is not blamed while the machine is frozen',

@@ -11,6 +11,7 @@ test.each([
   'checks/advice.ts',
   'checks/blame.ts',
   'checks/causes.ts',
+  'checks/completeness.ts',
   'checks/data.ts',
   'checks/fixes.ts',
   'checks/forecast.ts',

@@ -1,4 +1,7 @@
 // Checks the fixes of a printed report. It knows only their words, the verdicts of the user's test, and the polls.
+//
+// No experiment shows that a fix addresses the cause, so that check knows only the lost quorum. The faults of a run name
+// machines, which may miss the service with another seed, so a fix of one run holds more often than it deserves.
 
 import { fixesIn, isCalledTested, partsOf, withParts } from '../../pairs/apply-fix.ts';
 import { isSafeguard, trialsOf } from '../../pairs/trials.ts';

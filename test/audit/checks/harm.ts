@@ -1,4 +1,7 @@
 // Checks that a change does no harm, by comparing the polls of a run with it and of the same run without it.
+//
+// All faults are repaired at the same time in both runs, and the swarm then settles. The harm of a campaign's fix is
+// checked only in the run of its report.
 
 import { isFailedCommand } from '../../../src/tools/run/test.ts';
 import type { Findings } from '../findings.ts';

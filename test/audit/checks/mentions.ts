@@ -1,4 +1,6 @@
 // Checks that a text mentions each task that has started, or will start, without its data.
+//
+// A run that fails because its faults changed nothing has no report, and need not mention an empty start.
 
 import type { Findings } from '../findings.ts';
 import type { Snapshot } from '../polling.ts';

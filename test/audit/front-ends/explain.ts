@@ -10,6 +10,7 @@ import { SwarmView } from '../../../src/simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { blamedSteps, checkBlame } from '../checks/blame.ts';
+import { checkNamedRepairs } from '../checks/completeness.ts';
 import { checkForecast, futureOf, messagesIn } from '../checks/forecast.ts';
 import { type Audit, checkOutage, checkPrintedPhases } from '../checks/phases.ts';
 import { outagesOf, runIncident } from '../experiments.ts';
@@ -25,6 +26,8 @@ interface Subject extends Audit {
   readonly world: SwarmWorld;
   readonly draft: ReturnType<typeof draftExplanation>;
   readonly snapshots: readonly Snapshot[];
+  /** The polls of the next three minutes. */
+  readonly future: readonly Snapshot[];
 }
 
 const ofPlacement = {
@@ -35,7 +38,7 @@ const parts: Readonly<Record<keyof Explanation, ((subject: Subject) => void | Pr
   line: checkLine,
   chain: checkChain,
   outage: checkLastOutage,
-  next: ({ findings, draft: { next }, world }) => next && checkForecast(findings, next, futureOf(world)),
+  next: ({ findings, draft: { next }, future }) => next && checkForecast(findings, next, future),
   data: { unchecked: 'the check of empty starts reads the whole text' },
   subject: { unchecked: 'it is the question' },
   details: { unchecked: 'further-obstacles.test.ts stages each of its sentences' },
@@ -126,7 +129,12 @@ export async function auditExplanation(audit: Audit, until: number): Promise<str
   audit.experiments.add(audit.incident, until, snapshots);
   const { world } = checked.run.session.swarm;
   const draft = draftExplanation(RunRecord.of(world), 'web');
+  const [explanation, future] = [localize(draft, english), futureOf(world)];
   for (const check of Object.values(parts))
-    if (typeof check === 'function') await check({ ...audit, world, draft, snapshots });
-  return explanationText(localize(draft, english));
+    if (typeof check === 'function') await check({ ...audit, world, draft, snapshots, future });
+  const text = explanationText(explanation);
+  // The sentences above the chain state the obstacles.
+  const [line = ''] = text.split(/^(?: |Rule:|Next:|You can:|Also in force:|Ongoing outage|Last outage)/m);
+  await checkNamedRepairs(audit, { ...explanation, line }, until, future);
+  return text;
 }

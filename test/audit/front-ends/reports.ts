@@ -5,12 +5,13 @@ import { outageSoFar } from '../../../src/apps/library/report.ts';
 import type { OutagePhases } from '../../../src/lab/observe/outages/phases.ts';
 import { endOf } from '../../../src/lab/session/faults/schedule.ts';
 import { parseDuration, second } from '../../../src/simulation/model/duration.ts';
-import { causeInRun, type RunFailure, withOutage } from '../../../src/tools/diagnosis/diagnose.ts';
+import { causeInRun, type RunFailure, withOrigins } from '../../../src/tools/diagnosis/diagnose.ts';
 import type { OutageLength } from '../../../src/tools/diagnosis/outage.ts';
 import { failureEntry } from '../../../src/tools/report/failure-entry.ts';
 import { outageRows } from '../../../src/tools/report/outage-rows.ts';
 import { entryText } from '../../../src/tools/report/text.ts';
 import { checkCause } from '../checks/causes.ts';
+import { checkListedFaults, checkStatedRepair, withoutRepairs } from '../checks/completeness.ts';
 import { type Audit, checkOutage, checkPrintedPhases } from '../checks/phases.ts';
 import { definitionOf, outagesOf, runIncident, type Symptom } from '../experiments.ts';
 import type { Unchecked } from '../findings.ts';
@@ -24,6 +25,8 @@ interface Subject extends Audit {
 const rows: Readonly<Record<keyof RunFailure, ((subject: Subject) => Promise<void>) | Unchecked>> = {
   failure: checkTitle,
   outage: checkOutageRow,
+  faults: checkFaultRow,
+  commands: { unchecked: 'they are roots of lab explain, which has a front end of its own' },
   checked: { unchecked: 'it is the run itself, whose faults are inputs' },
   odds: { unchecked: 'it counts reruns, and so is an experiment itself' },
   races: { unchecked: 'each is confirmed by a rerun with its other side' },
@@ -48,15 +51,6 @@ function upTo(incident: Incident, at: number): Incident {
   return { ...incident, steps };
 }
 
-function withoutRepairs(incident: Incident, from: number): Incident {
-  const steps = incident.steps.map((step) => {
-    if (!('fault' in step)) return step;
-    const { duration = 0, ...fault } = step.fault;
-    return stepsBegin + (fault.start + duration) / second > from ? { fault } : step;
-  });
-  return { ...incident, steps };
-}
-
 async function checkTitle({ incident, experiments, findings, found }: Subject): Promise<void> {
   const cause = causeInRun(found);
   if (cause === undefined || cause.kind === 'unknown') {
@@ -73,6 +67,24 @@ async function checkTitle({ incident, experiments, findings, found }: Subject): 
     incident.condition === 'responds' ? from + claimed : 0,
   );
   checkCause(findings, cause, between(states, from - pollSeconds, to));
+}
+
+async function checkFaultRow(subject: Subject): Promise<void> {
+  const { incident, found } = subject;
+  if (found.outage === undefined) return;
+  const { faults = found.checked?.run.session.faults.schedule.faults ?? [] } = found;
+  // The run has recorded each fault at the moment of its injection, for which a torn write waits.
+  const listed = incident.steps.filter(
+    (step) =>
+      'fault' in step &&
+      faults.some(
+        ({ kind, targets, start }) =>
+          kind === step.fault.kind &&
+          targets.every((name) => step.fault.targets.includes(name)) &&
+          (kind === 'torn-write' || Math.abs(start - step.fault.start) < second / 2),
+      ),
+  );
+  await checkListedFaults(subject, listed, found.outage.from / second);
 }
 
 /** The polled outage that begins at `from`, in the run whose faults end as the report lists them. */
@@ -133,6 +145,11 @@ export async function checkLength(audit: Audit, length: OutageLength, start: num
     const until = Math.max(lastSecond, Math.ceil(from - stepsBegin + polled));
     const snapshots = await audit.experiments.snapshotsOf(incident, until);
     await checkOutage({ ...audit, incident }, { symptom, from, seconds, end, phases }, snapshots);
+    if (repair?.seconds !== undefined)
+      await checkStatedRepair(
+        { ...audit, incident },
+        { ...repair, at: from + seconds, seconds: repair.seconds },
+      );
   };
   const unrepairedFrom = length.withRepairs ? await interruptedStart(audit, start) : start;
   const unrepaired = withoutRepairs(audit.incident, unrepairedFrom);
@@ -180,7 +197,7 @@ export async function auditReport(audit: Audit): Promise<string> {
     await checkOutage(audit, { ...soFar, symptom, end: 'so far' }, snapshots);
   }
 
-  const found = await withOutage(definitionOf(audit.incident, ending), { checked, failure });
+  const found = await withOrigins(definitionOf(audit.incident, ending), { checked, failure });
   for (const check of Object.values(rows))
     if (typeof check === 'function') await check({ ...audit, incident, found });
   return entryText(failureEntry(found, undefined));

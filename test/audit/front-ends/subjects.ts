@@ -1,4 +1,7 @@
 // Audits what `lab explain` says about every subject at the end of a history.
+//
+// The links of a chain are not checked here, and neither are statements that have no row in checks/subjects.ts.
+// test/lab/explain/ checks those. Advice is followed only up to the first command that needs a shell.
 
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
 import { render } from '../../../src/lab/explain/catalogue/message.ts';
