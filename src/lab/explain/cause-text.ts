@@ -489,10 +489,13 @@ function typoParts({ written, meant, host = '' }: Typo): Parts {
 function outagesClause(outages: readonly Outage[]): Message {
   return msg(
     'allOf',
-    outages.map(({ state, machines, isOver = false, isBooting }) =>
-      isBooting
-        ? msg('machinesReboot', list(machines, 3), machines.length, isOver)
-        : msg('machinesAre', list(machines, 3), machines.length, state, isOver),
+    groupsOf(outages, ({ machines }) => machines).map(
+      ([{ state, machines, isOver = false, isBooting }, second]) => {
+        const names = list(machines, 3);
+        if (isBooting) return msg('machinesReboot', names, machines.length, isOver);
+        const clause = msg('machinesAre', names, machines.length, state, isOver);
+        return second ? msg('andAre', clause, second.state) : clause;
+      },
     ),
   );
 }

@@ -59,7 +59,7 @@ describe('a service that is pinned to a worker', () => {
 
   test('is held up by a crash during a drain, unless the machine has returned', async () => {
     const report = await reportOf([...start, drain, 'lab crash worker1; sleep 60']);
-    expect(report).toMatch(/worker1 is drained and worker1 is off\..* fault worker1 loses power/);
+    expect(report).toMatch(/worker1 is drained and off\..* fault worker1 loses power/);
     const returned = await reportOf([
       ...start,
       drain,

@@ -79,6 +79,7 @@ export const reasons = {
     `Autolock keeps ${managers} locked after a restart, until docker swarm unlock.`,
   machinesAre: (machines: string, n: number, state: Outage['state'], isOver: boolean) =>
     `${machines} ${isOver ? (n === 1 ? 'was' : 'were') : n === 1 ? 'is' : 'are'} ${outageStates[state]}`,
+  andAre: (clause: string, state: Outage['state']) => `${clause} and ${outageStates[state]}`,
   itsPredecessor: () => 'the old task',
   wasReplaced: (task: string, loss: string) => `${task} is new, because ${loss}`,
   nodeHasLeft: (task: string) => `the node of ${task} has left the swarm`,

@@ -66,6 +66,7 @@ export const reasons: typeof english = {
   nothingWithoutQuorum: () => '没有法定人数时，Swarm 不接受任何更改，也不替换任务。',
   autolockKeeps: (managers) => zh`自动锁定使 ${managers} 在重启后保持锁定，直到执行 docker swarm unlock。`,
   machinesAre: (machines, _n, state, isOver) => zh`${machines} ${isOver ? '当时' : ''}${outageStates[state]}`,
+  andAre: (clause, state) => zh`${clause}，而且${outageStates[state]}`,
   itsPredecessor: () => '旧任务',
   wasReplaced: (task, loss) => zh`${task} 是新任务，因为 ${loss}`,
   nodeHasLeft: (task) => zh`${task} 所在的节点已离开集群`,
