@@ -36,6 +36,7 @@ import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
 import { type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
+import { withObstacleAfterRepair } from './services/after-repair.ts';
 import { withData } from './services/data.ts';
 import { countDetails } from './services/further-obstacles.ts';
 import { latestOutage, slowStartDetails } from './services/outages.ts';
@@ -242,8 +243,9 @@ function find(record: RunRecord, subject: string): Draft | undefined {
 /** A one-shot service that has ended is no problem, but a deploy that has not reached the service is one. */
 function explainNamedService(record: RunRecord, service: Service): Draft {
   const unknown = explainUnknown(record, 'service', service.id, service.spec.name);
-  if (unknown !== undefined) return unknown;
-  const [draft, state] = [explainService(record, service), record.state()];
+  if (unknown !== undefined) return withObstacleAfterRepair(record, service, unknown);
+  const [own, state] = [explainService(record, service), record.state()];
+  const draft = own.isWell ? own : withObstacleAfterRepair(record, service, own);
   const found = withDetails(
     draft,
     state ? countDetails(record, { swarm: record.swarm, state, service }) : [],

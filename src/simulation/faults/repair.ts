@@ -2,11 +2,12 @@
 // docker commands, such as a drain, stay.
 
 import type { Swarm } from '../cluster/swarm.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
 import type { Fault } from '../sim/fault.ts';
 import { isFault, recordOf } from './records.ts';
 
 export function clearFaults(swarm: Swarm): void {
-  for (const repair of dueRepairs(swarm)) swarm.fault(repair);
+  for (const repair of dueRepairs(swarm.world, swarm.machines)) swarm.fault(repair);
   if (swarm.isRegistryDown) swarm.setRegistryDown(false);
 }
 
@@ -17,7 +18,7 @@ export function clearFaults(swarm: Swarm): void {
 export function bringBack(swarm: Swarm, hosts: readonly string[]): void {
   const { world } = swarm;
   const running = hosts.filter((host) => world.isUp(host) && !world.isPaused(host));
-  for (const repair of dueRepairs(swarm)) {
+  for (const repair of dueRepairs(swarm.world, swarm.machines)) {
     const sides = repair.kind === 'link' ? [repair.from, repair.to] : 'host' in repair ? [[repair.host]] : [];
     const repaired = repair.kind === 'restart' || repair.kind === 'resume' ? hosts : running;
     if (sides.some((side) => side.every((host) => repaired.includes(host)))) swarm.fault(repair);
@@ -37,11 +38,14 @@ export function hasFaults(swarm: Swarm): boolean {
     if (repair.kind === 'heal') return world.hasCutLink();
     return repair.kind !== 'link' || recordOf(repair).setting?.disturbs(repair, world) === true;
   };
-  return isRegistryDown || [...dueRepairs(swarm)].some(isNeeded);
+  return isRegistryDown || [...dueRepairs(swarm.world, swarm.machines)].some(isNeeded);
 }
 
-/** Lazy, because one repair can make another unnecessary. */
-function* dueRepairs({ world, machines }: Swarm): Generator<Fault> {
+/**
+ * Lazy, because one repair can make another unnecessary.
+ * @param machines are started even if no fault has turned them off
+ */
+export function* dueRepairs(world: SwarmWorld, machines: Swarm['machines'] = []): Generator<Fault> {
   const repairs = new Map<string, Fault | undefined>();
   for (const { input } of world.journal) {
     if (input.kind !== 'fault' || !isFault(input.fault)) continue;

@@ -212,3 +212,27 @@ describe('a need is followed to its root', () => {
     expect((await explainerAfter(`${shop}; ${incident}; sleep 5`))('api')).toMatch(expected);
   });
 });
+
+describe('an obstacle that a fault hides', () => {
+  const afterRepair = (text: string) =>
+    headOf(text).filter((line) => line.startsWith('A repair of the faults'));
+
+  test('a restart policy is named before the managers have noticed the loss', async () => {
+    const explain = await explainerAfter(
+      `docker service create -q --name once ${onWorker1} --restart-condition none nginx
+      docker service create -q --name web ${onWorker1} nginx; lab crash worker1; sleep 5`,
+    );
+    expect(afterRepair(explain('once'))).toEqual([expect.stringContaining('the restart policy (none)')]);
+    expect(afterRepair(explain('web'))).toEqual([]);
+  });
+
+  test('a drain and a bad release are named while no manager runs', async () => {
+    const explain = await explainerAfter(
+      `docker service create -q --name web ${onWorker1} nginx; docker node update --availability drain worker1
+      docker service create -q --name app app:1; lab image app:2 --exit 1 --after 1s
+      docker service update -d --image app:2 app; sleep 30; lab crash manager1; sleep 5`,
+    );
+    expect(afterRepair(explain('web'))).toEqual([expect.stringContaining('worker1 is drained')]);
+    expect(explain('app')).toMatch(/is not enough.*keeps failing.*--image app:2/s);
+  });
+});

@@ -95,6 +95,7 @@ export const services = {
   listenedLate: (task: string, time: string) =>
     `The program of ${task} listened only ${time} after its task was running.`,
   failedBefore: (clause: string) => `Another problem began before its machine was lost: ${clause}.`,
+  evenAfterRepair: (line: string) => `A repair of the faults is not enough. After it, ${line}`,
   isNewTask: (task: string) => `${task} is new`,
   startedWithoutData: () => 'its newest task started without the old data',
   stackWell: (stack: string) => `No service of the stack ${stack} shows a problem.`,

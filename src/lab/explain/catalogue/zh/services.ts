@@ -83,6 +83,7 @@ export const services: typeof english = {
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
   recovered: (outage) => zh`它曾中断 ${outage}`,
   listenedLate: (task, time) => zh`${task} 的程序在任务运行 ${time} 之后才开始监听。`,
+  evenAfterRepair: (line) => zh`仅修复故障还不够。修复之后，${line}`,
   failedBefore: (clause) => zh`在它的机器失联之前，另一个问题就已出现：${clause}。`,
   isNewTask: (task) => zh`${task} 是新任务`,
   startedWithoutData: () => '它最新的任务启动时没有原来的数据',

@@ -1,0 +1,50 @@
+// A fault can hide another obstacle: the managers apply a restart policy only when they have noticed the loss, and a
+// swarm without a manager shows no drained node. This file finds such an obstacle in a copy whose faults are repaired.
+
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
+import { dueRepairs } from '../../../simulation/faults/repair.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import { isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
+import { serviceFacts } from '../../observe/cause/facts.ts';
+import { msg } from '../catalogue/message.ts';
+import { causeText } from '../cause-text.ts';
+import { type Draft, withDetails } from '../draft.ts';
+import { chainOf, isUserCause } from '../explanation.ts';
+import { runAhead } from '../future/look-ahead.ts';
+import { originsOf } from '../origins/fact-origins.ts';
+import type { RunRecord } from '../record.ts';
+
+/** For the explanation of a service that has a problem. */
+export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draft: Draft): Draft {
+  const present = shortfallIn(record.swarm, id)?.cause;
+  const repairs = [...dueRepairs(record.world)];
+  // A lasting obstacle of the present is in the draft already, and a machine that it names is back in the copy.
+  const isKnown = present !== undefined && isBlocked(present) && present.obstacle.kind !== 'no node';
+  if (repairs.length === 0 || isKnown) return draft;
+  const world = record.world.fork();
+  for (const fault of repairs) world.inject({ kind: 'fault', fault });
+  runAhead(world);
+  const { scope, cause } = shortfallIn(SwarmView.of(world), id) ?? {};
+  if (!scope || !cause || !isBlocked(cause)) return draft;
+  const { line, clause } = causeText(cause);
+  if (JSON.stringify([draft.line, draft.details]).includes(JSON.stringify(clause))) return draft;
+  // The other facts are about tasks and machines of the copy, which the record lacks.
+  const settings = serviceFacts(scope, cause).filter(({ kind }) => kind === 'setting');
+  const facts =
+    cause.obstacle.kind === 'no node'
+      ? settings
+      : [{ kind: 'task spec', serviceId: id, spec: cause.tasks[0].spec } as const, ...settings];
+  const latest = originsOf(record, facts)
+    .filter(isUserCause)
+    .toSorted((a, b) => b.at - a.at);
+  const origins = [...draft.chain.filter(isUserCause).slice(0, 2), ...latest.slice(0, 1)];
+  return withDetails({ ...draft, chain: chainOf(draft.chain, origins) }, [msg('evenAfterRepair', line)]);
+}
+
+function shortfallIn(swarm: RunRecord['swarm'], serviceId: string) {
+  const state = swarm.state();
+  const service = state?.get('service', serviceId);
+  const scope = state && service && { swarm, state, service };
+  const cause = scope && serviceCause(scope);
+  return cause?.kind === 'shortfall' ? { scope, cause } : undefined;
+}
