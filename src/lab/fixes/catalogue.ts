@@ -1,5 +1,4 @@
-// The changes to a service that swarmlab can propose. `lab explain`, the reports of tests and the stack check
-// choose from them, and test them. forms.ts derives what the user must type from the changed spec.
+// The edits of a spec that remedies are made of (remedies.ts). forms.ts derives what the user must type from the changed spec.
 
 import { defaultUpdateConfig } from '../../simulation/model/defaults.ts';
 import { encodeBase64 } from '../../simulation/model/encoding/base64.ts';

@@ -4,8 +4,6 @@
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { tagOf } from '../../simulation/model/images/image.ts';
 import { type Build, buildOf } from '../../simulation/model/images/known-images.ts';
-import { edits, type SpecEdit } from './catalogue.ts';
-import { usualValues } from './usual-values.ts';
 
 const netcat = (port: number): string => `nc -z 127.0.0.1 ${port}`;
 const bash = (port: number): string => `bash -c ': </dev/tcp/127.0.0.1/${port}'`;
@@ -40,9 +38,4 @@ export const unknownTest = 'CHECK';
 /** Undefined if the image is known to have no program for a test. Nothing shows which programs any other image has. */
 export function proposedTest(image: string, port: number): string | undefined {
   return healthTestOfImage(image, port) ?? (hasKnownPrograms(image) ? undefined : unknownTest);
-}
-
-export function addedHealthCheck(test: string, startPeriod: number = usualValues.startPeriod): SpecEdit {
-  const interval = usualValues.healthInterval;
-  return edits.healthCheck({ test: ['CMD-SHELL', test], interval, timeout: interval, startPeriod });
 }

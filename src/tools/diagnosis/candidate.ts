@@ -1,6 +1,7 @@
 // One part of a fix: what the user is told to change, and how a test makes that change.
 
 import type { SpecEdit } from '../../lab/fixes/catalogue.ts';
+import type { Remedy } from '../../lab/fixes/remedies.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -21,8 +22,8 @@ export interface Candidate {
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly swarm?: (spec: ClusterSpec) => ClusterSpec;
   readonly balancer?: (config: LoadBalancerConfig) => LoadBalancerConfig;
-  /** What the change costs, as a clause. */
-  readonly price?: string;
+  /** Completes "..., which". */
+  readonly drawback?: string | undefined;
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
   /** The commands that an operator types when they are due. It is started in each world. */
   readonly commands?: (swarm: Swarm) => Fiber<void>;
@@ -32,4 +33,4 @@ export interface Candidate {
 }
 
 /** A change to try, or several that only work together. `false` stands for a change that does not apply. */
-export type Suggestion = Candidate | readonly Candidate[] | false;
+export type Suggestion = Candidate | Remedy | readonly (Candidate | Remedy | false)[] | false;

@@ -1,8 +1,15 @@
-// Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
-// more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
+// Chooses the remedies that may remove the cause of a failed test, such as one more replica. `findFix` tests them, and
+// prints only those that pass.
 
 import { type Harm, pinsAgainst } from '../../lab/explain/future/harm.ts';
-import { usualValues } from '../../lab/fixes/usual-values.ts';
+import {
+  mayUseNewWorker,
+  namesHardware,
+  requiredLabels,
+  withoutAutolock,
+} from '../../lab/fixes/machine-remedies.ts';
+import { type Offer, remediesAgainst, remediesFor, reservationsFor } from '../../lab/fixes/remedies.ts';
+import { fittingReservations, observedNeeds, usualValues } from '../../lab/fixes/values.ts';
 import type { Cause, NoNode, ServiceCause, ServiceCount, Shortfall } from '../../lab/observe/cause/cause.ts';
 import type { Lack } from '../../lab/observe/cause/lacks.ts';
 import { isLostToFault } from '../../lab/observe/cause/losses.ts';
@@ -16,29 +23,13 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
-import type { Candidate, Suggestion } from './candidate.ts';
+import type { Suggestion } from './candidate.ts';
 import type { MachineCandidates } from './machine-candidates.ts';
-import {
-  activations,
-  furtherLabels,
-  hardwareLabels,
-  lostLabel,
-  oldEntries,
-  pathCopies,
-} from './node-candidates.ts';
-import { lowerReservation, reservationsFor } from './resource-candidates.ts';
-import { type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
+import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-candidates.ts';
+import { healthTestFor } from './service-candidates.ts';
 
 /** Most promising first. */
 type Candidates = readonly Suggestion[];
-
-const withoutAutolock: Candidate = {
-  setting: 'autolock',
-  text: 'turn autolock off (docker swarm update --autolock=false)',
-  swarm: (spec) => ({ ...spec, autoLock: false }),
-  price:
-    'leaves the key to the secrets on the disks of the managers: to keep it on, unlock each manager after a restart',
-};
 
 /** Only managers bring a quorum back. More replicas may keep a count true, but leave the swarm unable to act. */
 export function changesFor(cause: Cause, session: Session, machines: MachineCandidates): Candidates {
@@ -50,14 +41,14 @@ export function changesFor(cause: Cause, session: Session, machines: MachineCand
 export function changesAgainst({ name, subject }: MetRace, session: Session): Candidates {
   const service = session.swarm.state()?.findByName('service', subject);
   if (service === undefined || races[name].subjectKind !== 'service') return [];
-  return serviceCandidates(service.spec, session).against(name);
+  return remediesAgainst(name, service.spec);
 }
 
 /** The pins with which changes would no longer do this harm. */
-export function pinsFor(harms: readonly Harm[], services: readonly Service[], session: Session): Suggestion {
+export function pinsFor(harms: readonly Harm[], services: readonly Service[]): Suggestion {
   return [...pinsAgainst(harms)].flatMap(([name, machine]) => {
     const service = services.find(({ spec }) => spec.name === name);
-    return (service && serviceCandidates(service.spec, session).pinToData(machine)) || [];
+    return service ? remediesFor(service.spec)('pinToData', machine) : [];
   });
 }
 
@@ -70,8 +61,8 @@ export function changesForVacancies(names: readonly string[], session: Session):
     if (!state || !service || vacatedMachines({ swarm, state, service }).length === 0) return [];
     const { mode } = service.spec;
     const isOneEach = mode.kind === 'replicated' && mode.replicas === eligibleNodesOf(state, service).length;
-    const edit = serviceCandidates(service.spec, session);
-    return [isOneEach && edit.global, edit.onePerNode];
+    const offer = remediesFor(service.spec);
+    return [isOneEach && offer('global'), offer('onePerNode')];
   });
 }
 
@@ -80,161 +71,139 @@ export function changesForVacancies(names: readonly string[], session: Session):
  * says why the next task does not serve yet, and `typo` is a constraint that no node meets.
  */
 function serviceChanges(cause: ServiceCause, session: Session, machines: MachineCandidates): Candidates {
-  const edit = serviceCandidates(cause.service.spec, session);
   const { swarm } = session;
-  const spread = machines.zoneLabels.map(edit.spread);
+  const { service } = cause;
+  const state = swarm.state();
+  const scope = state && { swarm, state, service };
   const loss = 'loss' in cause ? cause.loss : undefined;
-  if (loss?.kind === 'out of memory') return [edit.moreMemory];
-  if (loss?.kind === 'lack') return lackChanges(loss.lack, cause.service, edit, session);
-  if (loss?.kind === 'registry') return [edit.startFirst, edit.oneMoreReplica];
+  const offer = remediesFor(service.spec, scope && observedNeeds(scope, loss?.task));
+  const port = service.spec.endpoint?.ports[0]?.targetPort ?? 80;
+  const healthCheck = offer('healthCheck', healthTestFor(service.spec, port, session), port);
+  const moreReplicas = [
+    ...machines.zoneLabels.map((label) => offer('spread', label)),
+    offer('oneMoreReplica'),
+  ];
+  if (loss?.kind === 'out of memory') return [offer('moreMemory')];
+  if (loss?.kind === 'lack') return lackChanges(loss.lack, service, offer, swarm);
+  if (loss?.kind === 'registry') return [offer('startFirst'), offer('oneMoreReplica')];
+  const moreTime = loss?.kind === 'unhealthy' && offer('longerStartPeriod');
   // `times` counts the consecutive tasks of a slot that ended in the same way, as in a crash loop.
   if (
     loss !== undefined &&
     (loss.times > 1 || (cause.noRollback !== undefined && cause.kind !== 'update stopped'))
-  )
+  ) {
+    const monitors = service.previousSpec ? [0, usualValues.monitor, usualValues.longMonitor] : [];
     return [
-      loss.kind === 'unhealthy' && edit.longerStartPeriod,
-      cause.kind === 'shortfall' && cause.obstacle.kind === 'not restarted' && edit.alwaysRestart,
-      ...(cause.service.previousSpec === undefined ? [] : edit.rollBack),
+      moreTime,
+      cause.kind === 'shortfall' && cause.obstacle.kind === 'not restarted' && offer('alwaysRestart'),
+      ...monitors.map((monitor) => offer('autoRollback', monitor)),
     ];
+  }
   switch (cause.kind) {
-    case 'shortfall':
-      return cause.obstacle.kind === 'no node'
-        ? placementChanges(cause, cause.obstacle, session, machines)
-        : shortfallChanges(cause, edit, spread);
-    case 'replaced':
+    case 'shortfall': {
+      const { obstacle, other } = cause;
+      if (obstacle.kind === 'no node') return placementChanges(cause, obstacle, offer, session, machines);
+      if (obstacle.kind === 'not restarted') return [offer('alwaysRestart')];
+      if ('mistake' in obstacle || (loss && 'mistake' in loss)) return [];
+      if (loss?.kind === 'unhealthy' || obstacle.kind === 'no address') return [moreTime];
+      const isUpdate = loss?.kind === 'update' || other?.loss.kind === 'update';
+      const rollouts = isUpdate ? new Set([rolloutOf(service), 'update'] as const) : [];
       return [
-        edit.healthCheck,
-        cause.loss.kind === 'update' && edit.startFirst,
-        ...spread,
-        edit.oneMoreReplica,
+        obstacle.kind === 'restart delay' && offer('restartDelay', usualValues.restartDelay),
+        obstacle.kind === 'program starts' && healthCheck,
+        ...[...rollouts].flatMap((rollout) => [offer('oneAtATime', rollout), offer('startFirst', rollout)]),
+        ...moreReplicas,
+        offer('onePerNode'),
+        offer('restartDelay', usualValues.shortRestartDelay),
       ];
+    }
+    case 'replaced':
+      return [healthCheck, cause.loss.kind === 'update' && offer('startFirst'), ...moreReplicas];
     case 'surplus':
       if (cause.why === 'revived') return [];
-      return [cause.why === 'given up' ? edit.pin(cause.machine) : edit.stopFirst];
+      return [cause.why === 'given up' ? offer('pin', cause.machine) : offer('stopFirst')];
     case 'too few wanted':
       return [
-        edit.correction(cause.typo),
+        offer('correctConstraints', cause.typo ? [cause.typo] : []),
         ...activations(cause.outages, faultTargets(session), swarm, machines.isSpared),
         cause.outages.length > 0 && machines.oneMoreWorker(session),
       ];
     case 'updating':
       return [
-        !cause.hasHealthCheck && edit.healthCheck,
-        edit.startFirst,
-        edit.rolloutDelay(rolloutOf(cause.service), usualValues.updateDelay),
+        !cause.hasHealthCheck && healthCheck,
+        offer('startFirst'),
+        offer('noDelay', rolloutOf(service)),
       ];
     case 'update stopped':
       return [
-        cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod,
-        loss !== undefined &&
-          isLostToFault(loss) &&
-          cause.failure !== undefined &&
-          edit.higherFailureRatio(cause.failure),
+        moreTime,
+        loss && isLostToFault(loss) && cause.failure ? offer('higherFailureRatio', cause.failure) : false,
       ];
     case 'not serving':
-      return [
-        (cause.how === 'hangs' || cause.how === 'early') && edit.healthCheck,
-        cause.how === 'proxy' && cause.hop.problem === 'no manager' && edit.onManagers,
-        cause.how === 'host port' && edit.ingress,
-        cause.how === 'host port' && edit.global,
-      ];
+      if (cause.how === 'host port') return [offer('ingress'), offer('global')];
+      if (cause.how === 'proxy') return [cause.hop.problem === 'no manager' && offer('onManagers')];
+      return [(cause.how === 'hangs' || cause.how === 'early') && healthCheck];
     case 'silent manager':
-      return [edit.offManagers];
+      return [swarm.machines.some(({ role }) => role === 'worker') && offer('offManagers')];
     case 'unreachable':
-      return [...spread, edit.oneMoreReplica];
-    case 'data lost':
-      return [edit.volume(cause.unmounted), edit.pin(machineWithData(cause, swarm))];
+      return moreReplicas;
+    case 'data lost': {
+      const [home] = DataObserver.of(swarm.world).homesOf(service.spec.name);
+      return [
+        cause.unmounted !== undefined && offer('volume', cause.unmounted),
+        offer('pin', home?.machine ?? ''),
+      ];
+    }
     default:
       return [];
   }
 }
 
-function shortfallChanges(
-  { obstacle, loss, other, service }: Shortfall & ServiceCount,
-  edit: ServiceCandidates,
-  spread: Candidates,
-): Candidates {
-  if (obstacle.kind === 'not restarted') return [edit.alwaysRestart];
-  if ('mistake' in obstacle || (loss && 'mistake' in loss)) return [];
-  if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
-  if (obstacle.kind === 'no address') return [];
-  const isUpdate = loss?.kind === 'update' || other?.loss.kind === 'update';
-  return [
-    obstacle.kind === 'restart delay' && edit.restartDelay(usualValues.restartDelay),
-    obstacle.kind === 'program starts' && edit.healthCheck,
-    ...(isUpdate && rolloutOf(service) === 'rollback' ? edit.gentlerRollbacks : []),
-    isUpdate && edit.oneAtATime,
-    isUpdate && edit.startFirst,
-    ...spread,
-    edit.oneMoreReplica,
-    edit.onePerNode,
-    edit.restartDelay(usualValues.shortRestartDelay),
-  ];
-}
-
-function lackChanges(lack: Lack, { spec }: Service, edit: ServiceCandidates, session: Session): Candidates {
-  switch (lack.kind) {
-    case 'path':
-      return [
-        pathCopies(spec, lack.path, lack.holders, session.swarm),
-        ...lack.holders.slice(0, 1).map(edit.pin),
-      ];
-    case 'credentials':
-      return [edit.registryLogin()];
-    case 'memory':
-      return [reservationsFor(lack.users, session)];
-    case 'image':
-    case 'push':
-      return [];
-  }
+function lackChanges(lack: Lack, { spec }: Service, offer: Offer, swarm: Swarm): Candidates {
+  if (lack.kind === 'path')
+    return [pathCopies(spec, lack.path, lack.holders, swarm), offer('pin', lack.holders[0] ?? '')];
+  if (lack.kind === 'memory') return [reservationsFor(lack.users, swarm.state())];
+  return [lack.kind === 'credentials' && offer('registryLogin')];
 }
 
 function placementChanges(
   { service, loss }: Shortfall & ServiceCount,
-  { typo, isBesideOldTask, lacks, outages, allowed }: NoNode,
+  { typo, isBesideOldTask, lacks, outages }: NoNode,
+  offer: Offer,
   session: Session,
   machines: MachineCandidates,
 ): Candidates {
   const { swarm } = session;
-  const edit = serviceCandidates(service.spec, session);
+  const { spec } = service;
+  const state = swarm.state();
+  if (state === undefined) return [];
   const lost = [
     ...faultTargets(session),
-    swarm.state()?.get('node', loss?.task.nodeId ?? '')?.description?.hostname ?? '',
+    state.get('node', loss?.task.nodeId ?? '')?.description?.hostname ?? '',
   ];
   // An added machine has no label that all the others lack.
   const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
     field.endsWith('label'),
   );
-  // Nor does it have the name or the ID of a machine that exists.
-  const isPinned =
-    allowed.length > 0 &&
-    usableConstraints(service.spec.task.placement.constraints).some(
-      ({ field, operator }) => operator === '==' && (field === 'hostname' || field === 'id'),
-    );
-  const hardware = hardwareLabels(service.spec);
-  const mayUseNewWorker = lacks !== 'platform' && !lacksLabel && !isPinned && hardware.length === 0;
+  const needsHardware = namesHardware(requiredLabels(spec));
+  const needsPlainWorker = lacks !== 'platform' && !lacksLabel && !needsHardware;
   return [
-    edit.correction(typo),
+    offer('correctConstraints', typo ? [typo] : []),
     ...activations(outages, lost, swarm, machines.isSpared),
-    isBesideOldTask && edit.stopFirst,
-    edit.morePerNode,
-    edit.ingress,
-    lostLabel(service.spec, swarm),
-    hardware.length > 0 && machines.workerWith(hardware, session),
-    ...furtherLabels(service.spec, swarm, machines.isSpared),
-    typo === undefined && edit.unpin,
-    ...machines.zoneLabels.map(edit.leaveZone),
-    mayUseNewWorker && machines.oneMoreWorker(session),
-    lacks === 'resources' && lowerReservation(service, session),
+    isBesideOldTask && offer('stopFirst'),
+    offer('morePerNode', eligibleNodesOf(state, service).length),
+    offer('ingress'),
+    lostLabel(spec, swarm),
+    needsHardware && machines.workerWith(requiredLabels(spec), session),
+    ...furtherLabels(spec, swarm, machines.isSpared),
+    typo === undefined && offer('unpin', 'node.hostname'),
+    ...machines.zoneLabels.map((label) => offer('unpin', label)),
+    needsPlainWorker && mayUseNewWorker(spec, state.list('node')) && machines.oneMoreWorker(session),
+    lacks === 'resources' && offer('lowerReservation', fittingReservations({ swarm, state, service })),
   ];
 }
 
 /** A fix must not undo the faults of the test. */
 function faultTargets({ faults }: Session): readonly string[] {
   return faults.schedule.faults.flatMap(({ targets }) => targets);
-}
-
-function machineWithData({ service }: ServiceCause, { world }: Swarm): string {
-  return DataObserver.of(world).homesOf(service.spec.name)[0]?.machine ?? '';
 }

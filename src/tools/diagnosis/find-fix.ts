@@ -8,6 +8,7 @@
 // in the end, so each part of a fix is then taken away again.
 
 import { Rejection, WaitFailure } from '../../lab/base/failure.ts';
+import { remediesFor } from '../../lab/fixes/remedies.ts';
 import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { TestDefinition } from '../run/check-test.ts';
@@ -22,7 +23,7 @@ import { fixText } from './fix-text.ts';
 import { MachineCandidates } from './machine-candidates.ts';
 import { enoughFor, savingsIn } from './phase-candidates.ts';
 import { lastingRaces } from './races.ts';
-import { serviceCandidates } from './service-candidates.ts';
+import { partsOf } from './service-candidates.ts';
 import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
 export { explained };
@@ -45,10 +46,10 @@ export async function findFix(
   const seen = new Set<string>();
   const ownService = firstCause && 'service' in firstCause ? firstCause.service : undefined;
   const savings = ownService
-    ? savingsIn(found.outage?.waits ?? [], serviceCandidates(ownService.spec, first.run.session))
+    ? savingsIn(found.outage?.waits ?? [], remediesFor(ownService.spec), first.run.session)
     : [];
   const enqueue = (earlier: readonly Candidate[], next: Suggestion, replays: readonly Replay[]): void => {
-    const added = next === false ? [] : [next].flat();
+    const added = partsOf(next, first.run.session);
     const changes = added.reduce(withChange, earlier);
     const key = keyOf(changes);
     if (added.length === 0 || changes.length - added.length >= maxChanges || seen.has(key)) return;
@@ -92,7 +93,7 @@ export async function findFix(
     if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
     else {
       rejections.push(result);
-      const pins = result.harms !== undefined && pinsFor(result.harms, runner.services, first.run.session);
+      const pins = result.harms !== undefined && pinsFor(result.harms, runner.services);
       enqueue(attempt.changes, pins, attempt.replays);
     }
   }

@@ -1,4 +1,4 @@
-// The sentences of a fix: its changes with their prices, and how far it was tested.
+// The sentences of a fix: its changes with their drawbacks, and how far it was tested.
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import { type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
@@ -33,7 +33,9 @@ function sentenceOf(changes: readonly Candidate[], texts: readonly string[], { o
       [
         `${texts[i]}${each.observed?.() ?? ''}`,
         ...(overridden.has(each) ? [`also in the update of ${each.service?.name}`] : []),
-        ...(each.price === undefined || changes[i + 1]?.price === each.price ? [] : [`which ${each.price}`]),
+        ...(each.drawback === undefined || changes[i + 1]?.drawback === each.drawback
+          ? []
+          : [`which ${each.drawback}`]),
       ].join(', '),
     )
     .join(', and ');

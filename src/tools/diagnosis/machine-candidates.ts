@@ -3,6 +3,7 @@
 // would otherwise never let it fail.
 
 import { count, listOf } from '../../lab/base/wording.ts';
+import { moreManagers } from '../../lab/fixes/machine-remedies.ts';
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf } from '../../lab/setup/cluster.ts';
@@ -18,7 +19,6 @@ import { allowedMachines, maxPicksOf, minorityOf, targetsAround } from '../searc
 import type { Candidate } from './candidate.ts';
 import { labelsText, withLabels } from './node-candidates.ts';
 
-const maxManagers = 5;
 /** The value of the label for a zone that the swarm does not have yet. */
 const thirdZone = 'third';
 
@@ -91,21 +91,12 @@ export class MachineCandidates {
       ...(needsThird ? [{ ...third, members: [] }] : []),
       ...this.#zones('manager'),
     ];
-    const present = countOf('manager', session.beginning.cluster);
-    // The next odd number.
-    const managers = present + 1 + (present % 2);
+    const more = moreManagers(countOf('manager', session.beginning.cluster));
+    const drawback = `needs a third ${key}, because one of two always has half of the managers or more`;
     return [
       key !== undefined && this.#movedManagers(key, zones()),
-      managers <= maxManagers && this.#resized('manager', managers, zones()),
-    ].map(
-      (change) =>
-        change && {
-          ...change,
-          ...(needsThird && {
-            price: `needs a third ${key}, because one of two always has half of the managers or more`,
-          }),
-        },
-    );
+      more !== undefined && { ...this.#resized('manager', more.managers, zones()), drawback: more.drawback },
+    ].map((change) => (change && needsThird ? { ...change, drawback } : change));
   }
 
   /** The label of a zone whose managers are all lost, if it has several. */

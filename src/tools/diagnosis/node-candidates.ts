@@ -1,8 +1,14 @@
 // Suggests what an operator can do to a single machine: label it, activate it, or give it a path.
 
-import { listOf } from '../../lab/base/wording.ts';
 import { replay } from '../../lab/explain/replay.ts';
 import { nodeCommand } from '../../lab/fixes/forms.ts';
+import {
+  namesHardware,
+  nodeArgument,
+  pathCopy,
+  pathInput,
+  requiredLabels,
+} from '../../lab/fixes/machine-remedies.ts';
 import type { Outage, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import { type Commit, watchCommits } from '../../lab/observe/events/change-feed.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
@@ -11,7 +17,6 @@ import type { WithoutId } from '../../simulation/cluster/types.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import type { ControlCall } from '../../simulation/model/calls.ts';
-import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { lookupLabel, setLabel } from '../../simulation/model/labels.ts';
@@ -27,29 +32,8 @@ function nodeOf(swarm: Swarm, machine: string): Node | undefined {
     .sort((a, b) => b.meta.createdAt - a.meta.createdAt)[0];
 }
 
-/** Docker refuses a host name that two entries have. */
-function nameOf({ id, description }: Node, swarm: Swarm): string {
-  const entries = swarm.state()?.list('node') ?? [];
-  const alike = entries.filter((each) => each.description?.hostname === description?.hostname);
-  return alike.length > 1 ? id : (description?.hostname ?? id);
-}
-
 function nodesOf(swarm: Swarm): readonly Node[] {
   return swarm.machines.flatMap(({ name }) => nodeOf(swarm, name) ?? []);
-}
-
-/** The node labels that the constraints ask for. */
-function wantedLabels({ task }: ServiceSpec): Labels {
-  return usableConstraints(task.placement.constraints)
-    .filter(({ field, operator }) => field === 'node label' && operator === '==')
-    .map(({ label, value }) => [label, value] as const);
-}
-
-const hardware = /(?:^|[^a-z])(?:[cgt]pus?|cuda|nvidia|ssd|hdd|nvme|disk|arch|ram|mem(?:ory)?)(?:$|[^a-z])/i;
-
-/** The labels that a spec requires, if one names hardware; otherwise none. Such a label cannot go on just any machine. */
-export function hardwareLabels(spec: ServiceSpec): Labels {
-  return hardware.test(labelsText(wantedLabels(spec))) ? wantedLabels(spec) : [];
 }
 
 /** Undefined if the node has another value for one of the labels. A script that sets it would undo the change. */
@@ -66,7 +50,7 @@ type IsSpared = (machine: string) => boolean;
 
 /** Gives a further machine the labels that a service asks for. A machine that the test spares comes last. */
 export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpared): readonly Candidate[] {
-  const [wanted, nodes] = [wantedLabels(spec), nodesOf(swarm)];
+  const [wanted, nodes] = [requiredLabels(spec), nodesOf(swarm)];
   // If machines have the label, but none has this value, those machines are meant.
   const hasValue = nodes.some((node) => meetsConstraints(spec.task.placement.constraints, node));
   if (!hasValue && nodes.some((node) => missingLabels(node, wanted) === undefined)) return [];
@@ -87,13 +71,13 @@ export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpare
       text: `give ${machine} the label ${labelsText(missing)}`,
       cluster: (cluster) => withLabels(cluster, machine, missing),
       labels: 'added',
-      ...(hardware.test(labelsText(missing)) && { price: 'needs that hardware there' }),
+      drawback: namesHardware(missing) ? 'needs that hardware there' : undefined,
     }));
 }
 
 /** Labels a machine again that has joined as a new node, and so has lost its labels. */
 export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
-  const wanted = wantedLabels(spec);
+  const wanted = requiredLabels(spec);
   const nodes = nodesOf(swarm).filter((node) => missingLabels(node, wanted)?.length);
   // Only a replay shows the nodes that were removed, so it is made only if a machine has left.
   const hasLeft = swarm.world.journal.some(
@@ -110,11 +94,7 @@ export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
     ...old,
     labels: wanted.reduce((all, [key, value]) => setLabel(all, key, value), old.labels),
   });
-  return {
-    setting: `labels of ${machine}`,
-    text: `label ${machine} again after it has rejoined the swarm (${nodeCommand(nameOf(node, swarm), node.spec, change(node.spec))})`,
-    commands: (each) => keepNode(each, machine, change),
-  };
+  return nodeChange(swarm, node, 'labels', `label ${machine} again after it has rejoined the swarm`, change);
 }
 
 /** Each state that a node has had. */
@@ -141,12 +121,7 @@ export function activations(
     .sort((a, b) => Number(isSpared(a)) - Number(isSpared(b)))
     .flatMap((machine) => {
       const node = lost.includes(machine) ? undefined : nodeOf(swarm, machine);
-      if (node === undefined) return [];
-      return {
-        setting: `availability of ${machine}`,
-        text: `activate ${machine} (${nodeCommand(nameOf(node, swarm), node.spec, activate(node.spec))})`,
-        commands: (each) => keepNode(each, machine, activate),
-      };
+      return node ? nodeChange(swarm, node, 'availability', `activate ${machine}`, activate) : [];
     });
 }
 
@@ -175,11 +150,24 @@ function update({ id, meta }: Node, spec: NodeSpec): Call {
   return { method: 'node.update', nodeId: id, version: meta.version, spec };
 }
 
-function keepNode(swarm: Swarm, machine: string, change: (old: NodeSpec) => NodeSpec): Fiber<void> {
-  return keepCalling(swarm, () => {
-    const node = nodeOf(swarm, machine);
-    return node && !equalData(change(node.spec), node.spec) ? update(node, change(node.spec)) : undefined;
-  });
+function nodeChange(
+  swarm: Swarm,
+  node: Node,
+  setting: string,
+  action: string,
+  change: (old: NodeSpec) => NodeSpec,
+): Candidate {
+  const machine = node.description?.hostname ?? '';
+  const argument = nodeArgument(node, swarm.state()?.list('node') ?? []);
+  return {
+    setting: `${setting} of ${machine}`,
+    text: `${action} (${nodeCommand(argument, node.spec, change(node.spec))})`,
+    commands: (each) =>
+      keepCalling(each, () => {
+        const now = nodeOf(each, machine);
+        return now && !equalData(change(now.spec), now.spec) ? update(now, change(now.spec)) : undefined;
+      }),
+  };
 }
 
 /** Makes a call whenever one is needed, as the next line of a script would. */
@@ -193,36 +181,20 @@ function* keepCalling(swarm: Swarm, needed: () => Call | undefined): Fiber<void>
   }
 }
 
-/** Puts the source of a bind mount on each machine that the service may run on. */
 export function pathCopies(
   spec: ServiceSpec,
   path: string,
   holders: readonly string[],
   swarm: Swarm,
 ): Candidate | false {
-  const machines = nodesOf(swarm)
-    .filter((node) => meetsConstraints(spec.task.placement.constraints, node))
-    .flatMap(({ description }) => description?.hostname ?? [])
-    .filter((machine) => !holders.includes(machine));
-  const where = machines.length > 4 ? `each machine that may run ${spec.name}` : listOf(machines);
+  const copy = pathCopy(spec, path, holders, nodesOf(swarm));
+  function* commands({ machines, world }: Swarm): Fiber<void> {
+    for (const { name } of machines) world.inject(pathInput(name, path));
+    yield* sleepUntil(world.now);
+  }
   return (
-    machines.length > 0 && {
-      setting: `path ${path}`,
-      text: `copy ${path} to ${where}`,
-      price: 'you must repeat for each change and each new machine, unless you use a config',
-      commands: (each) => createPath(each, path),
-    }
+    copy !== undefined && { setting: `path ${path}`, text: copy.text, drawback: copy.drawback, commands }
   );
-}
-
-function* createPath({ machines, world }: Swarm, name: string): Fiber<void> {
-  for (const { name: host } of machines)
-    world.inject({
-      kind: 'command',
-      host,
-      body: { kind: 'node.make-volume', name, options: [], labels: [] },
-    });
-  yield* sleepUntil(world.now);
 }
 
 export function withLabels(cluster: ClusterRequest, machine: string, added: Labels): ClusterRequest {

@@ -72,7 +72,7 @@ test.each([
   );
   const command = 'docker service scale -d app=2';
   const serviceId = record.state()?.findByName('service', 'app')?.id;
-  const advice = verifiedAdvice(record, [{ text: msg('scaleUp'), command }], { serviceId, tasks });
+  const advice = verifiedAdvice(record, [{ text: msg('forceUpdate'), command }], { serviceId, tasks });
   expect(advice?.map(({ text }) => render(text, english)).at(-1)).toBe(`Even then, ${remainder}.`);
   expect(await output(`${command} >/dev/null; sleep 180; ${check}`)).toBe(expected);
 });

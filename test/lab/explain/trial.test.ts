@@ -138,7 +138,7 @@ test('a fix that meets a race says what its harmful side leaves', () => {
   });
   const record = RunRecord.of(world);
   const [service] = record.state()?.list('service') ?? [];
-  const release = service && changeService(record, msg('updateService'), service, edits.image('app:2'));
+  const release = service && changeService(record, msg('forceUpdate'), service, edits.image('app:2'));
   assert(service && release);
   // Old tasks that die during a start-first update lead to the race.
   const kills = (record.state()?.list('task') ?? []).map(
@@ -174,7 +174,7 @@ test.each<[string, readonly string[], boolean]>([
     lab.docker('service create -q --name web --replicas 0 app:1');
   });
   const record = RunRecord.of(world);
-  const steps = lines.map((command) => ({ text: msg('scaleUp'), command }));
+  const steps = lines.map((command) => ({ text: msg('forceUpdate'), command }));
   const fixes = verifiedAdvice(record, [steps], {
     serviceId: record.state()?.list('service')[0]?.id,
     tasks: 1,

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { causeOf } from '../../../src/lab/observe/cause/cause-of.ts';
 import { changesFor } from '../../../src/tools/diagnosis/candidates.ts';
 import { MachineCandidates } from '../../../src/tools/diagnosis/machine-candidates.ts';
+import { partsOf } from '../../../src/tools/diagnosis/service-candidates.ts';
 import { sessionAfter } from '../../lab/shell/run.ts';
 
 // Each attempt that cannot help may wait for a whole day of virtual time.
@@ -14,8 +15,8 @@ test.each([
   const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
   const machines = new MachineCandidates(session, {});
   const { text } = machines.oneMoreWorker(session);
-  const candidates = changesFor(cause, session, machines).flat();
-  expect(candidates.some((each) => each && each.text === text)).toBe(expected);
+  const candidates = changesFor(cause, session, machines).flatMap((each) => partsOf(each, session));
+  expect(candidates.some((each) => each.text === text)).toBe(expected);
 });
 
 test('a further worker is no candidate for a service that is pinned to a lost machine', async () => {
@@ -23,8 +24,10 @@ test('a further worker is no candidate for a service that is pinned to a lost ma
     docker service create -q --name web --constraint node.hostname==worker1 nginx
     lab crash worker1; sleep 30`);
   const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
-  const candidates = changesFor(cause, session, new MachineCandidates(session, {})).flat();
-  const texts = candidates.flatMap((each) => (each ? each.text : [])).join();
+  const candidates = changesFor(cause, session, new MachineCandidates(session, {})).flatMap((each) =>
+    partsOf(each, session),
+  );
+  const texts = candidates.map(({ text }) => text).join();
   expect(texts).toContain('let web run on other machines');
   expect(texts).not.toContain('2 workers');
 });

@@ -11,6 +11,16 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { fileKeys, loginCommand, nodeCommand, updateCommand } from '../../fixes/forms.ts';
+import { nodeArgument } from '../../fixes/machine-remedies.ts';
+import {
+  type Offer,
+  type Remedy,
+  type RemedyName,
+  remediesFor,
+  type Values,
+  wordsOf,
+} from '../../fixes/remedies.ts';
+import { observedNeeds } from '../../fixes/values.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -44,46 +54,42 @@ export function restoreAdvice(
 
 /** The steps for machines that are off, paused, unreachable or locked. None if all of them are available. */
 export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly Advice[] {
-  const outages = hosts.flatMap((host) => {
-    const found = currentOutage(record, host);
-    return found === undefined ? [] : [{ host, ...found }];
-  });
-  const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
-  const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
-  const locked = outages.filter(({ state }) => state === 'locked').map(({ host }) => host);
-  const cut = outages.filter(({ state }) => state === 'cut off');
-  const firewalledHosts = cut.flatMap(({ cause }) => {
-    const body = cause?.event.body;
+  const hostsThatAre = (state: string) =>
+    hosts.filter((host) => currentOutage(record, host)?.state === state);
+  const repairAll = (
+    id: 'restartHosts' | 'resumeHosts',
+    kind: 'restart' | 'resume',
+    all: readonly string[],
+  ) =>
+    all.length === 0
+      ? []
+      : [
+          repair(
+            msg(id, list(all)),
+            all.map((host) => ({ kind, host })),
+          ),
+        ];
+  const cut = hostsThatAre('cut off');
+  const firewalled = cut.flatMap((host) => {
+    const body = currentOutage(record, host)?.cause?.event.body;
     return body?.kind === 'close' || body?.kind === 'firewall' ? [body.host] : [];
   });
-  const closedPorts = [...new Set(firewalledHosts)].map((host) => ({
-    host,
-    port: managerPortOf(record.world.stateOf(host)),
-  }));
-  const hasCutLinks = cut.length > firewalledHosts.length;
   return [
-    ...(off.length > 0
-      ? [
-          repair(
-            msg('restartHosts', list(off)),
-            off.map((host) => ({ kind: 'restart', host })),
-          ),
-        ]
-      : []),
-    ...(frozen.length > 0
-      ? [
-          repair(
-            msg('resumeHosts', list(frozen)),
-            frozen.map((host) => ({ kind: 'resume', host })),
-          ),
-        ]
-      : []),
-    ...(hasCutLinks ? [repair(msg('repairNetwork'), [{ kind: 'heal' }])] : []),
-    ...closedPorts.map(({ host, port }) =>
-      repair(msg('openPort', port, host), [{ kind: 'open', host, port }]),
-    ),
-    ...locked.map((host, i) => unlock(record, host, i)),
+    ...repairAll('restartHosts', 'restart', hostsThatAre('off')),
+    ...repairAll('resumeHosts', 'resume', hostsThatAre('frozen')),
+    ...(cut.length > firewalled.length ? [repair(msg('repairNetwork'), [{ kind: 'heal' }])] : []),
+    ...[...new Set(firewalled)].map((host) => openPort(record, host)),
+    ...hostsThatAre('locked').map((host, i) => unlock(record, host, i)),
   ];
+}
+
+/** @param port default: that of the machine's manager */
+export function openPort(
+  { world }: RunRecord,
+  host: string,
+  port = managerPortOf(world.stateOf(host)),
+): Advice {
+  return repair(msg('openPort', port, host), [{ kind: 'open', host, port }]);
 }
 
 /** @param earlier how many managers are unlocked before this one */
@@ -120,13 +126,39 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
   };
 }
 
-/** A fix from the catalogue. For a service of a stack, it also says what to change in the stack file. */
+/** The table of remedies for a service. @param task the failed task, whose container shows what the program needs */
+export function offerFor({ swarm }: RunRecord, service: Service, task?: Task): Offer {
+  const state = swarm.state();
+  return remediesFor(service.spec, state && observedNeeds({ swarm, state, service }, task));
+}
+
+/** The command for a remedy from the table. Undefined if the remedy does not apply. */
+export function stepFor(record: RunRecord, remedy: Remedy | false, edit?: SpecEdit): CommandStep | undefined {
+  const service = remedy && record.state()?.findByName('service', remedy.spec.name);
+  return service
+    ? changeService(record, msg('remedy', wordsOf(remedy)), service, edit ?? remedy.edit)
+    : undefined;
+}
+
+/** Looks up a remedy that needs no facts about the program, and returns its command. */
+export function remedyStep<Name extends RemedyName>(
+  record: RunRecord,
+  { spec }: Service,
+  name: Name,
+  ...values: Values[Name]
+): CommandStep | undefined {
+  return stepFor(record, remediesFor(spec)(name, ...values));
+}
+
+type CommandStep = Advice & { readonly command: string };
+
+/** For a service of a stack, it also says what to change in the stack file. */
 export function changeService(
   record: RunRecord,
   text: Message,
   service: Service,
   edit: SpecEdit,
-): Advice & { readonly command: string } {
+): CommandStep {
   const keys = stackOf(service) === undefined ? '' : fileKeys(service.spec, edit);
   return {
     text,
@@ -136,9 +168,11 @@ export function changeService(
 }
 
 /** Logs in to the registry of a service's image, and updates the service with that login and further flags. */
-export function sendLogin({ spec: { name, task } }: Service, ...flags: readonly string[]): Advice {
-  const update = ['docker service update --with-registry-auth', ...flags, name].join(' ');
-  return { text: msg('sendLogin'), command: `${loginCommand(task.container.image)} && ${update}` };
+export function sendLogin({ spec }: Service, ...flags: readonly string[]): Advice | undefined {
+  const remedy = remediesFor(spec)('registryLogin');
+  const update = ['docker service update --with-registry-auth', ...flags, spec.name].join(' ');
+  const command = `${loginCommand(spec.task.container.image)} && ${update}`;
+  return remedy ? { text: msg('remedy', wordsOf(remedy)), command } : undefined;
 }
 
 /**
@@ -168,13 +202,16 @@ export function changeNode(
   node: Node,
   change: Partial<Pick<NodeSpec, 'labels' | 'availability'>>,
 ): Advice | undefined {
-  const command = nodeCommand(nodeArgument(record, node), node.spec, { ...node.spec, ...change });
+  const command = nodeCommand(nodeArgument(node, record.state()?.list('node') ?? []), node.spec, {
+    ...node.spec,
+    ...change,
+  });
   return record.leader() && { text, command };
 }
 
 /** The steps that `docker node rm` needs first, and the command itself. */
 export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
-  const [host, argument] = [record.nodeName(node.id), nodeArgument(record, node)];
+  const [host, argument] = [record.nodeName(node.id), nodeArgument(node, record.state()?.list('node') ?? [])];
   // Without a leader, the steps follow a repair, after which the managers need time for an election.
   const demote = `${record.leader() ? '' : 'sleep 30 && '}docker node demote ${argument}`;
   const first: readonly Advice[] =
@@ -193,16 +230,6 @@ export function departedManagers(record: RunRecord): readonly Node[] {
   return (record.state()?.list('node') ?? []).filter(
     ({ id, spec }) => spec.role === 'manager' && hasLeft(record.swarm, record.nodeName(id), id),
   );
-}
-
-/** The host name of a node, or its ID if a machine that has joined again has several entries. */
-function nodeArgument(record: RunRecord, { id }: Node): string {
-  const host = record.nodeName(id);
-  const named = record
-    .state()
-    ?.list('node')
-    .filter(({ description }) => description?.hostname === host);
-  return named?.length === 1 && named[0]?.id === id ? host : id;
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {

@@ -2,12 +2,10 @@
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { clearFaults } from '../../../simulation/faults/repair.ts';
-import { allEdits, edits } from '../../fixes/catalogue.ts';
-import { fileChanges, fileKeys, updateLine } from '../../fixes/forms.ts';
 import type { DataObserver } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { stackOf } from '../network/service-names.ts';
 import type { RunRecord } from '../record.ts';
+import { remedyStep } from './advice.ts';
 import { TrialConsole } from './console.ts';
 import { type Aftermath, type Harm, harmByChance, harmOf, pinsAgainst } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
@@ -86,10 +84,6 @@ function clauseOf(harm: Harm): Message | undefined {
 /** The command does not wait, because the service may converge only after the other steps. */
 function pinStep(record: RunRecord, name: string, host: string): Advice | undefined {
   const service = record.state()?.findByName('service', name);
-  // On one machine, a start-first update would give the volume a second writer.
-  const edit = allEdits(edits.addConstraints(`node.hostname==${host}`), edits.stopFirst());
-  const command = service && updateLine(fileChanges(service.spec, edit), name);
-  if (service === undefined || command === undefined) return undefined;
-  const note = stackOf(service) !== undefined && msg('changeStackFile', '', fileKeys(service.spec, edit));
-  return { text: msg('pinToData', name, host), command, ...(note && { note }) };
+  const step = service && remedyStep(record, service, 'pinToData', host);
+  return step && { ...step, command: step.command.replace(' update ', ' update --detach ') };
 }

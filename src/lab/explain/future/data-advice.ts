@@ -31,6 +31,7 @@ export function dataAdvice(record: RunRecord, service: Service): readonly Fix[] 
   const edit = allEdits(
     edits.removeConstraints(...added),
     edits.addConstraints(`node.hostname==${home.machine}`),
+    edits.stopFirst(),
   );
   const pin = changeService(record, msg('returnToData', name, home.machine, machine), service, edit);
   const isHome = (world: SwarmWorld): boolean =>

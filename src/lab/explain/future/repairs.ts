@@ -1,6 +1,5 @@
 // Suggests undoing the faults that are in force.
 
-import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -12,7 +11,7 @@ import { currentOutage } from '../origins/availability.ts';
 import { faultsInForce } from '../origins/faults-in-force.ts';
 import { faultSummary } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
-import { isReady, repair, restoreAdvice, restoreHosts } from './advice.ts';
+import { isReady, openPort, repair, restoreAdvice, restoreHosts } from './advice.ts';
 import { type Advice, type Candidate, verifiedAdvice } from './trial.ts';
 
 /** Each single repair costs a trial. */
@@ -50,11 +49,8 @@ function repairOf(record: RunRecord, fault: Fault): readonly Advice[] {
   if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'pause')
     return restoreHosts(record, [fault.host]);
   const [, undo] = recordOf(fault).repair?.(fault) ?? [];
-  const opening =
-    fault.kind === 'firewall'
-      ? ({ kind: 'open', host: fault.host, port: managerPortOf(record.world.stateOf(fault.host)) } as const)
-      : undo;
-  if (opening?.kind === 'open') return [repair(msg('openPort', opening.port, opening.host), [opening])];
+  if (fault.kind === 'firewall') return [openPort(record, fault.host)];
+  if (undo?.kind === 'open') return [openPort(record, undo.host, undo.port)];
   if (undo === undefined) return [];
   if (undo.kind === 'heal') return [repair(msg('repairNetwork'), [undo])];
   if (undo.kind === 'address')

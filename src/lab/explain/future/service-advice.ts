@@ -1,19 +1,18 @@
 // The advice for a service that does not converge. An incident often has two causes, such as a bad release and a lost
 // node, so each change of the service is tried alone, and then after each repair of what the service runs on.
 
-import { statedBytes } from '../../../simulation/agent/memory.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { groupsOf } from '../../base/groups.ts';
-import { allEdits, edits, type SpecEdit } from '../../fixes/catalogue.ts';
-import { usualValues } from '../../fixes/usual-values.ts';
+import { allEdits, edits } from '../../fixes/catalogue.ts';
+import type { Remedy } from '../../fixes/remedies.ts';
+import { startupOf } from '../../fixes/values.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { lostSuccessor, serviceCause } from '../../observe/cause/cause-of.ts';
 import { isUnqueued } from '../../observe/cause/obstacles.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { absenceOf, attachAdvice, dependencyOf } from '../network/dependencies.ts';
 import { runningContainers } from '../origins/availability.ts';
@@ -21,7 +20,7 @@ import { missedConstraint } from '../placement/near-misses.ts';
 import { nodeRepairs, placementRemedies } from '../placement/remedies.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
-import { changeService, forceUpdateAdvice, removeNode, unpause, withChangedSpec } from './advice.ts';
+import { forceUpdateAdvice, offerFor, removeNode, stepFor, unpause, withChangedSpec } from './advice.ts';
 import { earlierSettings, rollBack } from './release-advice.ts';
 import { registryRepair } from './repairs.ts';
 import { runningTasks, standingOf } from './standing.ts';
@@ -125,35 +124,26 @@ function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {
 }
 
 /** Advice for a program that is killed for lack of time or memory: raise that limit, and redo a rolled-back update. */
-function allowances(record: RunRecord, cause: ServiceCause): readonly Advice[] {
+function allowances(record: RunRecord, cause: ServiceCause): readonly Candidate[] {
   const { service } = cause;
   const failed = 'loss' in cause ? cause.loss?.task : undefined;
   const task = failed ?? (cause.kind === 'shortfall' ? cause.tasks[0] : undefined);
   const isRolledBack =
     service.updateStatus?.state === 'rollback_completed' && cause.kind === 'update stopped';
   const image = isRolledBack && task ? [edits.image(task.spec.container.image)] : [];
-  const [text, edit] = (task && allowanceFor(record, task)) ?? [];
-  return text && edit ? [changeService(record, text, service, allEdits(...image, edit))] : [];
+  const remedy = task !== undefined && allowanceFor(record, service, task);
+  return [remedy ? stepFor(record, remedy, allEdits(...image, remedy.edit)) : undefined];
 }
 
-function allowanceFor(
-  record: RunRecord,
-  { id, nodeId, spec }: Task,
-): readonly [Message, SpecEdit] | undefined {
-  const container = containerOf(record.world, record.nodeName(nodeId), id);
-  if (container === undefined) return undefined;
-  if (container.outOfMemory && spec.limits.memoryBytes > 0) {
-    let limit = 2 * spec.limits.memoryBytes;
-    while (limit <= statedBytes(container)) limit *= 2;
-    return [msg('raiseMemoryLimit'), edits.memoryLimit(limit)];
-  }
-  const { health, serves } = container.behaviour;
-  const readyAfter =
-    health === undefined ? serves?.after : health.kind === 'never' ? undefined : health.after;
-  if (!readyAfter || container.healthCheck === undefined || container.lacks !== undefined) return undefined;
-  if (container.health.failures === 0 && container.health.status !== 'starting') return undefined;
-  const startPeriod = Math.max(usualValues.startPeriod, Math.ceil((2 * readyAfter) / minute) * minute);
-  return [msg('raiseStartPeriod'), edits.healthCheck({ startPeriod })];
+function allowanceFor(record: RunRecord, service: Service, task: Task): Remedy | false {
+  const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
+  if (container === undefined) return false;
+  const offer = offerFor(record, { ...service, spec: { ...service.spec, task: task.spec } }, task);
+  const { outOfMemory, health, healthCheck, lacks, behaviour } = container;
+  const isStarting = health.failures > 0 || health.status === 'starting';
+  const needsTime =
+    healthCheck !== undefined && isStarting && lacks === undefined && startupOf(behaviour) > 0;
+  return (outOfMemory && offer('moreMemory')) || (needsTime && offer('longerStartPeriod'));
 }
 
 /** Removing the lost node also ends the updater's wait, but as a failure of the task. */

@@ -5,14 +5,13 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { serviceAnswering } from '../../observe/cause/needs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
+import { remedyStep } from '../future/advice.ts';
 import { type Candidate, verifiedAdvice } from '../future/trial.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
@@ -48,13 +47,13 @@ export function sharesNetwork(client: TaskSpec, target: Service): boolean {
 /** Undefined if the two services have a network in common. If neither has any, the advice creates one. */
 export function attachAdvice(record: RunRecord, client: Service, target: Service): Candidate {
   if (sharesNetwork(client.spec.task, target)) return undefined;
-  const attach = (service: Service, network: string) =>
-    changeService(record, msg('attachNetwork', service.spec.name, network), service, edits.network(network));
+  const attach = (service: Service, network: string) => remedyStep(record, service, 'attach', network);
   const [own, theirs] = [client, target].map(({ spec }) => networksOf(spec.task)[0]);
   if (theirs !== undefined) return attach(client, record.nameOf('network', theirs));
   if (own !== undefined) return attach(target, record.nameOf('network', own));
   const network = `${target.spec.name}-net`;
   const first = attach(target, network);
+  if (first === undefined) return undefined;
   const command = `docker network create --driver overlay ${network} && ${first.command}`;
   return [{ ...first, command }, ...(client.id === target.id ? [] : [attach(client, network)])];
 }

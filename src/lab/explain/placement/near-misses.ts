@@ -8,7 +8,7 @@ import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { constraintTypos, intendedLabel } from '../../observe/cause/typos.ts';
 import { exclusiveConstraints } from '../../observe/exclusive-constraints.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { changeNode, changeService } from '../future/advice.ts';
+import { changeNode, changeService, remedyStep } from '../future/advice.ts';
 import type { Candidate } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -43,8 +43,8 @@ export function conflictOf(record: RunRecord, service: Service): NearMiss | unde
   const atHome = met.filter((each) => nodesOf(each).some(({ id }) => used.includes(id)));
   const meant = added.length === 1 ? added : hasMounts ? [...atHome, ...met].slice(0, 1) : met;
   if (meant.length < 2 || usableConstraints(meant).some(({ operator }) => operator === '!=')) {
-    const edit = edits.removeConstraints(...exclusive.filter((each) => each !== (meant[0] ?? written)));
-    return { ...found, correction: changeService(record, msg('removeConstraint'), service, edit) };
+    const others = exclusive.filter((each) => each !== (meant[0] ?? written));
+    return { ...found, correction: remedyStep(record, service, 'removeConstraints', others) };
   }
   // Several values were meant as alternatives, which only a common label can express.
   const label = `runs-${service.spec.name}`;
@@ -80,11 +80,10 @@ export function missedConstraint(record: RunRecord, service: Service): NearMiss 
     );
     return unknown && { written: unknown.written, sentence: msg('unknownConstraintKey', unknown.key) };
   }
-  const edit = allEdits(...typos.map(({ written, meant }) => edits.correctConstraint(written, meant)));
   return {
     written: first.written,
     sentence: msg('constraintNearlyMet', first.written, first.host, first.meant),
-    correction: changeService(record, msg('correctConstraint'), service, edit),
+    correction: remedyStep(record, service, 'correctConstraints', typos),
   };
 }
 
@@ -96,10 +95,9 @@ export function missedPreference(record: RunRecord, service: Service): NearMiss 
   if (written === undefined) return undefined;
   const meant = intendedLabel(written, nodes);
   if (meant === undefined) return { written, sentence: msg('preferenceWithoutLabel', written) };
-  const edit = allEdits(edits.correctPreference(written, meant), edits.force());
   return {
     written,
     sentence: msg('preferenceNearlyMet', written, meant),
-    correction: changeService(record, msg('correctPreference'), service, edit),
+    correction: remedyStep(record, service, 'correctPreference', written, meant),
   };
 }

@@ -8,15 +8,25 @@ import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { lookupLabel, removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service } from '../../../simulation/model/objects.ts';
-import type { NodeSpec, Resources } from '../../../simulation/model/spec.ts';
+import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { byDescending } from '../../base/order.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { edits } from '../../fixes/catalogue.ts';
+import { mayUseNewWorker, requiredLabels } from '../../fixes/machine-remedies.ts';
+import { portKey } from '../../fixes/remedies.ts';
+import { fittingReservations } from '../../fixes/values.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
-import { changeNode, changeService, isReady, rejoin, restoreHosts } from '../future/advice.ts';
+import {
+  changeNode,
+  isReady,
+  offerFor,
+  rejoin,
+  remedyStep,
+  restoreHosts,
+  stepFor,
+} from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import type { Advice, Candidate } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
@@ -72,14 +82,14 @@ export function placementRemedies(
       ...nodeRepairs(record, service, unready),
       ...labelCandidates(record, service, excluded, 'former'),
       rejectedBy('host ports').length > 0 ? publishFreePort(record, view, service) : undefined,
-      taken.length > 0 ? raiseMaxReplicas(record, service, taken) : undefined,
+      taken.length > 0 ? remedyStep(record, service, 'morePerNode', taken.length) : undefined,
       ...(full.length > 0 ? [...forgotten, machines] : []),
     ],
     others: [
       ...forgotten,
       lacksLabel ? machines : undefined,
       dropConstraints(record, service, task ? rejectedBy('constraints') : nodes),
-      lowerReservation(record, view, service, full),
+      full.length > 0 ? lowerReservation(record, view, service) : undefined,
     ],
   };
 }
@@ -248,7 +258,9 @@ function labelCandidates(
 const maxNewMachines = 3;
 
 /** Adds the workers that a number of tasks need, with the labels that their constraints require. */
-function addMachines(record: RunRecord, { spec: { name, mode, task } }: Service, tasks: number): Candidate {
+function addMachines(record: RunRecord, { spec }: Service, tasks: number): Candidate {
+  const { name, mode, task } = spec;
+  if (!mayUseNewWorker(spec, record.state()?.list('node') ?? [])) return undefined;
   // A global service gets a new slot on a new machine, so the judge would not see that its data stays behind.
   const hasLocalData = record.data
     .homesOf(name)
@@ -264,9 +276,7 @@ function addMachines(record: RunRecord, { spec: { name, mode, task } }: Service,
   const names: string[] = [];
   for (let number = 1; names.length < tasks / room; number += 1)
     if (!record.world.hasHost(`worker${number}`)) names.push(`worker${number}`);
-  const labels = usableConstraints(task.placement.constraints).flatMap(({ field, operator, label, value }) =>
-    field === 'node label' && operator === '==' ? `${label}=${value}` : [],
-  );
+  const labels = requiredLabels(spec).map((pair) => pair.join('='));
   const flags = labels.map((label) => `--label-add ${quoted(label)}`).join(' ');
   return names.map((host) => ({
     text: labels.length > 0 ? msg('addMachineWith', list(labels)) : msg('addMachine'),
@@ -284,40 +294,14 @@ export function dropConstraints(
     .filter((node) => !isUnusable(node))
     .map((node) => unmetConstraints(service, node))
     .sort((a, b) => a.length - b.length);
-  if (unmet.length === 0) return undefined;
-  const drop = changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...unmet));
-  return { ...drop, isLastResort: true };
+  const drop = remedyStep(record, service, 'removeConstraints', unmet);
+  return drop && { ...drop, isLastResort: true };
 }
 
-const mebibyte = 2 ** 20;
-
-/** Lowers the reservations to what is free on the node with the most capacity. */
-function lowerReservation(
-  record: RunRecord,
-  { scheduler }: SchedulerView,
-  service: Service,
-  nodes: readonly Node[],
-): Advice | undefined {
-  const { reservations } = service.spec.task;
-  const fitting = nodes
-    .flatMap(({ id }) => scheduler.nodes.get(id) ?? [])
-    .map((info): Resources => {
-      const nanoCpus = Math.min(reservations.nanoCpus, Math.max(0, info.nanoCpus));
-      const free = Math.floor(Math.max(0, info.memoryBytes) / mebibyte) * mebibyte;
-      const memoryBytes = Math.min(reservations.memoryBytes, free);
-      const generic = reservations.generic.filter((wanted) =>
-        info.generic.some(
-          (has) =>
-            has.kind === wanted.kind && (!('value' in has && 'value' in wanted) || has.value >= wanted.value),
-        ),
-      );
-      return { nanoCpus, memoryBytes, generic };
-    })
-    .sort((a, b) => b.nanoCpus - a.nanoCpus || b.memoryBytes - a.memoryBytes);
-  const [best] = fitting;
-  if (best === undefined || equalData(best, reservations)) return undefined;
-  const lower = changeService(record, msg('lowerReservation'), service, edits.reservations(best));
-  return { ...lower, isLastResort: true };
+function lowerReservation(record: RunRecord, { store }: SchedulerView, service: Service): Advice | undefined {
+  const fitting = fittingReservations({ swarm: record.swarm, state: store, service });
+  const lower = stepFor(record, offerFor(record, service)('lowerReservation', fitting));
+  return lower && { ...lower, isLastResort: true };
 }
 
 /** Publishes the next host port that is free on every node. */
@@ -326,23 +310,15 @@ function publishFreePort(
   { scheduler }: SchedulerView,
   service: Service,
 ): Advice | undefined {
-  const { endpoint } = service.spec;
-  const port = endpoint?.ports.find(
-    ({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0,
+  const held = [...scheduler.nodes.values()].flatMap(({ hostPorts }) => [...hostPorts.keys()]);
+  const own = (service.spec.endpoint?.ports ?? [])
+    .filter(({ publishMode }) => publishMode === 'host')
+    .map(portKey);
+  return remedyStep(
+    record,
+    service,
+    'otherPorts',
+    own.filter((port) => held.includes(port)),
+    held,
   );
-  if (endpoint === undefined || port === undefined) return undefined;
-  const { protocol, publishedPort: busy } = port;
-  const isHeld = (number: number) =>
-    [...scheduler.nodes.values()].some(({ hostPorts }) => hostPorts.has(`${protocol}/${number}`));
-  let free = busy + 1;
-  while (isHeld(free)) free += 1;
-  const edit = edits.ports((each) => (each === port ? { ...port, publishedPort: free } : each));
-  return changeService(record, msg('publishOtherPort'), service, edit);
-}
-
-function raiseMaxReplicas(record: RunRecord, service: Service, nodes: readonly Node[]): Advice | undefined {
-  const { mode, task } = service.spec;
-  const share = mode.kind === 'replicated' && nodes.length > 0 ? Math.ceil(mode.replicas / nodes.length) : 0;
-  const limit = Math.max(task.placement.maxReplicas + 1, share);
-  return changeService(record, msg('raiseMaxReplicas'), service, edits.replicasPerNode(limit));
 }

@@ -10,7 +10,7 @@ import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { JournalEntry } from '../../../simulation/sim/event.ts';
 import type { SpecEdit } from '../../fixes/catalogue.ts';
 import { createFlags } from '../../fixes/forms.ts';
-import { editsAgainst } from '../../fixes/races.ts';
+import { remediesAgainst } from '../../fixes/remedies.ts';
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -29,9 +29,9 @@ export function withRace(record: RunRecord, service: Service, draft: Draft): Dra
     const harm = record.world.races.lastHarm(race, name);
     if (command === undefined || harm === undefined || harm.at < command.at) continue;
     const link = linkAt({ at: harm.at, seq: harm.event }, 'updater', msg('takesHarmfulSide', race));
-    const edit = editsAgainst(race, command.spec).find((each) =>
-      avoids(record, command, each, race, harm.at),
-    );
+    const { edit } =
+      remediesAgainst(race, command.spec).find((each) => avoids(record, command, each.edit, race, harm.at)) ??
+      {};
     // No command is offered, because any change of the service would resume a paused update.
     const advice = edit && { text: msg('avoidRace', race, createFlags(command.spec, edit)) };
     found = {

@@ -6,7 +6,6 @@ import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import type { ServiceCause, Shortfall, Surplus } from '../../observe/cause/cause.ts';
 import { causeOf, closedPortOfService, isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
 import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../observe/cause/facts.ts';
@@ -18,7 +17,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
+import { remedyStep } from '../future/advice.ts';
 import { dataAdvice } from '../future/data-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -304,7 +303,7 @@ function isUpdateComplete({ updateStatus }: Service): boolean {
 function explainNoTasks(record: RunRecord, service: Service): Omit<Draft, 'line'> {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
-  const up = changeService(record, msg('scaleUp'), service, edits.replicas(1));
+  const up = remedyStep(record, service, 'scaleUp');
   const advice = verifiedAdvice(record, [up], { serviceId: service.id, tasks: 1 });
   return {
     subject: name,
@@ -424,7 +423,7 @@ function explainDuplicateSlot(
         !isPaused(event.before),
     );
   const cause = pause ?? creations.at(-1);
-  const label = changeService(record, msg('updateService'), service, edits.label('trim', '1'));
+  const label = remedyStep(record, service, 'touch');
   const advice = verifiedAdvice(record, [label], { serviceId: service.id });
   return {
     subject: name,

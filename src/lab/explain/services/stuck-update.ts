@@ -3,11 +3,12 @@
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
+import { remediesFor } from '../../fixes/remedies.ts';
 import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
+import { stepFor } from '../future/advice.ts';
 import { rollBack } from '../future/release-advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -95,11 +96,10 @@ function explainDeadlock(
   );
   const pending = record.historyOf('task', waiting.id).at(-1);
   const moment = pending ?? record.last;
-  const order = changeService(
+  // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
+  const order = stepFor(
     record,
-    msg('setUpdateOrder'),
-    service,
-    // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
+    remediesFor(service.spec)('stopFirst'),
     allEdits(edits.force(), edits.stopFirst()),
   );
   const advice = verifiedAdvice(record, [order, rollBack(record, service)], { serviceId: service.id });

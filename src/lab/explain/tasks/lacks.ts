@@ -2,14 +2,14 @@
 
 import type { Service } from '../../../simulation/model/objects.ts';
 import { loginCommand } from '../../fixes/forms.ts';
-import { neededReservations } from '../../fixes/reservations.ts';
+import { reservationsFor } from '../../fixes/remedies.ts';
 import type { Loss } from '../../observe/cause/cause.ts';
 import type { Lack } from '../../observe/cause/lacks.ts';
 import type { UnpushedImage } from '../../observe/unpushed.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, sendLogin } from '../future/advice.ts';
+import { sendLogin, stepFor } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { lackClause, lackDetails } from '../lack-text.ts';
 import { linkAt } from '../origins/links.ts';
@@ -49,9 +49,8 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
   if (lack.kind === 'path' || lack.kind === 'push') return undefined;
   const repairs = nodeRepairs(record, service);
   if (lack.kind === 'image') return verifiedAdvice(record, repairs, { serviceId: service.id });
-  const steps = neededReservations(lack.users).map(({ serviceId, edit }, i, all) => {
-    const user = record.state()?.get('service', serviceId);
-    const step = user && changeService(record, msg('reserveMemory', user.spec.name), user, edit);
+  const steps = reservationsFor(lack.users, record.state()).map((remedy, i, all) => {
+    const step = stepFor(record, remedy);
     // A service may converge only once the others have their reservations too.
     return step && i < all.length - 1 ? { ...step, command: `${step.command} --detach` } : step;
   });

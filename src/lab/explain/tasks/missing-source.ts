@@ -5,6 +5,7 @@ import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { quoted } from '../../base/shell-words.ts';
+import { pathInput } from '../../fixes/machine-remedies.ts';
 import { holdersOfPath } from '../../observe/cause/lacks.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
@@ -45,8 +46,7 @@ function providePath(
   mount: Mount | undefined,
   earlier: Task | undefined,
 ): Advice {
-  const body = { kind: 'node.make-volume', name: path, options: [], labels: [] } as const;
-  const copy = { copies: path, inputs: [{ kind: 'command', host, body }] } as const;
+  const copy = { copies: path, inputs: [pathInput(host, path)] };
   if (holder !== undefined) return { ...copy, text: msg('copySource', path, holder, host) };
   const hadData = earlier?.spec.container.mounts.some(({ target }) => target === mount?.target);
   if (hadData || (mount !== undefined && needsContent(mount)))

@@ -4,10 +4,9 @@ import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.
 import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/refusals.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { quoted } from '../../base/shell-words.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, type Fix, sourceRule } from '../draft.ts';
-import { changeService } from '../future/advice.ts';
+import { remedyStep } from '../future/advice.ts';
 import { serviceAdvice } from '../future/service-advice.ts';
 import { hasSteps, verifiedAdvice } from '../future/trial.ts';
 import type { Gap } from '../network/dependencies.ts';
@@ -77,7 +76,11 @@ function testAdvice(record: RunRecord, service: Service): readonly Fix[] | undef
   const { test: given } = service.spec.task.container.healthCheck ?? {};
   const [type, ...words] = (given && mistakeIn(given) && correctedTest(given)) || [];
   if (words.length === 0) return undefined;
-  const test = ['CMD-SHELL', (type === 'CMD' ? words.map(quoted) : words).join(' ')];
-  const change = changeService(record, msg('correctTest'), service, edits.healthCheck({ test }));
+  const change = remedyStep(
+    record,
+    service,
+    'correctTest',
+    (type === 'CMD' ? words.map(quoted) : words).join(' '),
+  );
   return verifiedAdvice(record, [change], { serviceId: service.id });
 }

@@ -10,11 +10,10 @@ import { parseSubnet } from '../../../simulation/model/networking/ip.ts';
 import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec, TaskSpec } from '../../../simulation/model/spec.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
+import { remedyStep } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -116,21 +115,16 @@ function publishFreePorts(
   service: Service,
   taken: readonly { readonly port: string }[],
 ): Advice | undefined {
-  const { endpoint } = service.spec;
-  if (endpoint === undefined) return undefined;
-  const held = new Set(
-    [...services.values()].flatMap(({ ports }) => ports.map((each) => `${each.protocol}/${each.port}`)),
+  const held = [...services.values()].flatMap(({ ports }) =>
+    ports.map((each) => `${each.protocol}/${each.port}`),
   );
-  const ports = endpoint.ports.map((port) => {
-    const { protocol, publishedPort } = port;
-    if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
-    let free = publishedPort + 1;
-    while (held.has(`${protocol}/${free}`)) free += 1;
-    held.add(`${protocol}/${free}`);
-    return { ...port, publishedPort: free };
-  });
-  const edit = edits.ports((port) => ports[endpoint.ports.indexOf(port)] ?? port);
-  return changeService(record, msg('publishOtherPort'), service, edit);
+  return remedyStep(
+    record,
+    service,
+    'otherPorts',
+    taken.map(({ port }) => port),
+    held,
+  );
 }
 
 /** The fixed ports of a service that other services hold. */

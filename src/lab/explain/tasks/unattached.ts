@@ -4,12 +4,11 @@
 import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
 import type { AllocatorState } from '../../../simulation/manager/allocator/state.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
-import { edits } from '../../fixes/catalogue.ts';
 import { awaitedNetworks } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService } from '../future/advice.ts';
+import { remedyStep } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -72,8 +71,6 @@ function scaleDown(
   const holders = (record.state()?.tasksOfService(service.id) ?? []).filter(({ id }) =>
     tasks.get(id)?.some((address) => address.networkId === networkId),
   );
-  const replicas = Math.floor(holders.length / 2);
-  if (replicas === 0) return undefined;
-  const down = changeService(record, msg('scaleDown'), service, edits.replicas(replicas));
+  const down = remedyStep(record, service, 'scaleDown', holders.length);
   return verifiedAdvice(record, [down], { serviceId: service.id });
 }

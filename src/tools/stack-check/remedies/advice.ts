@@ -1,7 +1,10 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
+import { timeText } from '../../../lab/base/time.ts';
+import { startPeriodFor, usualValues } from '../../../lab/fixes/values.ts';
 import { isSettingsFile } from '../../../lab/observe/data/storage.ts';
+import { parseDuration } from '../../../simulation/model/duration.ts';
 import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import { requiredPaths } from '../../../simulation/model/images/persistence.ts';
@@ -75,7 +78,8 @@ export function updateAdvice(service: StackService): Message | undefined {
     stopsAll && replicas === 1 && canOverlap(service) && 'order: start-first',
     spec.update?.failureAction !== 'rollback' && !service.profile.releasesWork && 'failure_action: rollback',
   ].filter((key) => key !== false);
-  const check = msg('addHealthCheck', name);
+  const startPeriod = timeText(startPeriodFor(parseDuration(service.profile.respondsAfter)));
+  const check = msg('addHealthCheck', name, timeText(usualValues.healthInterval), startPeriod);
   const steps = [
     keys.length > 0 && msg('setUpdateConfig', keys.join(', ')),
     !hasHealthCheck(service) &&

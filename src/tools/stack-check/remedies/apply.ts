@@ -4,16 +4,17 @@
 import type { Change } from '../../../lab/fixes/change.ts';
 import { applyChanges } from '../../../lab/fixes/edit-file.ts';
 import { updateLine } from '../../../lab/fixes/forms.ts';
+import { moreManagers } from '../../../lab/fixes/machine-remedies.ts';
 import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { locator } from '../../project/load/locate.ts';
 import { type OpenStack, type StackFile, sourcesOf, withTexts } from '../../project/load/stack-file.ts';
 import { serviceCalled, serviceNamesIn } from '../../project/services/names.ts';
+import { msg } from '../catalogue/message.ts';
 import type { CheckSettings } from '../check.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
-import { moreManagers } from './candidates.ts';
-import type { Fix } from './fixed-result.ts';
+import { type Fix, fileFix } from './fixed-result.ts';
 import { fixesFor } from './remedies.ts';
 
 type Deployed = Pick<StackResult, 'services'>;
@@ -101,14 +102,16 @@ function candidates(
       });
 }
 
+/** Promotes workers until there are three managers, which tolerate the loss of one. */
 function promotions(cluster: ClusterRequest): readonly Fix[] {
   const workers = namesOf(cluster).filter(
     ({ name, role }) => role === 'worker' && cluster.nodes?.[name]?.off !== true,
   );
-  return moreManagers(
-    cluster.managers,
-    workers.map(({ name }) => name),
-  );
+  const more = cluster.managers < 3 ? moreManagers(cluster.managers) : undefined;
+  if (more === undefined || cluster.managers + workers.length < more.managers) return [];
+  const promotes = workers.slice(0, more.managers - cluster.managers).map(({ name }) => name);
+  const commands = [`docker node promote ${promotes.join(' ')}`];
+  return [{ ...fileFix([], msg('moreManagers', more.drawback)), commands, promotes }];
 }
 
 /** The same cluster after the fixes have promoted some of its workers. */

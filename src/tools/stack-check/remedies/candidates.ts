@@ -1,19 +1,17 @@
-// Candidate fixes, with their preconditions on role, mode and file version. `remedies.ts` chooses them for each
-// finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
+// Takes remedies from the table as changes to a stack file, and adds those that change the file outside its services.
+// `remedies.ts` chooses them for each finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
 
-import { quoted } from '../../../lab/base/shell-words.ts';
-import { edits, type SpecEdit } from '../../../lab/fixes/catalogue.ts';
 import { fileChanges } from '../../../lab/fixes/forms.ts';
-import { usualValues } from '../../../lab/fixes/usual-values.ts';
+import { type Offer, type Remedy, remediesFor, wordsOf } from '../../../lab/fixes/remedies.ts';
+import { usualValues } from '../../../lab/fixes/values.ts';
 import { isIn, isSettingsFile } from '../../../lab/observe/data/storage.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
-import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { parseDuration } from '../../../simulation/model/duration.ts';
 import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
 import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
 import { requiredPaths } from '../../../simulation/model/images/persistence.ts';
-import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable, writtenTest } from '../../project/load/written.ts';
 import { healthTest } from '../../project/services/health-tests.ts';
@@ -26,9 +24,9 @@ import {
 } from '../../project/services/services.ts';
 import { volumeSharers } from '../../project/services/sharing.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';
-import { combined, type Fix, withTradeOff } from './fixed-result.ts';
+import { combined, type Fix, fileFix } from './fixed-result.ts';
 
 export interface FixContext {
   /** As deployed with the fixes that were chosen so far. */
@@ -41,27 +39,33 @@ export interface FixContext {
 /** A fix, or false if its preconditions are not met. */
 export type Option = Fix | false;
 
-/** A fix from the catalogue, as changes to the stack file. */
-export function edited({ name, spec }: StackService, edit: SpecEdit, ...tradeOff: readonly Message[]): Fix {
-  return { changes: fileChanges(spec, edit, name), commands: [], ...withTradeOff(...tradeOff) };
+/** The table of remedies, with what the check knows about the service. */
+export function offerFor(context: FixContext): Offer {
+  const { service } = context;
+  return remediesFor(service.spec, {
+    name: service.name,
+    startup: parseDuration(service.profile.respondsAfter),
+    canOverlap: canOverlap(service),
+    needsOwnFiles: needsExclusiveAccess(service),
+    fileVersion: fileVersionOf(context),
+  });
 }
 
-/** Combines the parts whose preconditions are met into one fix. */
-function together(...parts: readonly Option[]): Fix {
-  return combined(...parts.filter((part) => part !== false));
+/** A remedy as changes to the stack file, in which a constraint has spaces around its operator. */
+export function inFile({ service }: FixContext, remedy: Remedy | false): Option {
+  if (remedy === false) return false;
+  const changes = fileChanges(remedy.spec, remedy.edit, service.name).map((change) =>
+    change.at.at(-1) === 'constraints'
+      ? { ...change, value: String(change.value).replace(/ ?== ?/, ' == ') }
+      : change,
+  );
+  return fileFix(changes, ...(remedy.drawback === undefined ? [] : [msg('drawback', wordsOf(remedy))]));
 }
 
-/** Whether the file has the keys of version 3.MINOR. */
-function supports({ stack }: FixContext, minor: number): boolean {
-  return Number(stack?.config.version.split('.')[1] ?? minor) >= minor;
+/** The MINOR of version 3.MINOR. */
+function fileVersionOf({ stack }: FixContext): number {
+  return Number(stack?.config.version.split('.')[1] ?? Number.POSITIVE_INFINITY);
 }
-
-function startupSeconds({ profile }: StackService): number {
-  return Math.ceil(parseDuration(profile.respondsAfter) / second);
-}
-
-/** Seconds that `delay` allows beyond the startup time of a task. */
-const delayMargin = 10;
 
 /**
  * Changes of `update_config` and the health check, in the order in which they are tried: the smallest first.
@@ -69,15 +73,21 @@ const delayMargin = 10;
  */
 export function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
   const { service } = context;
-  const { oneByOne, wait, rollBack, watch, startFirst } = updateSettings(context);
+  const offer = offerFor(context);
+  const oneByOne = inFile(context, service.replicas > 1 && offer('oneAtATime'));
+  const wait = inFile(context, service.replicas > 1 && offer('updateDelay'));
+  const rollBack = inFile(context, offer('autoRollback'));
+  const watch = inFile(context, offer('autoRollback', usualValues.monitor));
+  const needsOverlap = service.probe !== undefined || service.needsZeroDowntime;
+  const startFirst = inFile(context, needsOverlap && offer('startFirst'));
   const options: Option[] = [];
 
   if (!losesRequests) {
     // Keep a bad image from reaching all replicas.
-    options.push(oneByOne, together(oneByOne, rollBack));
+    options.push(oneByOne, combined(oneByOne, rollBack));
     // Without a health check, only a delay lets a new task fail before the next one is replaced. With a check,
     // the delay avoids the race `extra-slot`.
-    options.push(together(oneByOne, wait), together(oneByOne, wait, rollBack, watch));
+    options.push(combined(oneByOne, wait), combined(oneByOne, wait, watch));
   } else if (isReadyWhenRunning(service)) {
     // These would not help a task that gets requests before it is ready. That needs a health check.
     options.push(oneByOne, startFirst);
@@ -87,134 +97,46 @@ export function saferUpdates(context: FixContext, losesRequests: boolean): reado
   if (addCheck === false && !hasHealthCheck(service)) return options;
   return [
     ...options,
-    together(oneByOne, addCheck),
-    together(oneByOne, addCheck, startFirst),
-    together(oneByOne, addCheck, rollBack, watch),
-    together(oneByOne, addCheck, startFirst, rollBack, watch),
+    combined(oneByOne, addCheck),
+    combined(oneByOne, addCheck, startFirst),
+    combined(oneByOne, addCheck, watch),
+    combined(oneByOne, addCheck, startFirst, watch),
   ];
 }
 
-/** Each is false if the service has that setting already, or cannot use it. */
-function updateSettings(
-  context: FixContext,
-): Record<'oneByOne' | 'wait' | 'rollBack' | 'watch' | 'startFirst', Option> {
-  const { service } = context;
-  const { spec, replicas } = service;
-  const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
-  const update = (change: Partial<UpdateConfig>, ...tradeOff: readonly Message[]): Fix =>
-    edited(service, edits.update(change), ...tradeOff);
-  const delaySeconds = startupSeconds(service) + delayMargin;
-  const mayStartFirst =
-    supports(context, 4) && canOverlap(service) && (service.probe !== undefined || service.needsZeroDowntime);
-  return {
-    oneByOne: replicas > 1 && parallelism !== 1 && update({ parallelism: 1 }, msg('slowerUpdate')),
-    wait:
-      replicas > 1 &&
-      delay < delaySeconds * second &&
-      update({ delay: delaySeconds * second }, msg('slowerUpdate')),
-    rollBack: failureAction !== 'rollback' && update({ failureAction: 'rollback' }),
-    watch: monitor < usualValues.monitor && update({ monitor: usualValues.monitor }),
-    startFirst:
-      order !== 'start-first' && mayStartFirst && update({ order: 'start-first' }, msg('sideBySide')),
-  };
-}
-
-/** A policy can give up for two reasons, and the finding stays until neither does. */
-export function restartPolicies(service: StackService): readonly Option[] {
-  const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
-  const always =
-    condition === 'on-failure' &&
-    edited(service, edits.restart({ condition: 'any' }), msg('alwaysRestarted'));
-  const unlimited =
-    maxAttempts > 0 && edited(service, edits.restart({ maxAttempts: 0 }), msg('restartedForever'));
-  return [always, unlimited, together(always, unlimited)];
-}
-
-export function stopFirst(service: StackService): Option {
-  const fix = edited(service, edits.stopFirst(), msg('stopsFirst'));
-  return fix.changes.length > 0 && fix;
-}
-
 export function noHealthCheck({ name }: StackService): Fix {
-  const changes = [{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }];
-  return { changes, commands: [], ...withTradeOff(msg('hangsUnnoticed')) };
+  return fileFix([{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }], msg('hangsUnnoticed'));
 }
 
 /** It starts from the test as it is written, so that its variables stay. */
 export function wellFormedTest({ service: { name }, stack }: FixContext): Option {
   const written = writtenTest(stack?.contents ?? [], name);
   const value = mistakeIn(written) && correctedTest(written);
-  if (value === undefined) return false;
-  return {
-    changes: [{ at: ['services', name, 'healthcheck', 'test'], value }],
-    commands: [],
-    ...withTradeOff(),
-  };
+  return value !== undefined && fileFix([{ at: ['services', name, 'healthcheck', 'test'], value }]);
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */
 function healthCheck(context: FixContext): Option {
-  const { service } = context;
-  const { spec, profile, role } = service;
-  const test = healthTest(service);
-  if (test === undefined || spec.task.container.healthCheck !== undefined) return false;
-  if (profile.hasHealthCheck === true || role === 'quorum member') return false;
+  const { service, stack } = context;
+  const { profile, role, port } = service;
   // An unset variable gets a made-up value, which must not end up in the user's file.
-  const isPortGuessed = context.stack?.unset.some(
-    ({ standIn }) => standIn === String(service.port?.targetPort),
-  );
-  if (isPortGuessed) return false;
-  const tradeOff = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
-  return together(
-    edited(
-      service,
-      edits.healthCheck({ test: ['CMD-SHELL', test], interval: usualValues.healthInterval }),
-      tradeOff,
-    ),
-    startPeriod(context),
-  );
-}
-
-/** Files before version 3.4 have no `start_period`, so they get more retries instead. */
-export function startPeriod(context: FixContext): Fix {
-  const { service } = context;
-  // It is generous, because the first check that passes ends it.
-  const seconds = Math.max(60, 3 * startupSeconds(service));
-  if (supports(context, 4)) return edited(service, edits.healthCheck({ startPeriod: seconds * second }));
-  const interval = (service.spec.task.container.healthCheck?.interval || usualValues.healthInterval) / second;
-  const retries = Math.ceil(seconds / interval);
-  return edited(service, edits.healthCheck({ retries }), msg('replacedLater'));
+  const isPortGuessed = stack?.unset.some(({ standIn }) => standIn === String(port?.targetPort));
+  if (profile.hasHealthCheck === true || role === 'quorum member' || isPortGuessed) return false;
+  return inFile(context, offerFor(context)('healthCheck', healthTest(service), port?.targetPort ?? 0));
 }
 
 /** Keeps the members of a cluster off each other's local files. */
 export function separateMembers(context: FixContext): Option {
   const { service } = context;
-  const { role, spec, replicas, hosts, storage } = service;
+  const { role, replicas, hosts, storage } = service;
   return (
     role === 'quorum member' &&
-    spec.mode.kind === 'replicated' &&
-    replicas > 1 &&
     // The limit would leave a replica pending if two share a machine now, and block a start-first update.
     new Set(hosts).size === replicas &&
     !startsFirst(service) &&
     storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
-    supports(context, 8) &&
-    edited(service, edits.replicasPerNode(1), msg('ownMachines'))
+    inFile(context, offerFor(context)('onePerNode'))
   );
-}
-
-/** A service with files on its machine would lose them by moving. */
-export function onManagers(service: StackService): Option {
-  const { spec, storage } = service;
-  return (
-    spec.mode.kind === 'replicated' &&
-    storage.every(({ scope }) => scope !== 'local') &&
-    managerConstraint(service)
-  );
-}
-
-function managerConstraint(service: StackService): Fix {
-  return edited(service, edits.addConstraints('node.role == manager'));
 }
 
 /** False for `replicas: ${N}` without a value for N, where the number is a guess. */
@@ -227,31 +149,27 @@ function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext)
 /** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
 export function pin(context: FixContext): Option {
   const { service, all } = context;
-  const { name, fullName, spec, storage, hosts } = service;
-  const constraint = `node.labels.${fullName} == yes`;
-  if (!hasOneReplica(context)) return false;
-  if (spec.task.placement.constraints.includes(constraint)) return false;
-  if (storage.some((volume) => volumeSharers(service, volume, all).length > 0)) return false;
-  const fix: Fix = {
-    ...edited(service, edits.addConstraints(constraint)),
-    commands: [
-      `docker service ps -f desired-state=running --format 'NODE is {{.Node}}' ${fullName}`,
-      `docker node update --label-add ${fullName}=yes NODE`,
-    ],
-    label: { key: fullName, machine: hosts[0] ?? '' },
-    ...withTradeOff(msg('downWithPin', name)),
-  };
-  const onManager = unplacedSocket(service) !== undefined && {
-    ...managerConstraint(service),
-    ...withTradeOff(msg('filesToManager')),
-  };
-  return together(fix, onManager, exclusiveAccess(service));
+  const { fullName, storage, hosts } = service;
+  const offer = offerFor(context);
+  const constraint = inFile(context, offer('pinToData', 'NODE', `node.labels.${fullName} == yes`));
+  const isShared = storage.some((volume) => volumeSharers(service, volume, all).length > 0);
+  if (!constraint || isShared || !hasOneReplica(context)) return false;
+  const commands = [
+    `docker service ps -f desired-state=running --format 'NODE is {{.Node}}' ${fullName}`,
+    `docker node update --label-add ${fullName}=yes NODE`,
+  ];
+  const onManager = unplacedSocket(service) !== undefined && inFile(context, offer('onManagers'));
+  return combined(
+    { ...constraint, commands, label: { key: fullName, machine: hosts[0] ?? '' } },
+    onManager && combined(onManager, fileFix([], msg('filesToManager'))),
+    exclusiveAccess(context),
+  );
 }
 
 /** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */
-function exclusiveAccess(service: StackService): Option {
-  if (needsExclusiveAccess(service)) return stopFirst(service);
-  return startsFirst(service) && { changes: [], commands: [], ...withTradeOff(msg('sameFilesInUpdate')) };
+function exclusiveAccess(context: FixContext): Option {
+  if (needsExclusiveAccess(context.service)) return inFile(context, offerFor(context)('stopFirst'));
+  return startsFirst(context.service) && fileFix([], msg('sameFilesInUpdate'));
 }
 
 /**
@@ -261,27 +179,24 @@ function exclusiveAccess(service: StackService): Option {
 export function persistence(context: FixContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
-  const tradeOff = msg('startsEmptyOnce', name);
+  const offer = offerFor(context);
   if (!hasOneReplica(context)) return false;
-  const hostname =
-    service.profile.lacksNodeName && edited(service, edits.hostname(name.replace(/[_.]/g, '-')));
-  if (hostname && service.storage.some(({ holdsData }) => holdsData))
-    return { ...hostname, ...withTradeOff(tradeOff) };
+  const hostname = inFile(context, profile.lacksNodeName && offer('fixedHostname'));
+  if (hostname && service.storage.some(({ holdsData }) => holdsData)) return hostname;
   const [path, ...others] = requiredPaths(profile) ?? [];
   if (path === undefined || others.length > 0) return false;
   // A mount inside the data directory is already meant for the data. It would have to be moved, not joined by another.
   if (spec.task.container.mounts.some(({ target }) => isIn(target, path))) return false;
   const volume = unusedName(`${stack === undefined ? fullName : name}-data`, stack?.config.volumes);
-  const changes = [
-    ...fileChanges(spec, edits.volume(volume, path), name),
-    { at: ['volumes', volume], value: {} },
-  ];
   const file = settingsFileOf(profile, spec.task.container);
-  const caveats = file === undefined ? [] : [msg('mountElsewhere', file)];
-  return together(
-    { changes, commands: [], ...withTradeOff(tradeOff, ...caveats) },
+  return combined(
+    inFile(context, offer('volume', path, volume)),
+    fileFix(
+      [{ at: ['volumes', volume], value: {} }],
+      ...(file === undefined ? [] : [msg('mountElsewhere', file)]),
+    ),
     hostname,
-    exclusiveAccess(service),
+    exclusiveAccess(context),
   );
 }
 
@@ -304,7 +219,7 @@ export function configs(context: FixContext): Option {
       readOnly || profile.data?.length === 0 || rowOf(profile).hasReadOnlySettings === true;
     return isBesideStackFile && isSettingsFile(target) && !isKeyOrCode && isNeverWritten;
   };
-  if (stack === undefined || !binds.every(mayBeConfig) || !supports(context, 3)) return false;
+  if (stack === undefined || !binds.every(mayBeConfig) || fileVersionOf(context) < 3) return false;
   const taken = new Map<string, unknown>(stack.config.configs);
   const changes = binds.flatMap(({ name: file, target }) => {
     const base = target.slice(target.lastIndexOf('/') + 1).replace(/[^\w.-]/g, '-');
@@ -316,11 +231,7 @@ export function configs(context: FixContext): Option {
       { at: ['configs', source, 'file'], value: file },
     ];
   });
-  return {
-    changes,
-    commands: [],
-    ...withTradeOff(msg('immutableConfigs')),
-  };
+  return fileFix(changes, msg('immutableConfigs'));
 }
 
 /** Makes a network of the service 16 times as large. One with a subnet in the file keeps its addresses. */
@@ -335,11 +246,10 @@ export function largerNetworks({ service, stack }: FixContext): readonly Option[
     const fallback = `10.${200 + ([...networks.keys()].indexOf(name) + 1)}.0.0/24`;
     const subnet = widened(pool === undefined ? fallback : stringAt(pool, 'subnet'));
     if (isExternal(network) || others.length > 0 || subnet === undefined) return false;
-    return {
-      changes: [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
-      commands: [],
-      ...withTradeOff(msg('newSubnet', subnet)),
-    };
+    return fileFix(
+      [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
+      msg('newSubnet', subnet),
+    );
   });
 }
 
@@ -353,15 +263,4 @@ function widened(subnet: string): string | undefined {
     return Number(octet) - (Number(octet) % size);
   });
   return `${octets.join('.')}/${bits}`;
-}
-
-/**
- * Promotes workers until there are three managers, which tolerate the loss of one.
- * @param workers the candidates for promotion
- */
-export function moreManagers(managers: number, workers: readonly string[]): readonly Fix[] {
-  const promotes = workers.slice(0, Math.max(0, 3 - managers));
-  if (promotes.length === 0 || managers + promotes.length < 3) return [];
-  const tradeOff = withTradeOff(msg('moreManagers'));
-  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, ...tradeOff }];
 }

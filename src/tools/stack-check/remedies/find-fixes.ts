@@ -7,7 +7,7 @@ import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
 import { affectedGroups, harmsData, isFixed, isSame, staysWithoutQuorum, worseCells } from './compare.ts';
-import { combined, type FindingWithFix, type Fix, withTradeOff } from './fixed-result.ts';
+import { combined, type FindingWithFix, type Fix, fileFix } from './fixed-result.ts';
 import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { adviceFor } from './remedies.ts';
@@ -167,14 +167,7 @@ class Search {
         const isFirst = chosen.find(({ finding }) => finding.service === service) === step;
         const longer = isFirst ? longerOutages(service, this.#before, after) : [];
         const tradeOff = outageTradeOff(longer, this.#protectsData(service));
-        return [
-          step,
-          combined(...fixesOf([step]), {
-            changes: [],
-            commands: [],
-            ...withTradeOff(...(tradeOff ? [tradeOff] : []), ...notes),
-          }),
-        ];
+        return [step, combined(...fixesOf([step]), fileFix([], ...(tradeOff ? [tradeOff] : []), ...notes))];
       }),
     );
     // Further managers are safe only with these pins, so all of them are one fix.

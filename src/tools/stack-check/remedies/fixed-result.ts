@@ -1,6 +1,7 @@
 // The final result of a stack check: findings with their verified fixes.
 // The field names are keys of the `--json` output, unless `report/json.ts` renames them.
 
+import { distinctBy } from '../../../lab/base/groups.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
@@ -49,12 +50,20 @@ export function withTradeOff(...parts: readonly Message[]): Pick<Fix, 'tradeOff'
     : { tradeOff: inEnglish(msg('semicolonSeparated', tradeOffMessages)), tradeOffMessages };
 }
 
-/** One fix that does what all of these do. */
-export function combined(...fixes: readonly Fix[]): Fix {
+/** A fix without commands. */
+export function fileFix(changes: readonly Change[], ...tradeOff: readonly Message[]): Fix {
+  return { changes, commands: [], ...withTradeOff(...tradeOff) };
+}
+
+/** One fix that does what all of these do. `false` stands for a part that does not apply. */
+export function combined(...parts: readonly (Fix | false)[]): Fix {
+  const fixes = parts.filter((part) => part !== false);
+  const changes = fixes.flatMap((fix) => fix.changes);
   const { promotes } = fixes.find((fix) => fix.promotes) ?? {};
   const { label } = fixes.find((fix) => fix.label) ?? {};
   return {
-    changes: fixes.flatMap(({ changes }) => changes),
+    // Two parts can make the same change, as a pin and the order of updates do.
+    changes: distinctBy(changes.toReversed(), (change) => change).toReversed(),
     commands: fixes.flatMap(({ commands }) => commands),
     ...(promotes && { promotes }),
     ...(label && { label }),

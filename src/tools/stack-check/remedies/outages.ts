@@ -1,6 +1,6 @@
 // Compares the outages of a service with and without its fixes.
 
-import { usualValues } from '../../../lab/fixes/usual-values.ts';
+import { usualValues } from '../../../lab/fixes/values.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { hasHealthCheck, type StackService } from '../../project/services/services.ts';
 import { type Message, msg } from '../catalogue/message.ts';

@@ -1,6 +1,3 @@
-// Candidate fixes for the findings about a proxy. They change only the service behind it.
-
-import { edits } from '../../../lab/fixes/catalogue.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
@@ -11,27 +8,20 @@ import type { OpenStack } from '../../project/load/stack-file.ts';
 import { definitionsOf } from '../../project/load/written.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
 import { msg } from '../catalogue/message.ts';
-import type { FixContext } from './candidates.ts';
-import { edited } from './candidates.ts';
-import { type Fix, withTradeOff } from './fixed-result.ts';
+import { type FixContext, inFile, type Option, offerFor } from './candidates.ts';
+import { type Fix, fileFix } from './fixed-result.ts';
 
-export function proxyFixes(
-  finding: 'proxy-cannot-reach' | 'proxy-wrong-network' | 'proxy-ignores-labels' | 'stale-addresses',
-  context: FixContext,
-): readonly Fix[] {
-  const link = context.service.routing?.link;
-  if (link === undefined)
-    return finding === 'stale-addresses'
-      ? [edited(context.service, edits.virtualIp(), msg('unevenLoad'))]
-      : [];
-  if (finding === 'proxy-ignores-labels') return [{ changes: readableLabels(context, link), commands: [] }];
-  if (finding === 'stale-addresses') return virtualIp(context, link);
-  const isShared = link.sharedNetworks.length > 0;
-  return (isShared ? link.sharedNetworks : link.proxyNetworks).map((network) => ({
-    changes: [...(isShared ? [] : attach(context, network)), ...networkLabel(context, link, network)],
-    commands: [],
-    ...(!isShared && withTradeOff(msg('reachableOn', network, context.service.name))),
-  }));
+export function networkFixes(context: FixContext): readonly Fix[] {
+  const { name, routing: { link } = {} } = context.service;
+  if (link === undefined) return [];
+  if (link.sharedNetworks.length > 0)
+    return link.sharedNetworks.map((network) => fileFix(networkLabel(context, link, network)));
+  return link.proxyNetworks.map((network) =>
+    fileFix(
+      [...attach(context, network), ...networkLabel(context, link, network)],
+      msg('reachableOn', network, name),
+    ),
+  );
 }
 
 function networkLabel(context: FixContext, link: ProxyLink, network: string): readonly Change[] {
@@ -52,8 +42,10 @@ function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink)
   return labels?.product === 'traefik-3' && !hasOld ? 'traefik.swarm' : 'traefik.docker';
 }
 
-function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
-  const { spec } = context.service;
+export function virtualIpFixes(context: FixContext): readonly Option[] {
+  const { spec, routing: { link } = {} } = context.service;
+  const fix = inFile(context, offerFor(context)('virtualIp'));
+  if (link === undefined) return [fix];
   // Sticky sessions need the addresses of the tasks.
   if (spec.endpoint?.mode === 'dnsrr' || spec.labels.some(([key]) => /\.sticky|lb_policy/.test(key)))
     return [];
@@ -71,18 +63,14 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
           link.labels?.product === 'traefik-1' ? virtualIpLabel : `${traefikPrefix(context, link)}.lbswarm`,
           'true',
         );
-  return [
-    {
-      changes,
-      commands: [],
-      ...withTradeOff(msg('unevenLoad')),
-    },
-  ];
+  return [fix && { ...fix, changes }];
 }
 
 /** Repeats the labels of the containers under `deploy`, corrects them, and adds the port if the image has only one. */
-function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLink): readonly Change[] {
+export function labelFixes(context: FixContext): readonly Fix[] {
   const { service, stack } = context;
+  if (service.routing?.link === undefined) return [];
+  const { labels, isSeenLocally } = service.routing.link;
   const { isOnContainers = isSeenLocally, mistake, pools = [], corrections = [] } = labels?.exposure ?? {};
   const own = stack === undefined ? service.spec.task.container.labels : pairsIn(written(context, 'labels'));
   const [port, another] = service.profile.build?.ports ?? [];
@@ -91,7 +79,7 @@ function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLin
       ? 'traefik.port'
       : `traefik.http.services.${pool}.loadbalancer.server.port`;
   const lacking = mistake === 'no port' && port !== undefined && another === undefined ? pools : [];
-  return [
+  const changes = [
     ...own.flatMap(([key, value]) =>
       isOnContainers && /^(?:traefik|caddy)/i.test(key) && corrections.every((each) => each.key !== key)
         ? setLabel(context, key, value)
@@ -100,6 +88,7 @@ function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLin
     ...corrections.flatMap(({ key, value }) => setLabel(context, key, value)),
     ...lacking.flatMap(({ name }) => setLabel(context, portLabel(name), String(port))),
   ];
+  return [fileFix(changes)];
 }
 
 /** Labels are written as a list or as a mapping. */

@@ -1,5 +1,6 @@
 // What can be done about each finding: the fixes to try, and the advice if none of them is verified.
 
+import type { Offer, Remedy } from '../../../lab/fixes/remedies.ts';
 import { untagged } from '../../../simulation/model/images/image.ts';
 import type { FindingName } from '../../project/load/finding-records.ts';
 import { dataLockOf } from '../../project/services/behaviour.ts';
@@ -12,32 +13,30 @@ import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeA
 import {
   configs,
   type FixContext,
+  inFile,
   largerNetworks,
   noHealthCheck,
   type Option,
-  onManagers,
+  offerFor,
   persistence,
   pin,
-  restartPolicies,
   saferUpdates,
   separateMembers,
-  startPeriod,
-  stopFirst,
   wellFormedTest,
 } from './candidates.ts';
 import type { Fix } from './fixed-result.ts';
-import { proxyFixes } from './proxy-fixes.ts';
+import { labelFixes, networkFixes, virtualIpFixes } from './proxy-fixes.ts';
 
-interface Remedy {
-  fixes?(context: FixContext, cause: Finding['cause']): readonly Option[];
+interface FindingRow {
+  fixes?(context: FixContext, cause: Finding['cause'], offer: Offer): readonly (Option | Remedy)[];
   advice?(service: StackService, cause: Finding['cause'], all: readonly StackService[]): Message | undefined;
 }
 
-const remedies: Readonly<Record<FindingName, Remedy>> = {
+const remedies: Readonly<Record<FindingName, FindingRow>> = {
   'invalid-file': {},
   'never-comes-up': {
-    fixes: (context, cause) => [
-      cause.at(-1) === 'healthcheck' && startPeriod(context),
+    fixes: (context, cause, offer) => [
+      cause.at(-1) === 'healthcheck' && offer('longerStartPeriod'),
       cause.at(-1) === 'test' && wellFormedTest(context),
     ],
     advice: startAdvice,
@@ -50,22 +49,27 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   'container-name': { advice: (service, _, all) => containerNameAdvice(service, all) },
   'ambiguous-name': { advice: (service, _, all) => nameAdvice(service, all) },
   'needs-manager': {
-    fixes: ({ service }) => [service.routing?.socketProxy === undefined && onManagers(service)],
+    // A service with files on its machine would lose them by moving.
+    fixes: ({ service: { routing, storage } }, _, offer) => [
+      routing?.socketProxy === undefined &&
+        storage.every(({ scope }) => scope !== 'local') &&
+        offer('onManagers'),
+    ],
     advice: ({ routing }) =>
       routing?.socketProxy === undefined
         ? msg('pinToManager')
         : msg('constrainToManagers', routing.socketProxy),
   },
   'proxy-ignores-labels': {
-    fixes: (context) => proxyFixes('proxy-ignores-labels', context),
+    fixes: labelFixes,
     advice: labelAdvice,
   },
   'proxy-cannot-reach': {
-    fixes: (context) => proxyFixes('proxy-cannot-reach', context),
+    fixes: networkFixes,
     advice: () => msg('joinProxyNetwork'),
   },
   'proxy-wrong-network': {
-    fixes: (context) => proxyFixes('proxy-wrong-network', context),
+    fixes: networkFixes,
     advice: () => msg('joinProxyNetwork'),
   },
   'address-fails': {
@@ -79,8 +83,8 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   },
   'data-not-in-volume': { fixes: (context) => [persistence(context)], advice: volumeAdvice },
   'two-writers': {
-    fixes: (context, cause) => [
-      cause.includes('order') ? stopFirst(context.service) : separateMembers(context),
+    fixes: (context, cause, offer) => [
+      cause.includes('order') ? offer('stopFirst') : separateMembers(context),
     ],
     advice: ({ role }) => msg(role === 'quorum member' ? 'separateMembers' : 'oneContainer'),
   },
@@ -99,7 +103,10 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   // Its fix changes the swarm and no service: see `apply.ts`.
   'no-majority': {},
   'never-back': {
-    fixes: ({ service }) => restartPolicies(service),
+    // The condition `none` is the user's decision.
+    fixes: ({ service }, _, offer) => [
+      service.spec.task.restart?.condition !== 'none' && offer('alwaysRestart'),
+    ],
     advice: ({ name }, cause) => (cause.includes('condition') ? msg('restartAlways', name) : undefined),
   },
   'machine-tied': {
@@ -113,14 +120,14 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   },
   'no-room': { advice: () => msg('addMachine') },
   'update-stuck': {
-    fixes: ({ service }, cause) => [cause.includes('order') && stopFirst(service)],
+    fixes: (_, cause, offer) => [cause.includes('order') && offer('stopFirst')],
     advice: (service, cause) =>
       cause.includes('order') ? msg(dataLockOf(service) ? 'oneContainer' : 'makeRoom') : undefined,
   },
   'bad-image-spreads': { fixes: (context) => saferUpdates(context, false), advice: updateAdvice },
   'update-loses': { fixes: (context) => saferUpdates(context, true), advice: updateAdvice },
   'stale-addresses': {
-    fixes: (context) => proxyFixes('stale-addresses', context),
+    fixes: virtualIpFixes,
     advice: ({ routing, image }) =>
       routing?.link === undefined ? msg('nameVirtualIp') : msg('keepServing', untagged(image)),
   },
@@ -132,8 +139,10 @@ export function fixesFor(
   { name, cause }: Pick<Finding, 'name' | 'cause'>,
   context: FixContext,
 ): readonly Fix[] {
-  const options = remedies[name].fixes?.(context, cause) ?? [];
-  const fixes = options.filter((fix): fix is Fix => fix !== false && fix.changes.length > 0);
+  const options = remedies[name].fixes?.(context, cause, offerFor(context)) ?? [];
+  const fixes = options
+    .map((each) => (each && 'edit' in each ? inFile(context, each) : each))
+    .filter((fix): fix is Fix => fix !== false && fix.changes.length > 0);
   const distinct = new Map(fixes.map((fix) => [JSON.stringify(fix.changes), fix]));
   return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
 }

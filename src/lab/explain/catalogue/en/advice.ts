@@ -1,6 +1,10 @@
 // English messages for suggested fixes.
 
+import type { RemedyWords } from '../../../fixes/remedies.ts';
+
 export const advice = {
+  remedy: ({ action, drawback }: RemedyWords) =>
+    `${action.charAt(0).toUpperCase()}${action.slice(1)}${drawback === undefined ? '' : `, which ${drawback}`}`,
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   restartEngine: (host: string) => `Restart Docker on ${host}`,
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
@@ -15,7 +19,6 @@ export const advice = {
   createDirectory: () => 'If the service may start without data, create the directory',
   forceUpdate: () => 'Force an update',
   restoreImage: () => 'Return to the previous image',
-  correctTest: () => 'Correct the health test',
   pushImage: () => 'Push the image',
   pushElsewhere: () => 'Tag the image for a registry that every node can reach, push it, and use that name.',
   rollBack: () => 'Roll back to the previous version',
@@ -24,41 +27,25 @@ export const advice = {
   removalRollsBack: (host: string) => `Removing ${host} from the swarm instead rolls the update back.`,
   returnToData: (service: string, home: string, host: string) =>
     `Pin ${service} to ${home}, which has its data. Anything written since stays on ${host}`,
-  raiseStartPeriod: () => 'Give the program more time to become healthy',
-  raiseMemoryLimit: () => 'Raise the memory limit',
   unpause: (containers: number) => `Unpause the container${containers === 1 ? '' : 's'}`,
   addMachine: () => 'Add a worker',
   addMachineWith: (labels: string) => `Add a worker that has ${labels}`,
   labelMustBeTrue: (host: string) => `If that label is not true of ${host}, label or add another machine.`,
   labelMustBeTrueAtData: (host: string, service: string) =>
     `If that label is not true of ${host}, correct the constraint: on another machine, ${service} would lack its data.`,
-  attachNetwork: (service: string, network: string) => `Attach ${service} to the network ${network}`,
   workAroundBug: () => 'Work around the bug',
   rebalance: () => 'Rebalance with a rolling restart',
   activateNode: () => 'Activate the node',
   labelNode: () => 'Label the node',
-  removeConstraint: () => 'Remove the constraint',
   requireCommonLabel: () => 'To allow either value, require one label that all those nodes have',
-  sendLogin: () => 'Log in to the registry, and send that login to the agents',
-  reserveMemory: (service: string) => `Reserve the memory that ${service} uses`,
-  lowerReservation: () => 'Lower the reservation',
-  publishOtherPort: () => 'Publish another port',
-  raiseMaxReplicas: () => 'Allow more replicas per node',
-  scaleUp: () => 'Scale the service up',
-  updateService: () => 'Update the service',
-  setUpdateOrder: () => 'Change the update order',
-  scaleDown: () => 'Scale the service down',
   sendKeepalives: (minutes: number) =>
     `Send data on the connection every ${minutes} minutes, for example with TCP keepalive.`,
-  raiseGracePeriod: () => 'Raise the stop grace period, which makes updates and drains slower',
   raiseMtu: (bytes: number, hosts: string) => `Allow packets of ${bytes} bytes between ${hosts}.`,
   stopContainer: () => 'Stop the container',
   copySource: (path: string, from: string, to: string) =>
     `Copy ${path} from ${from} to ${to}, or keep the service on ${from}.`,
   provideSource: (path: string, host: string) =>
     `Copy ${path} to ${host}. An empty directory cannot replace its content.`,
-  correctConstraint: () => 'Correct the constraint',
-  correctPreference: () => 'Correct the preference',
   changeStackFile: (file: string, keys: string) =>
     `The next deploy undoes that. In ${file || 'the stack file'}, set ${keys}.`,
   newClusterLoses: (others: string, host: string) =>
@@ -86,7 +73,6 @@ export const advice = {
   mayLeaveData: (service: string, to: string, source: string, from: string) =>
     `${service} may start on ${to}, but its data in ${source} is on ${from}`,
   addsDatabase: (service: string) => `each further replica of ${service} is a separate database`,
-  pinToData: (service: string, host: string) => `Keep ${service} on ${host}, which has its data`,
   splitsData: (service: string, source: string, isShared: boolean) =>
     `a further task of ${service} ${isShared ? 'also writes to' : 'starts without the data in'} ${source}`,
   losesAnonymousVolume: (service: string, path: string) =>
@@ -97,7 +83,6 @@ export const advice = {
     `an old task of ${service} runs on ${host}, which the managers cannot reach`,
   remediesDoHarm: (harm: string) => `Each remedy found does harm: ${harm}.`,
   hasSurplusTasks: (service: string) => `${service} has extra or outdated tasks`,
-  addHealthCheck: () => 'Add a health check, so that the next update waits until the program listens',
   addOwnHealthCheck: (port: number) =>
     `Add a health check that tests port ${port}, so that the next update waits until the program listens.`,
 };

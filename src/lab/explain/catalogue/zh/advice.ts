@@ -1,9 +1,11 @@
 // Chinese messages for suggested fixes.
 
 import type { advice as english } from '../en/advice.ts';
+import { translated } from './remedies.ts';
 import { zh } from './spacing.ts';
 
 export const advice: typeof english = {
+  remedy: (remedy) => translated(remedy).join('，代价是'),
   restartHosts: (hosts) => zh`重启 ${hosts}。`,
   restartEngine: (host) => zh`重启 ${host} 上的 Docker`,
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
@@ -18,7 +20,6 @@ export const advice: typeof english = {
   createDirectory: () => '如果服务可以在没有数据时启动，就创建目录',
   forceUpdate: () => '强制更新',
   restoreImage: () => '换回上一个镜像',
-  correctTest: () => '改正健康检查',
   pushImage: () => '推送镜像',
   pushElsewhere: () => '用所有节点都能访问的镜像仓库给镜像打标签，推送它，然后使用这个名称。',
   rollBack: () => '回滚到上一个版本',
@@ -27,38 +28,22 @@ export const advice: typeof english = {
   removalRollsBack: (host) => zh`如果改为把 ${host} 移出集群，这次更新会被回滚。`,
   returnToData: (service, home, host) =>
     zh`把 ${service} 固定到存有原数据的 ${home} 上。此后写入的数据会留在 ${host} 上`,
-  raiseStartPeriod: () => '给程序更多时间来通过健康检查',
-  raiseMemoryLimit: () => '提高内存上限',
   unpause: () => '取消暂停容器',
   addMachine: () => '添加一个工作节点',
   addMachineWith: (labels) => zh`添加一个符合 ${labels} 的工作节点`,
   labelMustBeTrue: (host) => zh`如果 ${host} 并不符合这个标签，请给另一台机器设置标签，或添加一台机器。`,
   labelMustBeTrueAtData: (host, service) =>
     zh`如果 ${host} 并不符合这个标签，请修改约束：在另一台机器上，${service} 会缺少它的数据。`,
-  attachNetwork: (service, network) => zh`把 ${service} 连接到网络 ${network}`,
   workAroundBug: () => '绕过这个缺陷',
   rebalance: () => '通过滚动重启重新均衡任务',
   activateNode: () => '激活节点',
   labelNode: () => '给节点设置标签',
-  removeConstraint: () => '移除约束',
   requireCommonLabel: () => '若要允许其中任意一个值，就改为要求这些节点共有的一个标签',
-  sendLogin: () => '登录镜像仓库，并把登录凭据传给各节点的代理',
-  reserveMemory: (service) => zh`为 ${service} 预留它实际使用的内存`,
-  lowerReservation: () => '减少资源预留',
-  publishOtherPort: () => '发布另一个端口',
-  raiseMaxReplicas: () => '允许每个节点运行更多副本',
-  scaleUp: () => '扩容服务',
-  updateService: () => '更新服务',
-  setUpdateOrder: () => '更改更新顺序',
-  scaleDown: () => '缩容服务',
   sendKeepalives: (minutes) => zh`每 ${minutes} 分钟在连接上发送数据，例如使用 TCP keepalive。`,
-  raiseGracePeriod: () => '延长停止宽限期，代价是更新和排空节点会变慢',
   raiseMtu: (bytes, hosts) => zh`让 ${bytes} 字节的数据包能在 ${hosts} 之间通过。`,
   stopContainer: () => '停止容器',
   copySource: (path, from, to) => zh`把 ${path} 从 ${from} 复制到 ${to}，或者让服务留在 ${from} 上。`,
   provideSource: (path, host) => zh`把 ${path} 复制到 ${host}。空目录不能代替它的内容。`,
-  correctConstraint: () => '更正约束',
-  correctPreference: () => '更正放置偏好',
   changeStackFile: (file, keys) => zh`下次部署会撤销这个更改。请在 ${file || 'stack 文件'} 中设置 ${keys}。`,
   newClusterLoses: (others, host) =>
     zh`这会把 ${others || '其他成员'} 逐出 Raft，并丢失 ${host} 尚未收到的更改。`,
@@ -83,7 +68,6 @@ export const advice: typeof english = {
   mayLeaveData: (service, to, source, from) =>
     zh`${service} 可能会在 ${to} 上启动，但它在 ${source} 中的数据在 ${from} 上`,
   addsDatabase: (service) => zh`${service} 每多一个副本，就多一个互不相干的数据库`,
-  pinToData: (service, host) => zh`把 ${service} 固定在存有它的数据的 ${host} 上`,
   splitsData: (service, source, isShared) =>
     isShared
       ? zh`${service} 的另一个任务也会写入 ${source}`
@@ -94,6 +78,5 @@ export const advice: typeof english = {
   oldTaskStillRuns: (service, host) => zh`${service} 的一个旧任务仍在管理节点无法连接的 ${host} 上运行`,
   remediesDoHarm: (harm) => zh`找到的每个办法都有危害：${harm}。`,
   hasSurplusTasks: (service) => zh`${service} 会有多余或过时的任务`,
-  addHealthCheck: () => '添加健康检查，让下一次更新等到程序开始监听',
   addOwnHealthCheck: (port) => zh`添加检测端口 ${port} 的健康检查，让下一次更新等到程序开始监听。`,
 };

@@ -77,8 +77,8 @@ export const advice = {
   cannotAvoidDowntime: (name: string) =>
     `set up replication, or take ${name} out of zero_downtime: two of its containers cannot use the same data or port`,
   setUpdateConfig: (keys: string) => `set update_config: { ${keys} }`,
-  addHealthCheck: (name: string) =>
-    `add a healthcheck that passes only when ${name} is ready (interval: 5s, start_period: 60s)`,
+  addHealthCheck: (name: string, interval: string, startPeriod: string) =>
+    `add a healthcheck that passes only when ${name} is ready (interval: ${interval}, start_period: ${startPeriod})`,
   noTestKnown: (advice: string, image: string) =>
     `${advice}. No test is proposed, because the programs of ${image} are not known`,
   useContainerPort: () => 'give the label the port inside the container, not a published one',

@@ -66,8 +66,8 @@ export const advice: typeof english = {
   cannotAvoidDowntime: (name) =>
     zh`配置数据复制，或者把 ${name} 从 zero_downtime 中去掉：它的两个容器不能共用数据或端口`,
   setUpdateConfig: (keys) => zh`设置 update_config: { ${keys} }`,
-  addHealthCheck: (name) =>
-    zh`添加一个只在 ${name} 就绪后才通过的 healthcheck（interval: 5s, start_period: 60s）`,
+  addHealthCheck: (name, interval, startPeriod) =>
+    zh`添加一个只在 ${name} 就绪后才通过的 healthcheck（interval: ${interval}, start_period: ${startPeriod}）`,
   noTestKnown: (advice, image) => zh`${advice}。不知道 ${image} 中有哪些程序，所以没有给出检查命令`,
   useContainerPort: () => '在标签中填写容器内部的端口，而不是发布的端口',
 };

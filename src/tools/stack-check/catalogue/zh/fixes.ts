@@ -1,5 +1,6 @@
 // Chinese messages for the trade-off and the outcome of a fix.
 
+import { translated } from '../../../../lab/explain/catalogue/zh/remedies.ts';
 import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
 import type { fixes as english } from '../en/fixes.ts';
 import { report } from './report.ts';
@@ -13,26 +14,16 @@ const endings = {
 };
 
 export const fixes: typeof english = {
+  drawback: (remedy) => translated(remedy)[1] ?? '',
+  moreManagers: () => '更多机器会保存集群的全部密钥',
   hangsUnnoticed: () => '卡住的副本不再被替换',
-  slowerUpdate: () => '更新需要更长时间',
-  sideBySide: () => '更新期间新旧版本会同时运行',
-  alwaysRestarted: () => '本该结束的程序也会被重新启动',
-  restartedForever: () => '永远无法运行的任务会被无限重启',
-  stopsFirst: () => '更新时先停止旧容器，再启动新容器',
-  tryTheTest: (command) => zh`通不过检查的容器会被终止，所以请先试运行：${command}`,
-  replacedLater: () => '卡住的容器要更晚才被替换',
-  ownMachines: () => '每个副本都需要单独的一台机器',
   filesToManager: () => '如果 NODE 是工作节点，请把文件移到一个管理节点上，并改为给它加标签',
-  downWithPin: (name) => zh`那台机器下线时，${name} 会中断`,
   sameFilesInUpdate: () => '更新期间新旧容器使用同一批文件',
-  startsEmptyOnce: (name) => zh`${name} 会有一次以空数据启动：请在更改前备份数据，更改后恢复`,
   mountElsewhere: (file) => zh`如果设置文件 ${file} 把数据放在别处，请把卷挂载到那里`,
   immutableConfigs: () => '配置的内容不能修改：每次改动文件，都要给配置换一个名称',
   newSubnet: (subnet) =>
     zh`${subnet} 在你的网络中必须未被使用；而且要先移除堆栈，因为 Docker 不会更改已有的网络`,
-  moreManagers: () => '每个管理节点都保存着集群的全部密钥，而且三个中必须有两个在线',
   reachableOn: (network, name) => zh`${network} 上的所有服务都能访问 ${name}`,
-  unevenLoad: () => '集群按连接而不是按请求做负载均衡，所以各副本的负载可能不均',
   reveals: (breaks) => zh`修复后会暴露另一个问题（${breaks}），请再检查一次`,
   longerIn: (group, before, after) =>
     zh`“${report.columnName(group)}”（原为 ${seconds(before)}，现为${after === Number.POSITIVE_INFINITY ? '一直中断' : seconds(after)}）`,

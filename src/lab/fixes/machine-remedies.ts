@@ -1,0 +1,107 @@
+// The part of the table of remedies (remedies.ts) that changes machines or the swarm, and no service. A report makes
+// such a change in the user's test, and `lab explain` and the stack check print commands.
+
+import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
+import { graceNormal } from '../../simulation/manager/dispatcher/nodes.ts';
+import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { usableConstraints } from '../../simulation/model/constraint.ts';
+import type { Node } from '../../simulation/model/objects.ts';
+import type { ClusterSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
+import { timeText } from '../base/time.ts';
+import { listOf } from '../base/wording.ts';
+import { balancerInterval } from '../observe/outages/waits.ts';
+
+export const withoutAutolock = {
+  setting: 'autolock',
+  text: 'turn autolock off (docker swarm update --autolock=false)',
+  swarm: (spec: ClusterSpec) => ({ ...spec, autoLock: false }),
+  drawback:
+    'leaves the key to the secrets on the disks of the managers: to keep it on, unlock each manager after a restart',
+};
+
+export const heartbeatPeriod = (period: number) => ({
+  setting: 'heartbeat period',
+  text: `shorten the heartbeat period (docker swarm update --dispatcher-heartbeat ${timeText(period)})`,
+  swarm: (spec: ClusterSpec) => ({
+    ...spec,
+    dispatcherHeartbeat: Math.min(period, spec.dispatcherHeartbeat),
+  }),
+  drawback: `replaces the tasks of a node that is silent for ${timeText(graceNormal * period)}`,
+});
+
+export const balancerChecks = (interval: number) => ({
+  setting: balancerInterval,
+  text: `let the load balancer check more often (${balancerInterval} ${timeText(interval)})`,
+  balancer: (config: LoadBalancerConfig) => ({
+    ...config,
+    checkEvery: Math.min(interval, config.checkEvery),
+  }),
+});
+
+/** The next odd number of managers, which tolerates one more loss. Undefined beyond five. */
+export function moreManagers(
+  present: number,
+): { readonly managers: number; readonly drawback: string } | undefined {
+  const managers = present + 1 + (present % 2);
+  return managers > 5 ? undefined : { managers, drawback: 'gives further machines all secrets of the swarm' };
+}
+
+/** Puts the source of a bind mount on each machine that the service may run on. Undefined if all of them have it. */
+export function pathCopy(
+  { name, task }: ServiceSpec,
+  path: string,
+  holders: readonly string[],
+  nodes: readonly Node[],
+) {
+  const machines = nodes
+    .filter((node) => meetsConstraints(task.placement.constraints, node))
+    .flatMap(({ description }) => description?.hostname ?? [])
+    .filter((machine) => !holders.includes(machine));
+  if (machines.length === 0) return undefined;
+  return {
+    machines,
+    text: `copy ${path} to ${machines.length > 4 ? `each machine that may run ${name}` : listOf(machines)}`,
+    drawback: 'you must repeat for each change and each new machine, unless you use a config',
+    inputs: machines.map((host) => pathInput(host, path)),
+  };
+}
+
+/** Creates a path on a machine, in place of the user's copy. */
+export function pathInput(host: string, name: string) {
+  return {
+    kind: 'command',
+    host,
+    body: { kind: 'node.make-volume', name, options: [], labels: [] },
+  } as const;
+}
+
+/** The node labels that the constraints ask for. A remedy gives them to a machine. */
+export function requiredLabels({ task }: ServiceSpec): Labels {
+  return usableConstraints(task.placement.constraints)
+    .filter(({ field, operator }) => field === 'node label' && operator === '==')
+    .map(({ label, value }) => [label, value] as const);
+}
+
+/** Whether a label names hardware, and so cannot go on just any machine. */
+export function namesHardware(labels: Labels): boolean {
+  const hardware =
+    /(?:^|[^a-z])(?:[cgt]pus?|cuda|nvidia|ssd|hdd|nvme|disk|arch|ram|mem(?:ory)?)(?:$|[^a-z])/i;
+  return labels.flat().some((word) => hardware.test(word));
+}
+
+/** False if a constraint names a machine that exists, or keeps the service on the managers. */
+export function mayUseNewWorker({ task }: ServiceSpec, nodes: readonly Node[]): boolean {
+  return !task.placement.constraints.some((written) =>
+    usableConstraints([written]).some(({ field, operator, value }) => {
+      if (field === 'role') return (operator === '==') === (value === 'manager');
+      const namesMachine = operator === '==' && (field === 'hostname' || field === 'id');
+      return namesMachine && nodes.some((node) => meetsConstraints([written], node));
+    }),
+  );
+}
+
+/** The name of a node in a command: its ID if the machine has joined again, because Docker refuses a name with two entries. */
+export function nodeArgument({ id, description }: Node, nodes: readonly Node[]): string {
+  const alike = nodes.filter((each) => each.description?.hostname === description?.hostname);
+  return alike.length > 1 ? id : (description?.hostname ?? id);
+}
