@@ -5,11 +5,13 @@ import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-b
 import { graceNormal } from '../../simulation/manager/dispatcher/nodes.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import type { ClusterSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
 import { timeText } from '../base/time.ts';
 import { listOf } from '../base/wording.ts';
 import { balancerInterval } from '../observe/outages/waits.ts';
+import { nextName } from './values.ts';
 
 export const withoutAutolock = {
   setting: 'autolock',
@@ -82,6 +84,14 @@ export function requiredLabels({ task }: ServiceSpec): Labels {
     .map(({ label, value }) => [label, value] as const);
 }
 
+/** The values that nodes have for a required label, as `key=value`, if no node has the required value. */
+export function otherValues(spec: ServiceSpec, nodes: readonly Node[]): readonly string[] {
+  return requiredLabels(spec).flatMap(([key, required]) => {
+    const values = new Set(nodes.flatMap((node) => lookupLabel(node.spec.labels, key) ?? []));
+    return values.has(required) ? [] : [...values].map((value) => `${key}=${value}`);
+  });
+}
+
 /** Whether a label names hardware, and so cannot go on just any machine. */
 export function namesHardware(labels: Labels): boolean {
   const hardware =
@@ -104,4 +114,13 @@ export function mayUseNewWorker({ task }: ServiceSpec, nodes: readonly Node[]): 
 export function nodeArgument({ id, description }: Node, nodes: readonly Node[]): string {
   const alike = nodes.filter((each) => each.description?.hostname === description?.hostname);
   return alike.length > 1 ? id : (description?.hostname ?? id);
+}
+
+/** Docker cannot change the content of a secret or a config. Undefined for any other error of a deploy. */
+export function renamedFile(
+  error: string,
+): { readonly kind: 'secret' | 'config'; readonly name: string; readonly next: string } | undefined {
+  const [, kind, name = ''] =
+    /failed to update (secret|config) (\S+): .*only updates to Labels are allowed/.exec(error) ?? [];
+  return kind === 'secret' || kind === 'config' ? { kind, name, next: nextName(name) } : undefined;
 }

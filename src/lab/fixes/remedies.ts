@@ -116,7 +116,8 @@ const table = {
     action: `let ${name} run ${key === 'node.hostname' ? 'on other machines' : 'elsewhere too'}`,
     edit: edits.removeConstraints(...equalitiesOn(key, spec)),
   }),
-  pin: (subject, machine: string) => pin(subject, machine, 'one machine'),
+  pin: (subject, machine: string) =>
+    equalitiesOn('node.hostname', subject.spec).length === 0 && pin(subject, machine, 'one machine'),
   /** @param constraint default: the name of the machine */
   pinToData: (subject, machine: string, constraint?: string) =>
     pin(subject, machine, 'the machine with its data', constraint),
@@ -339,12 +340,11 @@ function pin(
   place: string,
   constraint = `node.hostname==${machine}`,
 ): Row | false {
-  const { constraints } = spec.task.placement;
-  const isPinned = constraints.includes(constraint) || equalitiesOn('node.hostname', spec).length > 0;
   return (
     machine !== '' &&
-    replicas === 1 &&
-    !isPinned && {
+    spec.mode.kind === 'replicated' &&
+    replicas <= 1 &&
+    !spec.task.placement.constraints.includes(constraint) && {
       action: `pin ${name} to ${place}`,
       edit: allEdits(edits.addConstraints(constraint), ...(needsOwnFiles ? [edits.stopFirst()] : [])),
       drawback: `keeps ${name} down while ${machine} is`,

@@ -8,10 +8,11 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import type { Remark } from '../../../simulation/sim/event.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { fileKeys, loginCommand, nodeCommand, updateCommand } from '../../fixes/forms.ts';
-import { nodeArgument } from '../../fixes/machine-remedies.ts';
+import { nodeArgument, renamedFile } from '../../fixes/machine-remedies.ts';
 import {
   type Offer,
   type Remedy,
@@ -27,7 +28,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
 import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { currentOutage } from '../origins/availability.ts';
-import { list } from '../phrases.ts';
+import { duration, list } from '../phrases.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { tokenCommand } from './console.ts';
@@ -69,18 +70,35 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): reado
             all.map((host) => ({ kind, host })),
           ),
         ];
-  const cut = hostsThatAre('cut off');
+  const [off, cut] = [hostsThatAre('off'), hostsThatAre('cut off')];
+  const booting = off.filter((host) => bootEnd(record, host) !== undefined);
+  const until = Math.max(...booting.map((host) => bootEnd(record, host) ?? 0));
+  const wait = booting.length > 0 && msg('waitForBoot', list(booting), duration(until - record.world.now));
   const firewalled = cut.flatMap((host) => {
     const body = currentOutage(record, host)?.cause?.event.body;
     return body?.kind === 'close' || body?.kind === 'firewall' ? [body.host] : [];
   });
   return [
-    ...repairAll('restartHosts', 'restart', hostsThatAre('off')),
+    ...repairAll(
+      'restartHosts',
+      'restart',
+      off.filter((host) => !booting.includes(host)),
+    ),
     ...repairAll('resumeHosts', 'resume', hostsThatAre('frozen')),
     ...(cut.length > firewalled.length ? [repair(msg('repairNetwork'), [{ kind: 'heal' }])] : []),
     ...[...new Set(firewalled)].map((host) => openPort(record, host)),
+    ...(wait ? [{ text: wait, inputs: [], until }] : []),
     ...hostsThatAre('locked').map((host, i) => unlock(record, host, i)),
   ];
+}
+
+/** The virtual time at which a machine that is off starts by itself. Undefined if it does not. */
+export function bootEnd({ world }: RunRecord, host: string): number | undefined {
+  const start = world.journal.find(
+    ({ at, input }) =>
+      at > world.now && input.kind === 'fault' && input.fault.kind === 'restart' && input.fault.host === host,
+  );
+  return world.isUp(host) ? undefined : (world.hostOf(host).restartAt ?? start?.at);
 }
 
 /** @param port default: that of the machine's manager */
@@ -185,6 +203,12 @@ export function stackFileOf(record: RunRecord, service: Service): string {
   return words.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
 }
 
+/** The remedy for a deploy that has failed with this remark. No trial can test it, because it changes the user's file. */
+export function deployAdvice(remark: Remark): readonly Fix[] | undefined {
+  const file = remark.kind === 'error' ? renamedFile(remark.text) : undefined;
+  return file && [{ text: msg('renameFile', file.kind, file.name, file.next) }];
+}
+
 /** Replaces all tasks of a service without changing anything else. */
 export function forceUpdateAdvice(record: RunRecord, service: Service, text = msg('forceUpdate')): Advice {
   return changeService(record, text, service, edits.force());
@@ -217,12 +241,16 @@ export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
   const first: readonly Advice[] =
     node.spec.role === 'manager'
       ? [{ text: msg('demoteNode'), command: demote }]
-      : hasLeft(record.swarm, host, node.id)
+      : hasLeft(record.swarm, host, node.id) || isWiped(record, node.id)
         ? []
         : [{ text: msg('leaveSwarm'), command: 'docker swarm leave', host }];
   // The machine has left by then, but Docker needs the flag until it has marked the node down.
   const force = node.status.state === 'down' ? '' : '--force ';
   return [...first, { text: msg('removeNode'), command: `docker node rm ${force}${argument}` }];
+}
+
+export function isWiped({ departures }: RunRecord, nodeId: string): boolean {
+  return departures.get(nodeId)?.body.kind === 'wipe';
 }
 
 /** The managers whose machine has left the swarm, and perhaps joined again as a new node. They still count in Raft. */

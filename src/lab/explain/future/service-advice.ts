@@ -11,6 +11,7 @@ import type { Remedy } from '../../fixes/remedies.ts';
 import { startupOf } from '../../fixes/values.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { lostSuccessor, serviceCause } from '../../observe/cause/cause-of.ts';
+import { isLostToFault } from '../../observe/cause/losses.ts';
 import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../draft.ts';
@@ -20,7 +21,15 @@ import { missedConstraint } from '../placement/near-misses.ts';
 import { nodeRepairs, placementRemedies } from '../placement/remedies.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
-import { forceUpdateAdvice, offerFor, removeNode, stepFor, unpause, withChangedSpec } from './advice.ts';
+import {
+  forceUpdateAdvice,
+  offerFor,
+  remedyStep,
+  removeNode,
+  stepFor,
+  unpause,
+  withChangedSpec,
+} from './advice.ts';
 import { earlierSettings, rollBack } from './release-advice.ts';
 import { registryRepair } from './repairs.ts';
 import { runningTasks, standingOf } from './standing.ts';
@@ -100,6 +109,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
       missedConstraint(record, service)?.correction,
       dependency && attachAdvice(record, service, dependency),
       ...allowances(record, cause),
+      resumption(record, cause),
       lost || obstacle === 'not restarted' || isAbandoned ? force : undefined,
     ].flatMap((change) => afterRepairs(change)),
     ...placement.preferred,
@@ -109,6 +119,15 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
     ),
     ...placement.others,
   ];
+}
+
+/** For an update that a fault has paused, and not its release. */
+function resumption(record: RunRecord, cause: ServiceCause): Advice | undefined {
+  const isBlameless =
+    cause.kind === 'update stopped' && cause.loss !== undefined && isLostToFault(cause.loss);
+  return isBlameless && cause.service.updateStatus?.state === 'paused'
+    ? remedyStep(record, cause.service, 'resume')
+    : undefined;
 }
 
 function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {

@@ -32,6 +32,8 @@ export type Advice = Fix & {
   readonly copies?: string;
   /** Set if the user is told to take the next step while this command still waits. */
   readonly isConcurrent?: true;
+  /** Set if the user is told to wait: the virtual time at which that ends. */
+  readonly until?: number;
 } & (
     | { readonly command: string; readonly inputs?: never }
     | { readonly command?: never; readonly inputs: readonly Input<SwarmTypes>[] }
@@ -123,6 +125,10 @@ export function hasSteps(advice: readonly Fix[] | undefined): advice is readonly
   return advice !== undefined && advice[0]?.text.id !== 'remediesDoHarm';
 }
 
+export function isFullRepair(advice: readonly Fix[] | undefined): boolean {
+  return hasSteps(advice) && advice.every(({ text }) => text.id !== 'evenThen');
+}
+
 function printedPart({ text, command, host, note }: Advice): Fix {
   return { text, ...(command && { command }), ...(host && { host }), ...(note && { note }) };
 }
@@ -191,6 +197,8 @@ function tryFix(
     return user.end?.result === false;
   };
 
+  const waited = Math.max(0, ...steps.map(({ until = 0 }) => until - world.now));
+  if (waited > 0) runAhead(world, hasFailed, waited, fibers);
   // The symptom must stay away, so it is also tested every five seconds of the last minute.
   let nextLook = world.now + horizon - minute;
   let hasRelapsed = false;
@@ -245,7 +253,7 @@ function* takeSteps(
   const specs = () => [
     stateOf(world)
       ?.list('service')
-      .map(({ spec }) => spec),
+      .map(({ spec, updateStatus }) => [spec, updateStatus?.state === 'paused']),
     stateOf(world)
       ?.list('node')
       .map(({ spec }) => [spec.role, spec.availability, spec.labels]),
@@ -253,6 +261,7 @@ function* takeSteps(
   for (let step = remaining.shift(); step !== undefined; step = remaining.shift()) {
     for (const input of step.inputs ?? []) world.inject(input);
     world.runUntil(world.now);
+    if (step.until !== undefined && step.until > world.now) yield* sleepUntil(step.until);
     const [line, before] = [pastedLine(step), specs()];
     if (line !== undefined && step.isConcurrent) {
       fibers.start(terminal.run(line));

@@ -4,8 +4,8 @@ import { type Remedy, remediesFor } from '../../fixes/remedies.ts';
 import type { Fix } from '../draft.ts';
 import { stepFor, withChangedSpec } from '../future/advice.ts';
 import { runAhead } from '../future/look-ahead.ts';
+import { replayWith } from '../future/prevention.ts';
 import { verifiedAdvice } from '../future/trial.ts';
-import { type ApiCall, replayModified } from '../replay.ts';
 import type { Incident } from './incident.ts';
 
 /**
@@ -25,16 +25,8 @@ export function graceAdvice(
 }
 
 /** Repeats the run as if the service had always had the grace period. */
-function wouldRespond(
-  { past, request: { ended } }: Incident,
-  { spec, edit }: Remedy,
-  responseTime: number,
-): boolean {
-  const withGrace = (call: ApiCall): ApiCall => {
-    if (call.method !== 'service.create' && call.method !== 'service.update') return call;
-    return call.spec.name === spec.name ? { ...call, spec: edit(call.spec) } : call;
-  };
-  const world = replayModified(past.run, withGrace, () => false);
+function wouldRespond({ past, request: { ended } }: Incident, remedy: Remedy, responseTime: number): boolean {
+  const world = replayWith(past.run, remedy, () => false);
   const id = 'id' in ended.note ? ended.note.id : undefined;
   let outcome: string | undefined;
   world.watch({

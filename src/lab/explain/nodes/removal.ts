@@ -1,13 +1,14 @@
 // Explains a node that has left the swarm and is still listed, and suggests how to remove a node.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Node } from '../../../simulation/model/objects.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Draft, Fix } from '../draft.ts';
 import { withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { departedManagers, removeNode } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { bootEnd, departedManagers, isWiped, removeNode } from '../future/advice.ts';
+import { hasSteps, verifiedAdvice } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { managerReach } from '../raft/manager-reach.ts';
@@ -63,4 +64,15 @@ export function removalAdvice(record: RunRecord, nodeId: string): readonly Fix[]
       ?.list('node')
       .every(({ id }) => id !== nodeId) === true;
   return verifiedAdvice(record, [node && removeNode(record, node)], { isMet: isRemoved });
+}
+
+/**
+ * The removal of a node whose machine is off: if its disk is gone, or if it is a manager without which the swarm needs
+ * a smaller quorum. Empty for a machine that boots.
+ */
+export function removalIfGone(record: RunRecord, host: string, { id, spec }: Node): readonly Fix[] {
+  const raisesQuorum = spec.role === 'manager' && managerReach(record).members.length % 2 === 0;
+  const isOff = !record.world.isUp(host) && bootEnd(record, host) === undefined;
+  const steps = isOff && (raisesQuorum || isWiped(record, id)) ? removalAdvice(record, id) : undefined;
+  return hasSteps(steps) ? [{ text: msg('ifGoneForGood', host, spec.role === 'manager') }, ...steps] : [];
 }

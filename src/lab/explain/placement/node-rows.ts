@@ -60,6 +60,10 @@ function remedyOf(
 ): NodeRemedy | undefined {
   const remedies = rejecting.flatMap((finding) => finding.remedies);
   const changed = remedies.reduce((before, { change }) => change(before), match);
+  // Docker refuses to demote the last manager.
+  const managers = view.store.list('node').filter(({ role }) => role === 'manager');
+  if (managers.length === 1 && match.info.node.role === 'manager' && changed.info.node.role === 'worker')
+    return undefined;
   const verdict = evaluate(view, changed);
   if (verdict === undefined || verdict.failing.length > 0) return undefined;
   const first = chosen !== undefined && isRanked(match.task) && compareVerdicts(verdict, chosen) < 0;

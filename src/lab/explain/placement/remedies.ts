@@ -13,7 +13,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { byDescending } from '../../base/order.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { mayUseNewWorker, requiredLabels } from '../../fixes/machine-remedies.ts';
+import { mayUseNewWorker, otherValues, requiredLabels } from '../../fixes/machine-remedies.ts';
 import { portKey } from '../../fixes/remedies.ts';
 import { fittingReservations } from '../../fixes/values.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
@@ -21,6 +21,7 @@ import { msg } from '../catalogue/message.ts';
 import {
   changeNode,
   isReady,
+  isWiped,
   offerFor,
   rejoin,
   remedyStep,
@@ -72,6 +73,7 @@ export function placementRemedies(
   const excluded = task ? rejectedBy('constraints', 'ready') : nodes;
   const forgotten = labelCandidates(record, service, excluded, 'forgotten');
   const lacksLabel = excluded.some((node) => labelKind(record, service, node) !== undefined);
+  const lacksWorker = nodes.every(({ spec }) => spec.role === 'manager') && excluded.length > 0;
   // The tasks of a job can take turns.
   const missing = service.spec.mode.kind === 'replicated' ? pending.length : 1;
   const machines = task?.nodeId ? undefined : addMachines(record, service, missing);
@@ -87,7 +89,7 @@ export function placementRemedies(
     ],
     others: [
       ...forgotten,
-      lacksLabel ? machines : undefined,
+      lacksLabel || lacksWorker ? machines : undefined,
       dropConstraints(record, service, task ? rejectedBy('constraints') : nodes),
       full.length > 0 ? lowerReservation(record, view, service) : undefined,
     ],
@@ -142,9 +144,7 @@ export function nodeRepairs(
 function strayWorkers(record: RunRecord, { id }: Service): readonly string[] {
   const nodeIds = new Set(tasksThatRan(record, id).map(({ nodeId }) => nodeId));
   // A machine whose disk was wiped would start the service without its data.
-  const hosts = [...nodeIds].flatMap((nodeId) =>
-    record.departures.get(nodeId)?.body.kind === 'wipe' ? [] : record.nodeName(nodeId),
-  );
+  const hosts = [...nodeIds].flatMap((nodeId) => (isWiped(record, nodeId) ? [] : record.nodeName(nodeId)));
   return [...new Set(hosts)].filter(
     (host) =>
       record.world.hasHost(host) &&
@@ -278,9 +278,11 @@ function addMachines(record: RunRecord, { spec }: Service, tasks: number): Candi
     if (!record.world.hasHost(`worker${number}`)) names.push(`worker${number}`);
   const labels = requiredLabels(spec).map((pair) => pair.join('='));
   const flags = labels.map((label) => `--label-add ${quoted(label)}`).join(' ');
+  const existing = otherValues(spec, record.state()?.list('node') ?? []);
   return names.map((host) => ({
     text: labels.length > 0 ? msg('addMachineWith', list(labels)) : msg('addMachine'),
     command: `lab node add ${host}${flags && ` && docker node update ${flags} ${host}`}`,
+    ...(host === names.at(-1) && existing.length > 0 && { note: msg('otherValuesExist', list(existing)) }),
   }));
 }
 

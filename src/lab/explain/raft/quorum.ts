@@ -9,7 +9,7 @@ import { type Message, mentions, msg } from '../catalogue/message.ts';
 import { absenceTexts, causeText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
+import { bootEnd, departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { type Goal, hasSteps, verifiedAdvice } from '../future/trial.ts';
@@ -102,8 +102,11 @@ function withoutQuorum(
   const removals = departedManagers(record).flatMap((node) => removeNode(record, node));
   const repair = verifiedAdvice(record, [[...restore, ...removals], restore, ...faultRepairs(record)], goal);
   // A machine that is off may never return. Otherwise a repair that works is all that is needed.
+  const booting = absent.filter(({ host }) => bootEnd(record, host) !== undefined);
   const needsRecovery =
-    survivor !== undefined && (!hasSteps(repair) || absent.some(({ why }) => why === 'off'));
+    survivor !== undefined &&
+    group.length + booting.length < needed &&
+    (!hasSteps(repair) || absent.some(({ why }) => why === 'off'));
   const recovery = needsRecovery
     ? verifiedAdvice(record, [forceNewCluster(survivor, members)], goal)
     : undefined;

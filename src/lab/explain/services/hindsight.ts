@@ -15,7 +15,7 @@ import { crowdingText, lossClause } from '../cause-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { withChangedSpec } from '../future/advice.ts';
-import { startupAdvice } from '../future/startup-advice.ts';
+import { startupAdvice } from '../future/prevention.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
 import { returnLinks } from '../nodes/node.ts';

@@ -19,6 +19,7 @@ import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '.
 import { chainOf } from '../explanation.ts';
 import { remedyStep } from '../future/advice.ts';
 import { dataAdvice } from '../future/data-advice.ts';
+import { prevention } from '../future/prevention.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
@@ -97,7 +98,8 @@ function explainWithSurprise(record: RunRecord, service: Service): Draft {
   const links = [...draft.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
-  const youCan = dataAdvice(record, service) ?? draft.youCan ?? surprise?.youCan;
+  const youCan =
+    dataAdvice(record, service) ?? draft.youCan ?? surprise?.youCan ?? prevention(record, service);
   const found = { ...draft, ...rule, chain, ...(youCan && { youCan }) };
   if (!isWell || isNoteworthy || surprise === undefined) return found;
   return { ...found, line: msg('because', service.spec.name, surprise.clause), isNoteworthy: true };

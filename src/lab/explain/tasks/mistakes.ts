@@ -8,7 +8,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, type Fix, sourceRule } from '../draft.ts';
 import { remedyStep } from '../future/advice.ts';
 import { serviceAdvice } from '../future/service-advice.ts';
-import { hasSteps, verifiedAdvice } from '../future/trial.ts';
+import { hasSteps, isFullRepair, verifiedAdvice } from '../future/trial.ts';
 import type { Gap } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
@@ -33,10 +33,6 @@ export function withMistake(
   const general = serviceAdvice(record, service.id);
   const youCan = hasSteps(found.youCan) && !isFullRepair(general) ? undefined : general;
   return { ...found, ...(youCan && { youCan }) };
-}
-
-function isFullRepair(advice: readonly Fix[] | undefined): boolean {
-  return hasSteps(advice) && advice.every(({ text }) => text.id !== 'evenThen');
 }
 
 function namedMistake(

@@ -46,7 +46,14 @@ function intendedConstraint(
   const similar = attributes.filter(([known]) => resembles(bareKey(key), bareKey(known)));
   if (operator === '!=') return similar[0] && `${similar[0][0]}!=${value}`;
   const match = similar.find(([, known]) => resembles(value, known) || architectures.get(value) === known);
-  return match?.join('==');
+  const isLabel = (known: string) => known.startsWith(nodeLabelPrefix) || known.startsWith(engineLabelPrefix);
+  return (match ?? similar.find(([name, known]) => isLabel(name) && abbreviates(value, known)))?.join('==');
+}
+
+/** Whether one word is the start of the other, as with `prod` and `production`. `prod-eu` and `prod2` are other values. */
+function abbreviates(one: string, other: string): boolean {
+  const [short, long] = one.length < other.length ? [one, other] : [other, one];
+  return short.length >= 3 && /^[a-z]+$/i.test(long) && long.toLowerCase().startsWith(short.toLowerCase());
 }
 
 /** The keys have their prefixes, as in `node.labels.zone`. */

@@ -7,6 +7,12 @@ import { zh } from './spacing.ts';
 export const advice: typeof english = {
   remedy: (remedy) => translated(remedy).join('，代价是'),
   restartHosts: (hosts) => zh`重启 ${hosts}。`,
+  waitForBoot: (hosts, time) => zh`等待 ${hosts} 启动，还需要 ${time}。`,
+  ifGoneForGood: (host, isManager) =>
+    zh`如果 ${host} 不会再恢复，就移除它${isManager ? '，因为它仍被计入法定人数' : ''}。`,
+  renameFile: (kind, name, next) =>
+    zh`${kind === 'secret' ? '密钥' : '配置'}的内容不能修改：请在 stack 文件中给 ${name} 换一个名称（name: ${next}），然后重新部署。`,
+  otherValuesExist: (labels) => zh`如果你指的是已有的值（${labels}），请改为更正约束。`,
   restartEngine: (host) => zh`重启 ${host} 上的 Docker`,
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
   unlockHost: (host) => zh`在 ${host} 上输入解锁密钥`,

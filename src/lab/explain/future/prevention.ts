@@ -1,0 +1,132 @@
+// Remedies for the next time: the service runs or soon will, but its spec has done harm, and would do so again.
+
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import { fileChanges } from '../../fixes/forms.ts';
+import { proposedTest, unknownTest } from '../../fixes/health-tests.ts';
+import { pathCopy } from '../../fixes/machine-remedies.ts';
+import { type Remedy, remediesFor } from '../../fixes/remedies.ts';
+import { holdersOfPath, missingSourceOf } from '../../observe/cause/lacks.ts';
+import { eligibleNodesOf } from '../../observe/converged.ts';
+import { incidentsOf } from '../../observe/data/incidents.ts';
+import { DataObserver } from '../../observe/data/observer.ts';
+import { shortOutage } from '../../observe/outages/phases.ts';
+import { type ServiceOutage, ServiceOutages } from '../../observe/outages/service-outages.ts';
+import { msg } from '../catalogue/message.ts';
+import type { Fix } from '../draft.ts';
+import { list } from '../phrases.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+import { type ApiCall, type ReplayableRun, replayModified } from '../replay.ts';
+import { offerFor, stepFor, withChangedSpec } from './advice.ts';
+import { type Goal, isFullRepair, verifiedAdvice } from './trial.ts';
+
+/** Repeats a run until `isDone`, as if each command had given the service the remedy. */
+export function replayWith(
+  run: ReplayableRun,
+  { spec, edit }: Remedy,
+  isDone: (world: SwarmWorld) => boolean,
+): SwarmWorld {
+  return replayModified(
+    run,
+    (call) => {
+      if (call.method !== 'service.create' && call.method !== 'service.update') return call;
+      return call.spec.name === spec.name ? { ...call, spec: edit(call.spec) } : call;
+    },
+    isDone,
+  );
+}
+
+/**
+ * After a start-first update has stopped the old task before the new program listened. Undefined unless the run has no
+ * outage when it is repeated with a health check in the service's updates.
+ */
+export function startupAdvice(
+  record: RunRecord,
+  service: Service,
+  { start, end }: ServiceOutage,
+): readonly Fix[] | undefined {
+  const { id, spec } = service;
+  const port = spec.endpoint?.ports[0]?.targetPort;
+  const hasWaitedForProgram = end.event === undefined && end.at - start.at >= shortOutage;
+  if (!hasWaitedForProgram || spec.update?.order !== 'start-first' || !port) return undefined;
+  const test = proposedTest(spec.task.container.image, port);
+  const remedy = offerFor(record, service)('healthCheck', test, port);
+  if (!remedy) return undefined;
+  // A check from the start would delay the first tasks, and with them the commands that follow.
+  const withCheck = (call: ApiCall): ApiCall =>
+    call.method === 'service.update' && call.serviceId === id
+      ? { ...call, spec: remedy.edit(call.spec) }
+      : call;
+  let outages: ServiceOutages | undefined;
+  const world = replayModified(record.run, withCheck, (each) => {
+    if (each.now >= start.at - second) outages ??= ServiceOutages.watching(each);
+    return each.now > end.at + shortOutage * 5;
+  });
+  const hasUpdated = world.now > end.at && outages?.downSince(id) === undefined;
+  const hasOutage = outages?.ended.some((each) => each.start.task.serviceId === id) !== false;
+  if (!hasUpdated || hasOutage) return undefined;
+  // Only the user knows which command of the image can test the port.
+  if (test === unknownTest) return [{ text: msg('addOwnHealthCheck', port) }];
+  return verifiedAdvice(record, [stepFor(record, remedy)], withChangedSpec(service));
+}
+
+/** Undefined for a service that has another problem too, from which such a remedy would lead away. */
+export function prevention(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const steps = oneWriter(record, service) ?? sourceEverywhere(record, service);
+  return isFullRepair(steps) ? steps : undefined;
+}
+
+/** Undefined unless two tasks have written to the same files, and do not when the run is repeated stop-first. */
+function oneWriter(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const hasOverlapped = (data: DataObserver | undefined): boolean =>
+    data === undefined ||
+    incidentsOf(data).some(({ kind, access }) => kind === 'writers' && access.service === service.spec.name);
+  const remedy = remediesFor(service.spec)('stopFirst');
+  if (!remedy || !hasOverlapped(record.data)) return undefined;
+  let repeated: DataObserver | undefined;
+  replayWith(record.run, remedy, (world) => {
+    repeated ??= new DataObserver(world);
+    return false;
+  });
+  return hasOverlapped(repeated)
+    ? undefined
+    : verifiedAdvice(record, [stepFor(record, remedy)], withRemedy(service, remedy));
+}
+
+/**
+ * For a service whose tasks are rejected until one lands on a machine with the source of its bind mount. A pin comes
+ * first if the service writes there, because copies would drift apart.
+ */
+function sourceEverywhere(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const { id, spec } = service;
+  const state = record.state();
+  const missed = (state?.tasksOfService(id) ?? []).map(missingSourceOf);
+  const mount = spec.task.container.mounts.find(({ source }) => missed.includes(source));
+  if (state === undefined || mount === undefined) return undefined;
+  const path = mount.source;
+  const holders = holdersOfPath(record.swarm, path);
+  const copy = pathCopy(spec, path, holders, eligibleNodesOf(state, service));
+  const home = record.data.homesOf(spec.name)[0]?.machine ?? holders[0];
+  if (copy === undefined || home === undefined) return undefined;
+  const pin = !mount.readOnly && remediesFor(spec)('pin', home);
+  if (pin) return verifiedAdvice(record, [stepFor(record, pin)], withRemedy(service, pin));
+  const step = {
+    text: msg('copySource', path, home, list(copy.machines)),
+    copies: path,
+    inputs: copy.inputs,
+  };
+  const isMet = (world: SwarmWorld) =>
+    copy.machines.every((each) => holdersOfPath(SwarmView.of(world), path).includes(each));
+  return verifiedAdvice(record, [step], { serviceId: id, isMet });
+}
+
+/** The goal of a remedy that need not replace any task: the service has it. */
+function withRemedy({ id: serviceId }: Service, { edit }: Remedy): Goal {
+  const isMet = (world: SwarmWorld): boolean => {
+    const service = stateOf(world)?.get('service', serviceId);
+    return service !== undefined && fileChanges(service.spec, edit).length === 0;
+  };
+  return { serviceId, isMet };
+}
