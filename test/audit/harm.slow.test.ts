@@ -36,7 +36,7 @@ const workloads: readonly [string, keyof typeof frontEnds, Incident, RegExp][] =
       flags: { '--replicas': '1', '--restart-delay': '5s', ...slowCheck, ...volume },
       steps: ['torn-write manager2 at 30s for 30s', 'cut manager1 at 34s for 1m'].map(stepOf),
     },
-    / fix Use 5 managers \(--set managers=5\), and pin web to the machine with its data/,
+    / fix Use 5 managers \(--set managers=5\), which [^,]+, and pin web to the machine with its data/,
   ],
   [
     'a node that is activated before the network is repaired takes the task that has data',

@@ -183,7 +183,7 @@ test('a diff comes with the commands and the backup that it needs, and still app
   const steps = out.slice(out.indexOf('# With these fixes'));
   for (const name of ['a', 'b'])
     expect(steps).toMatch(
-      new RegExp(`${name} starts empty once.*--label-add s_${name}=yes.*\\+.*labels.s_${name}`, 's'),
+      new RegExp(`starts ${name} empty once.*--label-add s_${name}=yes.*\\+.*labels.s_${name}`, 's'),
     );
   writeFileSync(join(folder, 'report'), out);
   expect(bash('git apply -p0 report || git apply report').status).toBe(0);

@@ -17,7 +17,7 @@ const activate = 'Activate the node. docker node update --availability active wo
 test.each([
   [
     files,
-    `Keep db on worker1, which has its data. docker service update --detach --constraint-add node.hostname==worker1 db ${activate}`,
+    `Pin db to the machine with its data. docker service update --detach --constraint-add node.hostname==worker1 db That keeps db down while worker1 is. ${activate}`,
   ],
   [
     `--replicas 2 ${files}`,
@@ -156,5 +156,5 @@ test('a pin makes a start-first service stop its old task first', async () => {
   const why = await explainerAfter(`lab image app:2 --out-of-memory --after 2s
     ${create} db --update-order start-first ${files} app:1; sleep 30
     docker service update -d --image app:2 db; sleep 50`);
-  expect(why('db')).toMatch(/Keep db on worker\d, which has its data\.\s+docker .*--update-order stop-first/);
+  expect(why('db')).toMatch(/Pin db to the machine with its data\.\s+docker .*--update-order stop-first/);
 });

@@ -39,7 +39,7 @@ test('a longer grace period lets a slow request end', async () => {
     `lab image app:1 --response-time 20s --stop ignores; ${create} -p 80:80 app:1; sleep 5\n${restart}`,
   );
   const { youCan } = explain('request');
-  expect(youCan).toMatch(/^Raise the stop grace period, /);
+  expect(youCan).toMatch(/^Raise the stop grace period: .* That makes updates and drains slower\.$/);
   expect(await output(restart)).toBe('000');
   expect(await output(`${commandOf(youCan)} >/dev/null\n${restart}`)).toBe('200');
 });

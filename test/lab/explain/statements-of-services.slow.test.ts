@@ -96,9 +96,9 @@ test('an update that takes the harmful side of a race, and the setting that avoi
   );
   expect(await output(slotsReached)).toBe('2');
   expect(explain('app').youCan).toContain(
-    'To avoid the race extra-slot, add --update-delay 5s to the next update.',
+    'To avoid the race extra-slot, add --update-delay 10s to the next update.',
   );
-  expect(await (await release('--update-delay 5s')).output(slotsReached)).toBe('1');
+  expect(await (await release('--update-delay 10s')).output(slotsReached)).toBe('1');
 });
 
 test('a start-first update is no deadlock if another service holds the port', async () => {

@@ -69,7 +69,7 @@ test.each<[string, number, string, string]>([
     0,
     `${node} --label-add group=data manager1; ${create} db --mode global --constraint node.labels.group==data db
     ${create} web --constraint node.labels.group==apps app; sleep 30`,
-    'Add a worker that has group=apps. lab node add worker1 && docker node update --label-add group=apps worker1',
+    'Add a worker that has group=apps. lab node add worker1 && docker node update --label-add group=apps worker1 If you meant a value that exists (group=data), correct the constraint instead.',
   ],
   [
     'names the service that it stops, if every fix does harm',
@@ -148,7 +148,7 @@ test('a fix that meets a race says what its harmful side leaves', () => {
   const detached = { ...release, command: `${release.command} -d` };
   const fixes = verifiedAdvice(record, [[detached, kill]], withChangedSpec(service));
   expect(fixes?.map(({ text }) => render(text, english))).toEqual([
-    'Update the service',
+    'Force an update',
     'Stop the container',
     'If the race leftover-tasks takes its harmful side, web has extra or outdated tasks.',
   ]);

@@ -8,6 +8,8 @@ const { run } = commandsOnScripts('fix');
 const create = 'docker service create -q --name db';
 const rows = '--mount source=rows,target=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
 const crash = "lab crash $(docker service ps db --format '{{.Node}}' | head -n 1)";
+const threeManagers =
+  'Use 3 managers (--set managers=3), which gives further machines all secrets of the swarm';
 const pin = (machine: string) =>
   `pin db to the machine with its data (--set db.constraint-add=node.hostname==${machine}), which keeps db down while ${machine} is`;
 
@@ -21,10 +23,10 @@ const onOnlyManager = (flags: string) => [
 test('more managers come with a pin for the database that the only manager has held', async () => {
   const lines = onOnlyManager(rows);
   const [fix = ''] = fixesIn((await run(lines)).text);
-  expect(fix).toBe(`Use 3 managers (--set managers=3), and ${pin('manager1')}. Tested in this run only.`);
+  expect(fix).toBe(`${threeManagers}, and ${pin('manager1')}. Tested in this run only.`);
   expect((await run([withFix(lines.join('\n'), fix)])).code).toBe(0);
   expect(fixesIn((await run(onOnlyManager('nginx'))).text)).toEqual([
-    'Use 3 managers (--set managers=3). Tested in this run only.',
+    `${threeManagers}. Tested in this run only.`,
   ]);
 });
 
@@ -38,7 +40,7 @@ test('more managers come with a pin, even if the database moves when its only ma
     "lab property 'has quorum within 1m'",
     'lab crash manager1; sleep 120',
   ]);
-  expect(fixesIn(text).join()).toContain(`Use 3 managers (--set managers=3), and ${pin('manager1')}`);
+  expect(fixesIn(text).join()).toContain(`${threeManagers}, and ${pin('manager1')}`);
 });
 
 test('more managers are not advised either if no pin can hold the data', async () => {

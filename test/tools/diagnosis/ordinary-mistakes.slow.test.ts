@@ -393,7 +393,9 @@ test('a lost quorum gets managers, although a second replica would pass the test
     "lab property 'web.running >= 1 within 1m'",
     "lab crash $(docker service ps web --format '{{.Node}}'); sleep 90",
   ]);
-  expect(fixesIn(text)).toEqual(['Use 3 managers (--set managers=3). Tested in this run only.']);
+  expect(fixesIn(text)).toEqual([
+    'Use 3 managers (--set managers=3), which gives further machines all secrets of the swarm. Tested in this run only.',
+  ]);
 });
 
 test('replicas alone are no fix for a lost quorum, even if they pass the test', inFullRun, async () => {

@@ -113,7 +113,7 @@ test('a fix that is tested in one run repeats that run once', async () => {
       lab.expect('has quorum');
     },
   }).catch((error) => unwrapped(error.message));
-  expect(report).toContain('fix Use 5 managers.');
+  expect(report).toContain('fix Use 5 managers, which gives further machines all secrets of the swarm.');
   expect(sizes.filter((size) => size === 5)).toHaveLength(1);
 });
 

@@ -29,7 +29,7 @@ test.each(
       [`lab cluster --managers 3 --workers 1 ${labels('manager', 'aab')} ${labels('worker', 'c')}`],
     ],
     [
-      'Use 5 managers, with manager4 in zone=c and manager5 in zone=b (--set managers=5).',
+      'Use 5 managers, with manager4 in zone=c and manager5 in zone=b (--set managers=5), which gives further machines all secrets of the swarm.',
       quorum,
       [
         `lab cluster --managers 3 --workers 1 --label manager3:zone=b ${labels('worker', 'c')}`,

@@ -26,7 +26,7 @@ const quick = { seeds: ['1'], faultKinds: ['clock'], targets: ['manager1'], roun
 const extraSlot = {
   race: 'extra-slot',
   caveat: 'extra-slot',
-  fix: '--update-delay 5s',
+  fix: '--update-delay 10s',
   property: 'web.running >= 2 within 20s',
   setup: (flags = '') => ['lab image app:2 --unhealthy', `${create} --replicas 3 ${flags} app:1`],
   action: `${update}; sleep 90`,

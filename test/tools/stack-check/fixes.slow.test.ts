@@ -65,7 +65,8 @@ test(
     healthcheck:
       test: nc -z 127.0.0.1 25
       interval: 5s
-      start_period: 60s
+      timeout: 5s
+      start_period: 3m
 volumes:
   db-data: {}
 configs:

@@ -153,9 +153,19 @@ export function offerFor({ swarm }: RunRecord, service: Service, task?: Task): O
 /** The command for a remedy from the table. Undefined if the remedy does not apply. */
 export function stepFor(record: RunRecord, remedy: Remedy | false, edit?: SpecEdit): CommandStep | undefined {
   const service = remedy && record.state()?.findByName('service', remedy.spec.name);
-  return service
-    ? changeService(record, msg('remedy', wordsOf(remedy)), service, edit ?? remedy.edit)
-    : undefined;
+  if (!service) return undefined;
+  return withDrawback(
+    remedy,
+    changeService(record, msg('remedy', wordsOf(remedy)), service, edit ?? remedy.edit),
+  );
+}
+
+function withDrawback(remedy: Remedy, step: CommandStep): CommandStep {
+  if (remedy.drawback === undefined) return step;
+  return {
+    ...step,
+    note: msg('sentences', [msg('drawback', wordsOf(remedy)), ...(step.note ? [step.note] : [])]),
+  };
 }
 
 /** Looks up a remedy that needs no facts about the program, and returns its command. */
@@ -190,7 +200,7 @@ export function sendLogin({ spec }: Service, ...flags: readonly string[]): Advic
   const remedy = remediesFor(spec)('registryLogin');
   const update = ['docker service update --with-registry-auth', ...flags, spec.name].join(' ');
   const command = `${loginCommand(spec.task.container.image)} && ${update}`;
-  return remedy ? { text: msg('remedy', wordsOf(remedy)), command } : undefined;
+  return remedy ? withDrawback(remedy, { text: msg('remedy', wordsOf(remedy)), command }) : undefined;
 }
 
 /**

@@ -69,7 +69,8 @@ export function startupAdvice(
   if (!hasUpdated || hasOutage) return undefined;
   // Only the user knows which command of the image can test the port.
   if (test === unknownTest) return [{ text: msg('addOwnHealthCheck', port) }];
-  return verifiedAdvice(record, [stepFor(record, remedy)], withChangedSpec(service));
+  const step = stepFor(record, remedy);
+  return verifiedAdvice(record, [step && { ...step, text: msg('addHealthCheck') }], withChangedSpec(service));
 }
 
 /** Undefined for a service that has another problem too, from which such a remedy would lead away. */

@@ -89,8 +89,9 @@ export function placementRemedies(
     ],
     others: [
       ...forgotten,
-      lacksLabel || lacksWorker ? machines : undefined,
+      lacksLabel ? machines : undefined,
       dropConstraints(record, service, task ? rejectedBy('constraints') : nodes),
+      lacksWorker ? machines : undefined,
       full.length > 0 ? lowerReservation(record, view, service) : undefined,
     ],
   };

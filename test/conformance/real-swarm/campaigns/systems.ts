@@ -68,7 +68,7 @@ export const systems: ReadonlyMap<string, System> = new Map<string, System>([
         q1c: { script: 'q1-tested', faults: crashManager('1m30s') },
         q1w: { script: 'q1-two-managers', faults: crashManager('1m30s') },
       },
-      triedFix: /^Use 3 managers, and give shop 3 replicas \(--replicas 3\)\./,
+      triedFix: /^Use 3 managers, which [^,]+, and give shop 3 replicas \(--replicas 3\)\./,
     },
   ],
   [

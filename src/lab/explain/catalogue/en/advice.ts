@@ -3,8 +3,8 @@
 import type { RemedyWords } from '../../../fixes/remedies.ts';
 
 export const advice = {
-  remedy: ({ action, drawback }: RemedyWords) =>
-    `${action.charAt(0).toUpperCase()}${action.slice(1)}${drawback === undefined ? '' : `, which ${drawback}`}`,
+  remedy: ({ action }: RemedyWords) => `${action.charAt(0).toUpperCase()}${action.slice(1)}`,
+  drawback: ({ drawback }: RemedyWords) => `That ${drawback}.`,
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   waitForBoot: (hosts: string, time: string) => `Wait for ${hosts} to boot, which takes another ${time}.`,
   ifGoneForGood: (host: string, isManager: boolean) =>
@@ -90,6 +90,7 @@ export const advice = {
     `an old task of ${service} runs on ${host}, which the managers cannot reach`,
   remediesDoHarm: (harm: string) => `Each remedy found does harm: ${harm}.`,
   hasSurplusTasks: (service: string) => `${service} has extra or outdated tasks`,
+  addHealthCheck: () => 'Add a health check, so that the next update waits until the program listens',
   addOwnHealthCheck: (port: number) =>
     `Add a health check that tests port ${port}, so that the next update waits until the program listens.`,
 };

@@ -5,7 +5,8 @@ import { translated } from './remedies.ts';
 import { zh } from './spacing.ts';
 
 export const advice: typeof english = {
-  remedy: (remedy) => translated(remedy).join('，代价是'),
+  remedy: (remedy) => translated(remedy)[0],
+  drawback: (remedy) => zh`代价是：${translated(remedy)[1] ?? ''}。`,
   restartHosts: (hosts) => zh`重启 ${hosts}。`,
   waitForBoot: (hosts, time) => zh`等待 ${hosts} 启动，还需要 ${time}。`,
   ifGoneForGood: (host, isManager) =>
@@ -84,5 +85,6 @@ export const advice: typeof english = {
   oldTaskStillRuns: (service, host) => zh`${service} 的一个旧任务仍在管理节点无法连接的 ${host} 上运行`,
   remediesDoHarm: (harm) => zh`找到的每个办法都有危害：${harm}。`,
   hasSurplusTasks: (service) => zh`${service} 会有多余或过时的任务`,
+  addHealthCheck: () => '添加健康检查，让下一次更新等到程序开始监听',
   addOwnHealthCheck: (port) => zh`添加检测端口 ${port} 的健康检查，让下一次更新等到程序开始监听。`,
 };

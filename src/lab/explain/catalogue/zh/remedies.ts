@@ -55,7 +55,6 @@ const table: Readonly<Record<RemedyName, (detail: string) => Words>> = {
   touch: () => ['更新服务'],
 };
 
-export function translated({ name, drawback, detail = '' }: RemedyWords): Words {
-  const [action, translation] = table[name](detail);
-  return drawback === undefined || translation === undefined ? [action] : [action, translation];
+export function translated({ name, detail = '' }: RemedyWords): Words {
+  return table[name](detail);
 }
