@@ -43,7 +43,7 @@ export interface RemedyWords {
   readonly name: RemedyName;
   /** An imperative clause, such as `give web 2 replicas`. */
   readonly action: string;
-  /** Completes "..., which" and "That". */
+  /** Completes "..., which" and "The change". */
   readonly drawback?: string | undefined;
   /** The name or the command that a translation must contain. */
   readonly detail?: string;

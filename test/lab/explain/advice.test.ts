@@ -51,7 +51,7 @@ test.each<[string, string, (lab: Lab) => void, string]>([
     'web.2',
     'one task a node',
     create('web', '--replicas 2 --replicas-max-per-node 1 --constraint node.role==worker'),
-    'Allow 2 replicas of web per node: docker service update --replicas-max-per-node 2 web. That lets one lost node take more of them.',
+    'Allow 2 replicas of web per node: docker service update --replicas-max-per-node 2 web. The change lets one lost node take more of them.',
   ],
   [
     'web.1',

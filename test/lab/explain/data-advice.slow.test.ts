@@ -17,7 +17,7 @@ const activate = 'Activate the node. docker node update --availability active wo
 test.each([
   [
     files,
-    `Pin db to the machine with its data. docker service update --detach --constraint-add node.hostname==worker1 db That keeps db down while worker1 is. ${activate}`,
+    `Pin db to the machine with its data. docker service update --detach --constraint-add node.hostname==worker1 db The change keeps db down while worker1 is. ${activate}`,
   ],
   [
     `--replicas 2 ${files}`,

@@ -169,7 +169,7 @@ test.each([
   expect(sentences(explanation)).toContain(`The scheduler finds ${short}.`);
   expect(explanation.youCan).toBe(
     help
-      ? `Lower the reservation: docker service update ${help} api.`
+      ? `Lower the reservation of api: docker service update ${help} api. The change overloads a machine if its tasks need more.`
       : 'Add a worker: lab node add worker1.',
   );
 });

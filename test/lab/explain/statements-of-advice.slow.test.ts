@@ -9,7 +9,7 @@ import { create, ps, replicas, staged, update } from './staged.ts';
 
 /** The command at the end of a piece of advice. */
 function commandOf(advice = ''): string {
-  return advice.slice(advice.indexOf('docker '), -1);
+  return advice.slice(advice.indexOf('docker '), -1).replace(/\. The change .*/, '');
 }
 
 test('a node that was drained and has lost its label', async () => {
@@ -39,7 +39,7 @@ test('a longer grace period lets a slow request end', async () => {
     `lab image app:1 --response-time 20s --stop ignores; ${create} -p 80:80 app:1; sleep 5\n${restart}`,
   );
   const { youCan } = explain('request');
-  expect(youCan).toMatch(/^Raise the stop grace period: .* That makes updates and drains slower\.$/);
+  expect(youCan).toMatch(/^Raise the stop grace period: .* The change makes updates and drains slower\.$/);
   expect(await output(restart)).toBe('000');
   expect(await output(`${commandOf(youCan)} >/dev/null\n${restart}`)).toBe('200');
 });

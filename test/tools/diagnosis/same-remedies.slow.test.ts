@@ -21,6 +21,8 @@ interface Incident {
   readonly keys: string;
   /** The startup time of the program in `image`, in seconds. */
   readonly startup: number;
+  /** Default: none. */
+  readonly workers?: number;
   /** The commands after the deploy, and the trials of the stack check that do the same. */
   readonly steps: string;
   readonly trials: readonly TrialGroup[];
@@ -29,7 +31,6 @@ interface Incident {
   readonly expected: readonly string[];
 }
 
-const cluster = 'lab cluster --managers 1 --workers 0';
 const image = 'example/app:1-alpine';
 const startFirst = 'deploy: { update_config: { order: start-first } }';
 const update = 'docker service update -d --force shop_app';
@@ -76,7 +77,8 @@ const kinds: readonly ((between: (min: number, max: number) => number) => Incide
     expected: ['update-order=stop-first'],
   }),
   (between) => ({
-    keys: `image: ${image}, ports: [{ mode: host, published: ${between(80, 9000)}, target: 80 }], ${startFirst}`,
+    keys: `image: ${image}, ports: [{ mode: host, published: ${between(80, 9000)}, target: 80 }], deploy: { replicas: 2, update_config: { order: start-first } }`,
+    workers: 1,
     startup: between(1, 5),
     steps: `sleep 20; ${update}; sleep 90`,
     trials: ['new image'],
@@ -92,12 +94,20 @@ function flagsIn(command = ''): readonly string[] {
   return words.flatMap((word, i) => (word.startsWith('--') ? `${word.slice(2)}=${words[i + 1]}` : [])).sort();
 }
 
-test.each(caseSeeds(kinds.length, 40))('incident %i', inBothTiers, async (seed) => {
+test.each(caseSeeds(3, 40))('incident %i', inBothTiers, async (seed) => {
   const random = seedrandom(String(seed));
-  const kind = kinds[seed % kinds.length] ?? expect.unreachable();
-  const { keys, startup, steps, trials, property, finding, expected } = kind(
-    (min, max) => min + Math.floor(random() * (max - min + 1)),
-  );
+  const kind = kinds[(seed - 1) % kinds.length] ?? expect.unreachable();
+  const {
+    keys,
+    startup,
+    workers = 0,
+    steps,
+    trials,
+    property,
+    finding,
+    expected,
+  } = kind((min, max) => min + Math.floor(random() * (max - min + 1)));
+  const cluster = `lab cluster --managers 1 --workers ${workers}`;
   const text = `services: { app: { ${keys} } }\nvolumes: { rows: {} }`;
   const deploy = `lab image ${image} --listens-after ${startup}s
     cat > shop.yml <<'END'\n${text}\nEND\ndocker stack deploy -d -c shop.yml shop`;
@@ -105,7 +115,7 @@ test.each(caseSeeds(kinds.length, 40))('incident %i', inBothTiers, async (seed) 
   const images = new Map([[image, { respondsAfter: `${startup}s` }]]);
   const { findings } = await checkAndFix(fileOf(text), {
     managers: 1,
-    workers: 0,
+    workers,
     groups: new Set(trials),
     images,
   });

@@ -164,7 +164,7 @@ function withDrawback(remedy: Remedy, step: CommandStep): CommandStep {
   if (remedy.drawback === undefined) return step;
   return {
     ...step,
-    note: msg('sentences', [msg('drawback', wordsOf(remedy)), ...(step.note ? [step.note] : [])]),
+    note: msg('sentences', [...(step.note ? [step.note] : []), msg('drawback', wordsOf(remedy))]),
   };
 }
 

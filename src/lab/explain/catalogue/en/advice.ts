@@ -4,13 +4,13 @@ import type { RemedyWords } from '../../../fixes/remedies.ts';
 
 export const advice = {
   remedy: ({ action }: RemedyWords) => `${action.charAt(0).toUpperCase()}${action.slice(1)}`,
-  drawback: ({ drawback }: RemedyWords) => `That ${drawback}.`,
+  drawback: ({ drawback }: RemedyWords) => `The change ${drawback}.`,
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   waitForBoot: (hosts: string, time: string) => `Wait for ${hosts} to boot, which takes another ${time}.`,
   ifGoneForGood: (host: string, isManager: boolean) =>
     `If ${host} is gone for good, remove it${isManager ? ', because it still counts towards the quorum' : ''}.`,
   renameFile: (kind: 'secret' | 'config', name: string, next: string) =>
-    `Give the ${kind} ${name} a new name in the stack file (name: ${next}), and deploy again, because its content cannot change.`,
+    `Give the ${kind} ${name} a new name in the stack file (name: ${next}), and deploy again. Its content cannot change.`,
   otherValuesExist: (labels: string) =>
     `If you meant a value that exists (${labels}), correct the constraint instead.`,
   restartEngine: (host: string) => `Restart Docker on ${host}`,
