@@ -12,7 +12,7 @@ export type NodeFindings = NodeRow<Text>;
 export type NodeRemedy = Remedy<Text>;
 export type CitedRule = Rule<Message>;
 /** `note` is a sentence that must be read with the command. It becomes the next suggestion. */
-export type Fix = Suggestion<Message> & { readonly note?: Message };
+export type PrintedStep = Suggestion<Message> & { readonly note?: Message };
 
 export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
@@ -23,7 +23,7 @@ export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | '
    */
   readonly isNoteworthy?: true;
   /** Fixes that worked when they were tried on a copy of the world. */
-  readonly youCan?: readonly Fix[];
+  readonly youCan?: readonly PrintedStep[];
 }
 
 /** Adds sentences below the line, except for those that are there already. */
@@ -45,7 +45,9 @@ export function docsRule(reference: string, text: Message): CitedRule {
 /** Renders a draft in the language of `catalogue`. */
 export function localize(draft: Draft, catalogue: Catalogue): Explanation {
   const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = draft;
-  const youCan = draft.youCan?.flatMap(({ note, ...fix }): Fix[] => (note ? [fix, { text: note }] : [fix]));
+  const youCan = draft.youCan?.flatMap(({ note, ...fix }): PrintedStep[] =>
+    note ? [fix, { text: note }] : [fix],
+  );
   const text = (value: Text) => render(value, catalogue);
   const link = (step: ChainLink) => ({
     ...step,
@@ -99,7 +101,7 @@ function localizeRow(
   };
 }
 
-function sentenceOf(fix: Fix): Message {
+function sentenceOf(fix: PrintedStep): Message {
   const line = pastedLine(fix);
   return line === undefined ? fix.text : msg('suggestion', fix.text, line);
 }

@@ -17,7 +17,7 @@ const destructions: Partial<Record<DataFate, string>> = {
   'lost in a crash': 'machine crashes before its slow disk has stored it',
 };
 
-/** Says why a service has no fix: it has lost its data, or the judge has rejected the candidates to protect that data. */
+/** Says why a service has no fix: it has lost its data, or the judge has rejected the remedies to protect that data. */
 export function dataObstacle(
   rejections: readonly Rejected[],
   cause: Cause | undefined,

@@ -4,16 +4,16 @@ import { fileChanges } from '../../lab/fixes/forms.ts';
 import type { ServiceAmendment } from '../../lab/session/session.ts';
 import { withSet } from '../run/settings.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
-import type { Candidate } from './candidate.ts';
-import { replicasSetting } from './service-candidates.ts';
+import type { RemedyPart } from './remedy-part.ts';
+import { replicasSetting } from './service-parts.ts';
 
 /**
  * Returns a function that gives a workload the changes, as if its author had made them.
  * @param overridden receives each change that an update of the service would have undone
  */
 export function amendmentOf(
-  changes: readonly Candidate[],
-  overridden: Set<Candidate>,
+  changes: readonly RemedyPart[],
+  overridden: Set<RemedyPart>,
 ): (workload: Workload) => Workload {
   const amendService: ServiceAmendment = (given, occasion) =>
     changes.reduce((spec, candidate) => {

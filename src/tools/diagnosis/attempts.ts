@@ -1,5 +1,5 @@
-// Tries a fix: runs the user's test (user-test.ts) with candidate changes, within a budget of simulated events.
-// The runs that have failed before are replayed first, because they reject most candidates at little cost. The judge
+// Tries a fix: runs the user's test (user-test.ts) with remedies, within a budget of simulated events.
+// The runs that have failed before are replayed first, because they reject most remedies at little cost. The judge
 // sees all that those runs leave behind, and what every other run does with data.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -12,17 +12,17 @@ import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { isFailure, outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { aftermathOf, dataOf, observe } from './aftermath.ts';
 import { amendmentOf } from './amendment.ts';
-import type { Candidate } from './candidate.ts';
 import { type CheckedFailure, causeOfFailure } from './diagnose.ts';
 import { checkOf } from './early-check.ts';
 import { lastingRaces, racesBehind } from './races.ts';
+import type { RemedyPart } from './remedy-part.ts';
 import { type Change, type OnRun, type Replay, replayOf, type UserTest } from './user-test.ts';
 
 /** The most simulated events that all runs may use together while looking for one fix. */
 const eventBudget = 1_500_000;
 
 export interface Attempt {
-  readonly changes: readonly Candidate[];
+  readonly changes: readonly RemedyPart[];
   /** The counterexample, and then the runs that failed the attempts leading here. */
   readonly replays: readonly Replay[];
 }
@@ -34,7 +34,7 @@ interface FailedAttempt extends CheckedFailure {
 }
 
 /** The property has held in every run. */
-export interface Remedy {
+export interface PassedAttempt {
   readonly kind: 'remedy';
   /** `unfinished`: the budget has ended first. */
   readonly test: 'passed' | 'failed' | 'unfinished';
@@ -45,7 +45,7 @@ export interface Remedy {
   /** The races that still fail some runs, and that no setting avoids. */
   readonly races: readonly string[];
   /** The changes that a later command of the workload would undo, unless it has them too. */
-  readonly overridden: ReadonlySet<Candidate>;
+  readonly overridden: ReadonlySet<RemedyPart>;
 }
 
 /** The changes do harm, they break another property, or the budget has ended before the counterexample passed. */
@@ -55,7 +55,7 @@ export interface Rejected {
   readonly breaks?: string;
 }
 
-export type AttemptResult = FailedAttempt | Remedy | Rejected;
+export type AttemptResult = FailedAttempt | PassedAttempt | Rejected;
 
 /** Ends the runs of a test early. */
 class AttemptEnd extends Error {
@@ -123,7 +123,7 @@ export class AttemptRunner {
   });
 
   async run({ changes, replays }: Attempt): Promise<AttemptResult> {
-    const overridden = new Set<Candidate>();
+    const overridden = new Set<RemedyPart>();
     const amend = amendmentOf(changes, overridden);
     const change: Change = (original) => {
       const changed = this.#unchanged({ ...original, workload: amend(original.workload) });
@@ -136,7 +136,7 @@ export class AttemptRunner {
     };
     const [remaining, remainingRaces] = [new Set<string>(), new Set<string>()];
     let runs = 0;
-    const remedy = (test: Remedy['test']): Remedy => ({
+    const remedy = (test: PassedAttempt['test']): PassedAttempt => ({
       kind: 'remedy',
       test,
       runs,

@@ -26,7 +26,7 @@ import { type WholeOutage, wholeOutage } from './outage.ts';
 import { racesBehind } from './races.ts';
 import type { UserTest } from './user-test.ts';
 
-export interface Advice {
+export interface RemedyRows {
   /** Sentences that describe changes, and say how far they were tested. */
   readonly fix?: string | undefined;
   /** What `lab explain` says about the service or the request. */
@@ -66,7 +66,7 @@ export interface Situation {
   }[];
 }
 
-export interface RunFailure extends StepErrors, Advice {
+export interface RunFailure extends StepErrors, RemedyRows {
   readonly failure: PropertyFailure;
   /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;

@@ -10,8 +10,8 @@ import { Session } from '../../lab/session/session.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { attempt } from '../../simulation/model/failure.ts';
-import type { Candidate } from './candidate.ts';
 import type { CheckedFailure } from './diagnose.ts';
+import type { RemedyPart } from './remedy-part.ts';
 
 const longestWait = 5 * minute;
 
@@ -61,7 +61,7 @@ function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
 }
 
 /** @param isReported whether it is the failure that the report names */
-export function waitBefore(found: CheckedFailure, isReported: boolean): Candidate | false {
+export function waitBefore(found: CheckedFailure, isReported: boolean): RemedyPart | false {
   const place = checkOf(found);
   if (place === undefined || waitsInVain(found)) return false;
   const isScript = found.checked.run.failure?.cause === undefined;

@@ -9,14 +9,14 @@ import { hasSteps } from '../../lab/explain/future/trial.ts';
 import { requestsOf } from '../../lab/explain/network/recorded-requests.ts';
 import { RunRecord, tooLongText } from '../../lab/explain/record.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
-import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
+import { type CheckedFailure, causeOfFailure, type RemedyRows } from './diagnose.ts';
 
 /**
  * The advice of `lab explain`. Undefined if the subject is healthy. Also undefined if an injected fault is to blame,
  * because repairing a fault is no fix, unless the incident lasts until the operator acts.
  * @param service absent to ask about the last failed request
  */
-export function explained(found: CheckedFailure, service?: string): Advice | undefined {
+export function explained(found: CheckedFailure, service?: string): RemedyRows | undefined {
   const { checked, failure } = found;
   const { world } = checked.run.session.swarm;
   const subject = service ?? 'request';

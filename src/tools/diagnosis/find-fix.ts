@@ -1,6 +1,6 @@
 // Looks for the fewest changes to services or to the cluster with which a failed test passes, for the report
-// of the failure. It takes candidate changes from the phases of the outage (phase-candidates.ts) and from its cause
-// (candidates.ts), and runs the user's own test with them (attempts.ts).
+// of the failure. It takes remedies from the phases of the outage (phase-remedies.ts) and from its cause
+// (cause-remedies.ts), and runs the user's own test with them (attempts.ts).
 //
 // If the changed test fails too, the cause of the new failure suggests the next change. For example, a second
 // replica survives the crash of one machine, but not of two, so a third replica is tried. The search is
@@ -13,17 +13,17 @@ import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import { adviceFor, dataObstacle } from './advice.ts';
-import { type Attempt, AttemptRunner, type Rejected, type Remedy } from './attempts.ts';
-import type { Candidate, Suggestion } from './candidate.ts';
-import { changesAgainst, changesFor, changesForVacancies, pinsFor } from './candidates.ts';
-import { type Advice, type CheckedFailure, causeOfFailure } from './diagnose.ts';
+import { type Attempt, AttemptRunner, type PassedAttempt, type Rejected } from './attempts.ts';
+import { changesAgainst, changesFor, changesForVacancies, pinsFor } from './cause-remedies.ts';
+import { type CheckedFailure, causeOfFailure, type RemedyRows } from './diagnose.ts';
 import { checkOf, waitBefore } from './early-check.ts';
 import { explained, remedyBesideFix } from './explained.ts';
 import { fixText } from './fix-text.ts';
-import { MachineCandidates } from './machine-candidates.ts';
-import { enoughFor, savingsIn } from './phase-candidates.ts';
+import { MachineRemedies } from './machine-remedies.ts';
+import { enoughFor, savingsIn } from './phase-remedies.ts';
 import { lastingRaces } from './races.ts';
-import { partsOf } from './service-candidates.ts';
+import type { OfferedRemedy, RemedyPart } from './remedy-part.ts';
+import { partsOf } from './service-parts.ts';
 import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
 export { explained };
@@ -36,10 +36,10 @@ export async function findFix(
   subject: TestDefinition,
   found: CheckedFailure,
   test: UserTest,
-): Promise<Advice> {
+): Promise<RemedyRows> {
   const { checked: first, failure: firstFailure } = found;
   const { beginning, faults, properties } = first.run.session;
-  const machines = new MachineCandidates(first.run.session, test.faults);
+  const machines = new MachineRemedies(first.run.session, test.faults);
   const firstCause = causeOfFailure(found);
   const runner = new AttemptRunner(test, found);
   const queue: Attempt[] = [];
@@ -48,7 +48,7 @@ export async function findFix(
   const savings = ownService
     ? savingsIn(found.outage?.waits ?? [], remediesFor(ownService.spec), first.run.session)
     : [];
-  const enqueue = (earlier: readonly Candidate[], next: Suggestion, replays: readonly Replay[]): void => {
+  const enqueue = (earlier: readonly RemedyPart[], next: OfferedRemedy, replays: readonly Replay[]): void => {
     const added = partsOf(next, first.run.session);
     const changes = added.reduce(withChange, earlier);
     const key = keyOf(changes);
@@ -132,9 +132,9 @@ function isOwnEarlyCheck(found: CheckedFailure): boolean {
 async function withoutNeedlessParts(
   runner: AttemptRunner,
   attempt: Attempt,
-  found: Remedy,
+  found: PassedAttempt,
   failed: ReadonlySet<string>,
-): Promise<{ readonly changes: readonly Candidate[]; readonly remedy: Remedy }> {
+): Promise<{ readonly changes: readonly RemedyPart[]; readonly remedy: PassedAttempt }> {
   let best = { changes: attempt.changes, remedy: found };
   for (const part of attempt.changes) {
     const changes = best.changes.filter((each) => each !== part);
@@ -150,12 +150,12 @@ async function withoutNeedlessParts(
   return best;
 }
 
-function keyOf(changes: readonly Candidate[]): string {
+function keyOf(changes: readonly RemedyPart[]): string {
   return JSON.stringify(changes.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
 }
 
 /** A change replaces the earlier change of its setting. */
-function withChange(changes: readonly Candidate[], change: Candidate): readonly Candidate[] {
+function withChange(changes: readonly RemedyPart[], change: RemedyPart): readonly RemedyPart[] {
   const index = changes.findIndex(
     ({ setting, service }) => setting === change.setting && service?.name === change.service?.name,
   );

@@ -2,13 +2,13 @@
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import { type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
-import type { Remedy } from './attempts.ts';
-import type { Candidate } from './candidate.ts';
+import type { PassedAttempt } from './attempts.ts';
+import type { RemedyPart } from './remedy-part.ts';
 import type { UserTest } from './user-test.ts';
 
 export function fixText(
-  changes: readonly Candidate[],
-  remedy: Remedy,
+  changes: readonly RemedyPart[],
+  remedy: PassedAttempt,
   test: UserTest,
   { workload }: TestDefinition,
 ): string {
@@ -27,7 +27,11 @@ export function fixText(
   return `${sentence} ${evidence} swarmlab.yml only counts labels: to label one machine, describe your machines with --swarm.`;
 }
 
-function sentenceOf(changes: readonly Candidate[], texts: readonly string[], { overridden }: Remedy): string {
+function sentenceOf(
+  changes: readonly RemedyPart[],
+  texts: readonly string[],
+  { overridden }: PassedAttempt,
+): string {
   const text = changes
     .map((each, i) =>
       [
@@ -43,7 +47,10 @@ function sentenceOf(changes: readonly Candidate[], texts: readonly string[], { o
 }
 
 /** Says "Tested" only if the user's whole test has passed. */
-function evidenceOf({ test: result, runs, remaining, races }: Remedy, { name, isPart }: UserTest): string {
+function evidenceOf(
+  { test: result, runs, remaining, races }: PassedAttempt,
+  { name, isPart }: UserTest,
+): string {
   if (result === 'passed') return `${isPart ? 'Tried' : 'Tested'} in ${name}.`;
   const others = remaining.map((each) => (each === workloadSucceeds ? 'the workload' : JSON.stringify(each)));
   const still =

@@ -32,7 +32,7 @@ import { absentFileCaveats, stackCaveats, upperBoundCaveats } from './caveats.ts
 import type { Finding } from './finding.ts';
 import { note, placeholderNote } from './judge/facts.ts';
 import { needsSeveralMachines, withOneMachine } from './one-machine.ts';
-import { candidatesFor, withFixesApplied } from './remedies/apply.ts';
+import { remediesOfFinding, withFixesApplied } from './remedies/apply.ts';
 import { largerSwarm, needsLargerSwarm, withMissingCells, withRepaired, workingImages } from './repairs.ts';
 import type { FailOn, StackResult } from './result.ts';
 import { asDeployed, skippedCaveats, skippedCells, skippedFindings } from './skipped.ts';
@@ -70,7 +70,9 @@ export async function checkStack(
   const repair: Repair = async (findings) => {
     const machines = settings.cluster ?? { managers, workers };
     const fixes = findings.flatMap((finding) =>
-      needsLargerSwarm(finding) ? [] : candidatesFor(finding, trials, machines, project.stacks).slice(0, 1),
+      needsLargerSwarm(finding)
+        ? []
+        : remediesOfFinding(finding, trials, machines, project.stacks).slice(0, 1),
     );
     const [fixedFiles, swarmSettings] = withFixesApplied(files, settings, machines, fixes);
     const larger = isReal

@@ -2,7 +2,7 @@
 
 import { render } from '../../lab/explain/catalogue/message.ts';
 import type { Catalogue } from './catalogue/english.ts';
-import type { FindingWithFix, Fix } from './remedies/fixed-result.ts';
+import type { FindingWithFix, StackRemedy } from './remedies/fixed-result.ts';
 import type { Cell, StackCaveat, StackResult } from './result.ts';
 
 /** Translates a finding and its fix, if any. `try` identifies the trial, so it stays in English. */
@@ -27,7 +27,7 @@ export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): 
   };
 }
 
-function localizeFix(fix: Fix, catalogue: Catalogue): Fix {
+function localizeFix(fix: StackRemedy, catalogue: Catalogue): StackRemedy {
   const parts = fix.tradeOffMessages?.map((part) => render(part, catalogue));
   return parts ? { ...fix, tradeOff: catalogue.semicolonSeparated(parts) } : fix;
 }

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
 import { msg, render } from '../../../src/lab/explain/catalogue/message.ts';
-import { changeService, forceUpdateAdvice } from '../../../src/lab/explain/future/advice.ts';
-import { verifiedAdvice } from '../../../src/lab/explain/future/trial.ts';
+import { changeService, forceUpdate } from '../../../src/lab/explain/future/steps.ts';
+import { testedRemedy } from '../../../src/lab/explain/future/trial.ts';
 import { RunRecord, stateOf } from '../../../src/lab/explain/record.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { sessionAfter } from '../shell/run.ts';
@@ -47,7 +47,7 @@ test('a database gets no further replica', async () => {
   const record = RunRecord.of(session.swarm.world);
   const service = record.state()?.findByName('service', 'cache');
   const scale = service && changeService(record, msg('forceUpdate'), service, edits.replicas(2));
-  const advice = verifiedAdvice(record, [scale], {
+  const advice = testedRemedy(record, [scale], {
     isMet: (world) => stateOf(world)?.tasksOfService(service?.id ?? '').length === 2,
   });
   expect(advice?.map(({ text }) => render(text, english))).toEqual([
@@ -61,8 +61,8 @@ test('a forced update is refused if only the load of the other machine keeps the
     ${create} db ${files} app:1; sleep 9`;
   const record = RunRecord.of((await sessionAfter(script)).session.swarm.world);
   const service = record.state()?.findByName('service', 'db');
-  const force = service && forceUpdateAdvice(record, service);
-  const advice = verifiedAdvice(record, [force], {
+  const force = service && forceUpdate(record, service);
+  const advice = testedRemedy(record, [force], {
     // A pin would avert the harm, so the goal rules it out.
     isMet: (world) => {
       const task = stateOf(world)?.findByName('service', 'db')?.spec.task;

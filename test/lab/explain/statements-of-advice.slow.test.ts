@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
 import { msg, render } from '../../../src/lab/explain/catalogue/message.ts';
-import { verifiedAdvice } from '../../../src/lab/explain/future/trial.ts';
+import { testedRemedy } from '../../../src/lab/explain/future/trial.ts';
 import { explainIn } from './harness.ts';
 import { create, ps, replicas, staged, update } from './staged.ts';
 
@@ -72,7 +72,7 @@ test.each([
   );
   const command = 'docker service scale -d app=2';
   const serviceId = record.state()?.findByName('service', 'app')?.id;
-  const advice = verifiedAdvice(record, [{ text: msg('forceUpdate'), command }], { serviceId, tasks });
+  const advice = testedRemedy(record, [{ text: msg('forceUpdate'), command }], { serviceId, tasks });
   expect(advice?.map(({ text }) => render(text, english)).at(-1)).toBe(`Even then, ${remainder}.`);
   expect(await output(`${command} >/dev/null; sleep 180; ${check}`)).toBe(expected);
 });

@@ -3,8 +3,8 @@
 import { assert, expect, test } from 'vitest';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
 import { msg, render } from '../../../src/lab/explain/catalogue/message.ts';
-import { changeService, withChangedSpec } from '../../../src/lab/explain/future/advice.ts';
-import { verifiedAdvice } from '../../../src/lab/explain/future/trial.ts';
+import { changeService, withChangedSpec } from '../../../src/lab/explain/future/steps.ts';
+import { testedRemedy } from '../../../src/lab/explain/future/trial.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { followAdvice } from '../../bench/follow-advice.ts';
@@ -146,7 +146,7 @@ test('a fix that meets a race says what its harmful side leaves', () => {
   );
   const kill = { text: msg('stopContainer'), inputs: kills };
   const detached = { ...release, command: `${release.command} -d` };
-  const fixes = verifiedAdvice(record, [[detached, kill]], withChangedSpec(service));
+  const fixes = testedRemedy(record, [[detached, kill]], withChangedSpec(service));
   expect(fixes?.map(({ text }) => render(text, english))).toEqual([
     'Force an update',
     'Stop the container',
@@ -175,7 +175,7 @@ test.each<[string, readonly string[], boolean]>([
   });
   const record = RunRecord.of(world);
   const steps = lines.map((command) => ({ text: msg('forceUpdate'), command }));
-  const fixes = verifiedAdvice(record, [steps], {
+  const fixes = testedRemedy(record, [steps], {
     serviceId: record.state()?.list('service')[0]?.id,
     tasks: 1,
   });

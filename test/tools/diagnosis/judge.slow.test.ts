@@ -3,7 +3,7 @@
 import { assert, expect, test } from 'vitest';
 import { edits, type SpecEdit } from '../../../src/lab/fixes/catalogue.ts';
 import { AttemptRunner } from '../../../src/tools/diagnosis/attempts.ts';
-import type { Candidate } from '../../../src/tools/diagnosis/candidate.ts';
+import type { RemedyPart } from '../../../src/tools/diagnosis/remedy-part.ts';
 import { givenRuns, replayOf } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
@@ -12,7 +12,7 @@ import { unwrapped } from '../report/unwrapped.ts';
 
 const create = 'docker service create -q --name';
 const rows = '--mount source=rows,target=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
-const edit = (name: string, ...all: SpecEdit[]): Candidate[] =>
+const edit = (name: string, ...all: SpecEdit[]): RemedyPart[] =>
   all.map((change, i) => ({
     setting: `${i}`,
     text: '',
@@ -20,7 +20,7 @@ const edit = (name: string, ...all: SpecEdit[]): Candidate[] =>
   }));
 
 /** The kind of harm for which the changes are rejected, or else the kind of the result. */
-async function verdictOn(lines: string[], changes: Candidate[], seeds = ['1']) {
+async function verdictOn(lines: string[], changes: RemedyPart[], seeds = ['1']) {
   const subject = { workload: scriptWorkload({ file: 'a.sh', text: lines.join('\n') }, () => {}) };
   const checked = await checkDefinition(subject, { seed: '1' });
   assert(checked.broken !== undefined);

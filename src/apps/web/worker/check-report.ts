@@ -10,7 +10,7 @@ import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts'
 import type { Finding } from '../../../tools/stack-check/finding.ts';
 import { findingReplay } from '../../../tools/stack-check/grid/replay.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/remedies/apply.ts';
-import type { Fix, ResultWithFixes } from '../../../tools/stack-check/remedies/fixed-result.ts';
+import type { ResultWithFixes, StackRemedy } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { causeRows, findingRows } from '../../../tools/stack-check/report/finding-rows.ts';
@@ -63,7 +63,7 @@ export function reportWithFixes(result: ResultWithFixes, context: ReportContext)
   const { project } = context;
   // The page has a field for the name, where the command has a flag.
   const t = { ...context.t, ifOtherName: context.t.assumedName };
-  const fixField = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
+  const fixField = (fixes: readonly StackRemedy[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);
     return fix === undefined ? {} : { fix };
   };
@@ -88,7 +88,7 @@ function findingSummary(finding: Finding): Omit<ReportedFinding, 'rows'> {
  * Undefined if the fixes change no file, or cannot be applied without the fixes of other findings.
  */
 function fileFix(
-  fixes: readonly Fix[],
+  fixes: readonly StackRemedy[],
   { managers, workers }: StackResult,
   project: Project,
 ): FileFix | undefined {

@@ -1,5 +1,5 @@
 // Runs printed command lines in a copy of the world, with the docker client and the engines of a session.
-// It is not bash, which needs a session: it knows only the syntax and the programs that advice uses.
+// It is not bash, which needs a session: it knows only the syntax and the programs that remedies use.
 
 import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
 import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
@@ -23,7 +23,7 @@ const shortestSleep = second;
 /** Above the IDs of the operator's commands, some of which may still wait for their answers. */
 const lastCommand = 2 ** 40;
 
-/** The only command whose output advice uses, as `$(ssh MANAGER COMMAND)`. */
+/** The only command whose output remedies use, as `$(ssh MANAGER COMMAND)`. */
 export const tokenCommand = 'docker swarm join-token -q worker';
 const tokenSubstitution = new RegExp(String.raw`\$\(ssh \S+ ${tokenCommand}\)`);
 

@@ -5,21 +5,21 @@ import { clearFaults } from '../../../simulation/faults/repair.ts';
 import type { DataObserver } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { RunRecord } from '../record.ts';
-import { remedyStep } from './advice.ts';
 import { TrialConsole } from './console.ts';
 import { type Aftermath, type Harm, harmByChance, harmOf, pinsAgainst } from './harm.ts';
 import { futureOf } from './look-ahead.ts';
 import { type LossTrial, lossTrialIn, settle } from './machine-loss.ts';
 import { standingOf } from './standing.ts';
-import type { Advice } from './trial.ts';
+import { remedyStep } from './steps.ts';
+import type { RemedyStep } from './trial.ts';
 
-/** One clause for each service that loses tasks or data, and the fixes with pins that may avert all of that. */
+/** One clause for each service that loses tasks or data, and the remedies with pins that may avert all of that. */
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
   fixed: { readonly world: SwarmWorld; readonly data: DataObserver },
-  steps: readonly Advice[],
-): { readonly harm: readonly Message[]; readonly pinned: readonly (readonly Advice[])[] } {
+  steps: readonly RemedyStep[],
+): { readonly harm: readonly Message[]; readonly pinned: readonly (readonly RemedyStep[])[] } {
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
@@ -40,7 +40,7 @@ export function harmInCopy(
   const pins = [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []);
   // A rollback undoes an earlier pin. A later pin races against a task that the steps move, so it is the last resort.
   const isRace = harms.some(({ kind }) => kind === 'data by chance');
-  const laterPins = pins.map((pin): Advice => (isRace ? { ...pin, isLastResort: true } : pin));
+  const laterPins = pins.map((pin): RemedyStep => (isRace ? { ...pin, isLastResort: true } : pin));
   const later = harms.some(({ kind }) => kind === 'data left') ? [] : [[...steps, ...laterPins]];
   return {
     harm: harms.flatMap((harm) => clauseOf(harm) ?? []),
@@ -82,7 +82,7 @@ function clauseOf(harm: Harm): Message | undefined {
 }
 
 /** The command does not wait, because the service may converge only after the other steps. */
-function pinStep(record: RunRecord, name: string, host: string): Advice | undefined {
+function pinStep(record: RunRecord, name: string, host: string): RemedyStep | undefined {
   const service = record.state()?.findByName('service', name);
   const step = service && remedyStep(record, service, 'pinToData', host);
   return step && { ...step, command: step.command.replace(' update ', ' update --detach ') };

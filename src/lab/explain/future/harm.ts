@@ -1,4 +1,4 @@
-// The judge of a change. A test that passes does not make a change a fix, so reports, `lab explain` and the stack check
+// The judge of a change. A test that passes does not make a change a remedy, so reports, `lab explain` and the stack check
 // all ask here what the change has done to the world, compared with the same run without it.
 
 import { equalData } from '../../../simulation/model/equal.ts';

@@ -15,12 +15,12 @@ import { DataObserver } from '../../observe/data/observer.ts';
 import { shortOutage } from '../../observe/outages/phases.ts';
 import { type ServiceOutage, ServiceOutages } from '../../observe/outages/service-outages.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
+import type { PrintedStep } from '../draft.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 import { type ApiCall, type ReplayableRun, replayModified } from '../replay.ts';
-import { offerFor, stepFor, withChangedSpec } from './advice.ts';
-import { type Goal, isFullRepair, verifiedAdvice } from './trial.ts';
+import { offerFor, stepFor, withChangedSpec } from './steps.ts';
+import { type Goal, isFullRepair, testedRemedy } from './trial.ts';
 
 /** Repeats a run until `isDone`, as if each command had given the service the remedy. */
 export function replayWith(
@@ -42,11 +42,11 @@ export function replayWith(
  * After a start-first update has stopped the old task before the new program listened. Undefined unless the run has no
  * outage when it is repeated with a health check in the service's updates.
  */
-export function startupAdvice(
+export function startupRemedy(
   record: RunRecord,
   service: Service,
   { start, end }: ServiceOutage,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const { id, spec } = service;
   const port = spec.endpoint?.ports[0]?.targetPort;
   const hasWaitedForProgram = end.event === undefined && end.at - start.at >= shortOutage;
@@ -70,17 +70,17 @@ export function startupAdvice(
   // Only the user knows which command of the image can test the port.
   if (test === unknownTest) return [{ text: msg('addOwnHealthCheck', port) }];
   const step = stepFor(record, remedy);
-  return verifiedAdvice(record, [step && { ...step, text: msg('addHealthCheck') }], withChangedSpec(service));
+  return testedRemedy(record, [step && { ...step, text: msg('addHealthCheck') }], withChangedSpec(service));
 }
 
 /** Undefined for a service that has another problem too, from which such a remedy would lead away. */
-export function prevention(record: RunRecord, service: Service): readonly Fix[] | undefined {
+export function prevention(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const steps = oneWriter(record, service) ?? sourceEverywhere(record, service);
   return isFullRepair(steps) ? steps : undefined;
 }
 
 /** Undefined unless two tasks have written to the same files, and do not when the run is repeated stop-first. */
-function oneWriter(record: RunRecord, service: Service): readonly Fix[] | undefined {
+function oneWriter(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const hasOverlapped = (data: DataObserver | undefined): boolean =>
     data === undefined ||
     incidentsOf(data).some(({ kind, access }) => kind === 'writers' && access.service === service.spec.name);
@@ -93,14 +93,14 @@ function oneWriter(record: RunRecord, service: Service): readonly Fix[] | undefi
   });
   return hasOverlapped(repeated)
     ? undefined
-    : verifiedAdvice(record, [stepFor(record, remedy)], withRemedy(service, remedy));
+    : testedRemedy(record, [stepFor(record, remedy)], withRemedy(service, remedy));
 }
 
 /**
  * For a service whose tasks are rejected until one lands on a machine with the source of its bind mount. A pin comes
  * first if the service writes there, because copies would drift apart.
  */
-function sourceEverywhere(record: RunRecord, service: Service): readonly Fix[] | undefined {
+function sourceEverywhere(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { id, spec } = service;
   const state = record.state();
   const missed = (state?.tasksOfService(id) ?? []).map(missingSourceOf);
@@ -112,7 +112,7 @@ function sourceEverywhere(record: RunRecord, service: Service): readonly Fix[] |
   const home = record.data.homesOf(spec.name)[0]?.machine ?? holders[0];
   if (copy === undefined || home === undefined) return undefined;
   const pin = !mount.readOnly && remediesFor(spec)('pin', home);
-  if (pin) return verifiedAdvice(record, [stepFor(record, pin)], withRemedy(service, pin));
+  if (pin) return testedRemedy(record, [stepFor(record, pin)], withRemedy(service, pin));
   const step = {
     text: msg('copySource', path, home, list(copy.machines)),
     copies: path,
@@ -120,7 +120,7 @@ function sourceEverywhere(record: RunRecord, service: Service): readonly Fix[] |
   };
   const isMet = (world: SwarmWorld) =>
     copy.machines.every((each) => holdersOfPath(SwarmView.of(world), path).includes(each));
-  return verifiedAdvice(record, [step], { serviceId: id, isMet });
+  return testedRemedy(record, [step], { serviceId: id, isMet });
 }
 
 /** The goal of a remedy that need not replace any task: the service has it. */

@@ -6,19 +6,19 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
+import type { PrintedStep } from '../draft.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { faultsInForce } from '../origins/faults-in-force.ts';
 import { faultSummary } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
-import { isReady, openPort, repair, restoreAdvice, restoreHosts } from './advice.ts';
-import { type Advice, type Candidate, verifiedAdvice } from './trial.ts';
+import { isReady, openPort, repair, restoreHosts, restoreRemedy } from './steps.ts';
+import { type RemedyStep, type RemedySteps, testedRemedy } from './trial.ts';
 
 /** Each single repair costs a trial. */
 const maxSingleRepairs = 4;
 
-/** The candidates that undo one of the latest faults, followed by the candidate that undoes all faults. */
-export function faultRepairs(record: RunRecord): readonly Candidate[] {
+/** The remedies that undo one of the latest faults, followed by the remedy that undoes all faults. */
+export function faultRepairs(record: RunRecord): readonly RemedySteps[] {
   const repairs = faultsInForce(record).flatMap(({ body }) =>
     isFault(body) ? [repairOf(record, body)].filter((steps) => steps.length > 0) : [],
   );
@@ -26,16 +26,19 @@ export function faultRepairs(record: RunRecord): readonly Candidate[] {
   return [...distinct.slice(-maxSingleRepairs), distinct.flat()];
 }
 
-/** The advice that lets the managers reach the machine of a task that they have given up. */
-export function reconnectAdvice(record: RunRecord, { nodeId, serviceId }: Task): readonly Fix[] | undefined {
+/** The remedy that lets the managers reach the machine of a task that they have given up. */
+export function reconnectRemedy(
+  record: RunRecord,
+  { nodeId, serviceId }: Task,
+): readonly PrintedStep[] | undefined {
   const host = record.nodeName(nodeId);
   return currentOutage(record, host)
-    ? restoreAdvice(record, host, serviceId)
-    : verifiedAdvice(record, faultRepairs(record), { serviceId, isMet: (world) => isReady(world, nodeId) });
+    ? restoreRemedy(record, host, serviceId)
+    : testedRemedy(record, faultRepairs(record), { serviceId, isMet: (world) => isReady(world, nodeId) });
 }
 
 /** Undefined unless the registry is down. */
-export function registryRepair({ world, registryOutages }: RunRecord): Advice | undefined {
+export function registryRepair({ world, registryOutages }: RunRecord): RemedyStep | undefined {
   const config = registryOutages.size > 0 ? world.configOf(registryHost) : undefined;
   if (config?.role !== 'registry' || !config.state.down) return undefined;
   const up = { ...config, state: { ...config.state, down: false } };
@@ -45,7 +48,7 @@ export function registryRepair({ world, registryOutages }: RunRecord): Advice | 
   };
 }
 
-function repairOf(record: RunRecord, fault: Fault): readonly Advice[] {
+function repairOf(record: RunRecord, fault: Fault): readonly RemedyStep[] {
   if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'pause')
     return restoreHosts(record, [fault.host]);
   const [, undo] = recordOf(fault).repair?.(fault) ?? [];

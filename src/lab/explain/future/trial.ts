@@ -1,5 +1,5 @@
-// The test that all advice passes. Its command lines run in a copy of the world, which goes on for at least three
-// minutes. At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A fix that
+// The test that every remedy passes. Its command lines run in a copy of the world, which goes on for at least three
+// minutes. At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A remedy that
 // repairs only a part, or depends on a race, is offered only if there is no better one, and then it says so.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -12,7 +12,7 @@ import { Fibers } from '../../base/fibers.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { machineOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
+import type { PrintedStep } from '../draft.ts';
 import { pastedLine } from '../explanation.ts';
 import { duration, list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
@@ -22,10 +22,10 @@ import { futureOf, horizon, runAhead } from './look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from './standing.ts';
 
 /**
- * One step of a suggested fix: a command line, or a sentence. A sentence asks for what no command of Docker does,
+ * One step of a suggested remedy: a command line, or a sentence. A sentence asks for what no command of Docker does,
  * such as switching a machine on or copying files, and `inputs` do that in the trial.
  */
-export type Advice = Fix & {
+export type RemedyStep = PrintedStep & {
   /** Set if the step gives up a rule of the user. Even a partial repair is preferred. */
   readonly isLastResort?: true;
   /** The path whose content the user is told to provide. */
@@ -39,10 +39,10 @@ export type Advice = Fix & {
     | { readonly command?: never; readonly inputs: readonly Input<SwarmTypes>[] }
   );
 
-/** A fix of one or several steps. Undefined stands for a step that does not apply. */
-export type Candidate = Advice | undefined | readonly (Advice | undefined)[];
+/** A remedy of one or several steps. Undefined stands for a step that does not apply. */
+export type RemedySteps = RemedyStep | undefined | readonly (RemedyStep | undefined)[];
 
-/** What a fix must achieve. */
+/** What a remedy must achieve. */
 export interface Goal {
   /** The service that must converge. */
   readonly serviceId?: string | undefined;
@@ -50,7 +50,7 @@ export interface Goal {
   readonly tasks?: number;
   /** Whether a symptom other than missing tasks is gone, such as a node that is down. */
   readonly isMet?: (world: SwarmWorld) => boolean;
-  /** What is left of a symptom that every candidate is known to reduce, as a clause. */
+  /** What is left of a symptom that every remedy is known to reduce, as a clause. */
   readonly remainder?: (world: SwarmWorld) => Message | undefined;
 }
 
@@ -59,9 +59,9 @@ interface Result {
   /** What is still wrong, as a clause. */
   readonly remainder: Message | undefined;
   readonly harm: readonly Message[];
-  /** The same fix with pins, with which it may no longer do that harm. */
-  readonly pinned: readonly (readonly Advice[])[];
-  /** The races that the fix has met. */
+  /** The same remedy with pins, with which it may no longer do that harm. */
+  readonly pinned: readonly (readonly RemedyStep[])[];
+  /** The races that the remedy has met. */
   readonly races: readonly RaceName[];
   /** How far the copy has run, if its event limit has ended it. */
   readonly cutShortAt: number | undefined;
@@ -70,28 +70,28 @@ interface Result {
 /** The pause between steps. A user does not take the next step at once, and a task can move away meanwhile. */
 const timeToType = 20 * second;
 
-/** From the best kind of fix to the worst. */
+/** From the best kind of remedy to the worst. */
 const ranks = { repair: 0, partialRepair: 1, lastResort: 2, harmful: 3, useless: 4 } as const;
 
 /**
- * The steps of the best candidate, followed by what the user must know about them. Among equals, the first wins.
- * If all candidates that help also do harm, only a sentence about that harm. Undefined if no candidate helps, or
+ * The steps of the best remedy, followed by what the user must know about them. Among equals, the first wins.
+ * If all remedies that help also do harm, only a sentence about that harm. Undefined if no remedy helps, or
  * if the problem resolves itself.
  */
-export function verifiedAdvice(
+export function testedRemedy(
   record: RunRecord,
-  candidates: readonly Candidate[],
+  candidates: readonly RemedySteps[],
   goal: Goal,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const fixes = candidates
     .map((each) => [each].flat().filter((step) => step !== undefined))
     .filter((steps) => steps.length > 0);
   if (fixes.length === 0) return undefined;
   const untouched = untouchedWorld(record, goal);
   if (isSolved(record, untouched, goal)) return undefined;
-  let best: { readonly steps: readonly Advice[]; readonly result: Result } | undefined;
+  let best: { readonly steps: readonly RemedyStep[]; readonly result: Result } | undefined;
   let bestRank: number = ranks.useless;
-  const queue: (readonly Advice[])[] = groupsOf(fixes, (each) => each.map(printedPart)).map(
+  const queue: (readonly RemedyStep[])[] = groupsOf(fixes, (each) => each.map(printedPart)).map(
     ([steps]) => steps,
   );
   for (const steps of queue) {
@@ -120,16 +120,16 @@ export function verifiedAdvice(
   return [...steps.map(printedPart), ...warnings.map((text) => ({ text }))];
 }
 
-/** Whether the result of `verifiedAdvice` has steps to take. */
-export function hasSteps(advice: readonly Fix[] | undefined): advice is readonly Fix[] {
+/** Whether the result of `testedRemedy` has steps to take. */
+export function hasSteps(advice: readonly PrintedStep[] | undefined): advice is readonly PrintedStep[] {
   return advice !== undefined && advice[0]?.text.id !== 'remediesDoHarm';
 }
 
-export function isFullRepair(advice: readonly Fix[] | undefined): boolean {
+export function isFullRepair(advice: readonly PrintedStep[] | undefined): boolean {
   return hasSteps(advice) && advice.every(({ text }) => text.id !== 'evenThen');
 }
 
-function printedPart({ text, command, host, note }: Advice): Fix {
+function printedPart({ text, command, host, note }: RemedyStep): PrintedStep {
   return { text, ...(command && { command }), ...(host && { host }), ...(note && { note }) };
 }
 
@@ -146,7 +146,7 @@ function furtherFlaws(first: Result, { helps, remainder, harm }: Result): readon
     .filter((flaw) => !equalData(first.remainder, flaw));
 }
 
-/** The copy of the forecast. A service that is still settling there gets as much time as it would with a fix. */
+/** The copy of the forecast. A service that is still settling there gets as much time as it would with a remedy. */
 function untouchedWorld(record: RunRecord, goal: Goal): SwarmWorld {
   const { world, length } = futureOf(record);
   if (length < horizon || subjectIn(record, world, goal)?.outlook !== 'settling') return world;
@@ -179,7 +179,7 @@ function isSolved(record: RunRecord, world: SwarmWorld, goal: Goal): boolean {
 function tryFix(
   record: RunRecord,
   untouched: SwarmWorld,
-  steps: readonly Advice[],
+  steps: readonly RemedyStep[],
   goal: Goal,
   harmfulRace?: RaceName,
 ): Result {
@@ -245,7 +245,7 @@ function tryFix(
 function* takeSteps(
   terminal: TrialConsole,
   fibers: Fibers,
-  remaining: Advice[],
+  remaining: RemedyStep[],
   pause: number,
 ): Fiber<boolean> {
   const { world } = terminal.swarm;

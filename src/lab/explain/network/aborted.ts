@@ -8,7 +8,7 @@ import { linkAt, rootLink } from '../origins/links.ts';
 import { originLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
-import { graceAdvice } from './grace-advice.ts';
+import { graceRemedy } from './grace-remedy.ts';
 import type { Incident } from './incident.ts';
 
 /**
@@ -34,7 +34,7 @@ export function explainAborted(
   const isKilled = body.what === 'killed' || (body.what === 'stopped' && stopping?.killed === true);
   const time = duration(exit.at - signalled.at);
   const reason = msg(isKilled ? 'killedAfterGrace' : 'exitsAfterSignal', name, time);
-  const youCan = isKilled ? graceAdvice(incident, body.taskId, behaviour?.serves?.time ?? 0) : undefined;
+  const youCan = isKilled ? graceRemedy(incident, body.taskId, behaviour?.serves?.time ?? 0) : undefined;
   return {
     line: fitLine(msg('requestCutOff', reason), msg('sentence', outcome)),
     chain: [

@@ -9,10 +9,10 @@ import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts'
 import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { serviceAnswering } from '../../observe/cause/needs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type ChainLink, type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
+import { type ChainLink, type CitedRule, type Draft, type PrintedStep, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { remedyStep } from '../future/advice.ts';
-import { type Candidate, verifiedAdvice } from '../future/trial.ts';
+import { remedyStep } from '../future/steps.ts';
+import { type RemedySteps, testedRemedy } from '../future/trial.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
@@ -45,7 +45,7 @@ export function sharesNetwork(client: TaskSpec, target: Service): boolean {
 }
 
 /** Undefined if the two services have a network in common. If neither has any, the advice creates one. */
-export function attachAdvice(record: RunRecord, client: Service, target: Service): Candidate {
+export function attachRemedy(record: RunRecord, client: Service, target: Service): RemedySteps {
   if (sharesNetwork(client.spec.task, target)) return undefined;
   const attach = (service: Service, network: string) => remedyStep(record, service, 'attach', network);
   const [own, theirs] = [client, target].map(({ spec }) => networksOf(spec.task)[0]);
@@ -81,7 +81,7 @@ export function networkGap(
   record: RunRecord,
   client: Task,
   target: Service,
-): { readonly link: ChainLink; readonly youCan: readonly Fix[] | undefined } | undefined {
+): { readonly link: ChainLink; readonly youCan: readonly PrintedStep[] | undefined } | undefined {
   const link = gapLink(record, client, target);
   if (link === undefined) return undefined;
   const service = record.state()?.get('service', client.serviceId);
@@ -93,7 +93,7 @@ export function networkGap(
     );
   };
   const goal = { serviceId: client.serviceId, isMet: isAttached };
-  return { link, youCan: verifiedAdvice(record, [service && attachAdvice(record, service, target)], goal) };
+  return { link, youCan: testedRemedy(record, [service && attachRemedy(record, service, target)], goal) };
 }
 
 /** The cause of a service that runs no task. */

@@ -7,8 +7,8 @@ import { type EngineBug, findBug } from '../../observe/engine-bugs.ts';
 import { msg } from '../catalogue/message.ts';
 import { type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { forceUpdate } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { list } from '../phrases.ts';
@@ -23,8 +23,8 @@ export function explainEngineBug(record: RunRecord, service: Service): Draft | u
   const changed = record
     .historyOf('service', service.id)
     .findLast(({ event }) => event.action === 'update' && event.before.spec !== event.after.spec);
-  const force = forceUpdateAdvice(record, service, msg('workAroundBug'));
-  const advice = verifiedAdvice(record, [force], {
+  const force = forceUpdate(record, service, msg('workAroundBug'));
+  const advice = testedRemedy(record, [force], {
     serviceId: service.id,
     isMet: (world) => findBug(world, stateOf(world), service)?.what !== what,
   });

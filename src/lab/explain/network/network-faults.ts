@@ -14,9 +14,9 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type CitedRule, type Draft, type Fix, sourceRule } from '../draft.ts';
+import { type CitedRule, type Draft, type PrintedStep, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
@@ -273,12 +273,12 @@ export function networkAdvice(
   record: RunRecord,
   fault: NetworkFault,
   sources: readonly RequestSource[],
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const wider = activeNetworkFaults(record).filter(({ undo }) => isPartOf(fault.undo, undo));
   const candidates = [fault, ...wider].map(({ repairs, undo }) =>
     repairs.map((text, i) => ({ text, inputs: i === 0 ? undo : [] })),
   );
-  return verifiedAdvice(record, candidates, {
+  return testedRemedy(record, candidates, {
     remainder: (world) =>
       sendTestRequests({ world }, sources, 2 * maxTasks).failed > 0 ? msg('requestsStillFail') : undefined,
   });

@@ -3,7 +3,7 @@
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreAdvice } from '../future/advice.ts';
+import { restoreRemedy } from '../future/steps.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
@@ -15,7 +15,7 @@ export function explainLocked(record: RunRecord, host: string): Draft | undefine
   const outage = currentOutage(record, host);
   if (outage?.state !== 'locked') return undefined;
   const { cause } = outage;
-  const advice = restoreAdvice(record, host);
+  const advice = restoreRemedy(record, host);
   return {
     subject: host,
     line: msg('managerLocked', host),

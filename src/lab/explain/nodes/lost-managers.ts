@@ -3,8 +3,8 @@
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { rejoin } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { rejoin } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
@@ -22,7 +22,7 @@ export function explainLostManagers(record: RunRecord, host: string): Draft | un
   if (known.length === 0 || known.some((each) => members.includes(each))) return undefined;
   const recovery = record.foundings.at(-1);
   const advice = rejoin(record, host);
-  const youCan = verifiedAdvice(record, [advice], {
+  const youCan = testedRemedy(record, [advice], {
     isMet: (world) =>
       (stateOf(world)?.list('node') ?? []).some(
         ({ description, status }) => description?.hostname === host && status.state === 'ready',

@@ -12,9 +12,9 @@ import { runningContainersOn } from '../../observe/running.ts';
 import { mentions, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { forceUpdate, isReady, isUsable, restoreHosts, restoreRemedy } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { currentOutage, type Unavailability } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { lastDisruption, lastRecovery } from '../origins/disruptions.ts';
@@ -36,7 +36,7 @@ import { explainListenFailure } from './listen-address.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
-import { explainLeft, explainOldEntry, removalAdvice, removalIfGone } from './removal.ts';
+import { explainLeft, explainOldEntry, removalIfGone, removalRemedy } from './removal.ts';
 import { withRotationWait } from './root-rotation.ts';
 import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
@@ -124,7 +124,7 @@ export function explainNodeId(record: RunRecord, subject: string): Draft | undef
   const host = record.nodeName(id);
   if (record.nodeId(host) === id) return explainNode(record, host);
   const state = record.state()?.get('node', id)?.status.state;
-  const youCan = removalAdvice(record, id);
+  const youCan = removalRemedy(record, id);
   return withRotationWait(record, id, {
     subject,
     line: msg('oldEntry', subject, host, state ? msg('state', state) : ''),
@@ -142,7 +142,7 @@ function explainUnnoticed(
   stateChange: Change<'node'>,
 ): Draft {
   const grace = currentGrace(record, node);
-  const advice = restoreAdvice(record, host);
+  const advice = restoreRemedy(record, host);
   if (record.leader() === undefined) {
     // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
     const { youCan: _, ...noLeader } = explainLeader(record);
@@ -237,7 +237,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   const outage = currentOutage(record, host);
   const recovery = restoreHosts(record, [host]);
   const isMet = (world: SwarmWorld) => isReady(world, node.id);
-  const repair = verifiedAdvice(record, [recovery, ...faultRepairs(record)], { isMet });
+  const repair = testedRemedy(record, [recovery, ...faultRepairs(record)], { isMet });
   const removal = removalIfGone(record, host, node);
   const advice = removal.length > 0 ? [...(repair ?? []), ...removal] : repair;
   const { periods } = grace;
@@ -381,7 +381,7 @@ function explainInactive(
   const changes = record.historyOf('node', node.id);
   const change = changeThatMade(changes, ({ spec }) => spec.availability === availability) ?? stateChange;
   const active = activate(record, node);
-  const advice = verifiedAdvice(record, [active], { isMet: (world) => isUsable(world, node.id) });
+  const advice = testedRemedy(record, [active], { isMet: (world) => isUsable(world, node.id) });
   const standalone = record.standalone.all
     .filter(({ container }) => containerOf(record.world, host, container.key)?.phase === 'running')
     .map(({ container }) => container.config.name);
@@ -431,8 +431,8 @@ function explainEmpty(
   const [name = ''] = names;
   const [service] = services;
   const id = change.event.id;
-  const force = service && forceUpdateAdvice(record, service, msg('rebalance'));
-  const advice = verifiedAdvice(record, [force], {
+  const force = service && forceUpdate(record, service, msg('rebalance'));
+  const advice = testedRemedy(record, [force], {
     serviceId: service?.id,
     isMet: (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun),
   });

@@ -4,11 +4,11 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Draft, Fix } from '../draft.ts';
+import type { Draft, PrintedStep } from '../draft.ts';
 import { withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { bootEnd, departedManagers, isWiped, removeNode } from '../future/advice.ts';
-import { hasSteps, verifiedAdvice } from '../future/trial.ts';
+import { bootEnd, departedManagers, isWiped, removeNode } from '../future/steps.ts';
+import { hasSteps, testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { managerReach } from '../raft/manager-reach.ts';
@@ -29,7 +29,7 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Dr
     const line = msg('leftWithoutQuorum', host, group.length, members.length);
     return { ...noLeader, subject: host, line, chain: chainOf(noLeader.chain, chain) };
   }
-  const youCan = removalAdvice(record, nodeId);
+  const youCan = removalRemedy(record, nodeId);
   const isWiped = chain.some(({ event }) => record.eventOf(event).body.kind === 'wipe');
   const draft = {
     subject: host,
@@ -47,7 +47,7 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Dr
 export function explainOldEntry(record: RunRecord, host: string, ready: Change<'node'>): Draft | undefined {
   const old = departedManagers(record).find(({ id }) => record.nodeName(id) === host);
   if (old === undefined) return undefined;
-  const youCan = removalAdvice(record, old.id);
+  const youCan = removalRemedy(record, old.id);
   return {
     subject: host,
     line: msg('oldManagerEntry', host),
@@ -57,22 +57,22 @@ export function explainOldEntry(record: RunRecord, host: string, ready: Change<'
 }
 
 /** The steps that remove a node, if they work in a copy of the world. */
-export function removalAdvice(record: RunRecord, nodeId: string): readonly Fix[] | undefined {
+export function removalRemedy(record: RunRecord, nodeId: string): readonly PrintedStep[] | undefined {
   const node = record.state()?.get('node', nodeId);
   const isRemoved = (world: SwarmWorld) =>
     stateOf(world)
       ?.list('node')
       .every(({ id }) => id !== nodeId) === true;
-  return verifiedAdvice(record, [node && removeNode(record, node)], { isMet: isRemoved });
+  return testedRemedy(record, [node && removeNode(record, node)], { isMet: isRemoved });
 }
 
 /**
  * The removal of a node whose machine is off: if its disk is gone, or if it is a manager without which the swarm needs
  * a smaller quorum. Empty for a machine that boots.
  */
-export function removalIfGone(record: RunRecord, host: string, { id, spec }: Node): readonly Fix[] {
+export function removalIfGone(record: RunRecord, host: string, { id, spec }: Node): readonly PrintedStep[] {
   const raisesQuorum = spec.role === 'manager' && managerReach(record).members.length % 2 === 0;
   const isOff = !record.world.isUp(host) && bootEnd(record, host) === undefined;
-  const steps = isOff && (raisesQuorum || isWiped(record, id)) ? removalAdvice(record, id) : undefined;
+  const steps = isOff && (raisesQuorum || isWiped(record, id)) ? removalRemedy(record, id) : undefined;
   return hasSteps(steps) ? [{ text: msg('ifGoneForGood', host, spec.role === 'manager') }, ...steps] : [];
 }

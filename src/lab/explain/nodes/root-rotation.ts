@@ -9,7 +9,7 @@ import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
 import type { RunRecord } from '../record.ts';
-import { removalAdvice } from './removal.ts';
+import { removalRemedy } from './removal.ts';
 
 /** The nodes that hold up a rotation. A node that is ready renews its certificate within seconds. */
 export function nodesHoldingRotation(record: RunRecord): readonly Node[] {
@@ -28,7 +28,7 @@ export function withRotationWait(record: RunRecord, nodeId: string, draft: Draft
     ({ rootRotation }) => rootRotation?.digest === digest,
   );
   const wait = linkAt(record.present, 'CA', msg('rotationWaits', record.nodeName(nodeId)));
-  const youCan = draft.youCan ?? removalAdvice(record, nodeId);
+  const youCan = draft.youCan ?? removalRemedy(record, nodeId);
   return {
     ...draft,
     chain: chainOf(draft.chain, [...causesOf(record, start).filter(isUserCause), wait]),

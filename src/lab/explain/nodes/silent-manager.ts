@@ -9,8 +9,8 @@ import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreHosts } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { restoreHosts } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { disruptionSince } from '../origins/disruptions.ts';
 import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
@@ -67,7 +67,7 @@ export function explainSilence(
     ]),
     rule: sourceRule('R-R243', msg('ruleSilentManager')),
     youCan: [
-      ...(verifiedAdvice(record, fixes, { serviceId, isMet }) ?? []),
+      ...(testedRemedy(record, fixes, { serviceId, isMet }) ?? []),
       { text: msg('avoidSilentManager') },
     ],
   };

@@ -5,9 +5,9 @@ import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
 import { knownMembers } from '../../observe/cause/votes.ts';
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
-import { isReady } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { isReady } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { leaderOf, type RunRecord } from '../record.ts';
@@ -22,7 +22,7 @@ export function explainWrongAddress(record: RunRecord, host: string, nodeId: str
   const member =
     lost.find((each) => each.nodeId === nodeId) ?? (lost.length === members.length ? lost[0] : undefined);
   if (member === undefined || currentOutage(record, host) !== undefined) return undefined;
-  const youCan = verifiedAdvice(record, faultRepairs(record), {
+  const youCan = testedRemedy(record, faultRepairs(record), {
     isMet: (world) =>
       world.addresses.reach(member) === member.host &&
       leaderOf(world) !== undefined &&

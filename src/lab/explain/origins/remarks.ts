@@ -9,9 +9,9 @@ import { senderLine } from '../../observe/cause/sender.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { deployAdvice } from '../future/advice.ts';
+import { deployRemedy } from '../future/steps.ts';
 import { lastDeployOf } from '../network/service-names.ts';
-import { removalAdvice } from '../nodes/removal.ts';
+import { removalRemedy } from '../nodes/removal.ts';
 import { list, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { causesOf } from './causes.ts';
@@ -49,7 +49,7 @@ export function explainRemark(record: RunRecord, subject: string, base?: Draft):
   const links = remarkLinks(record, event, remark, sentence);
   if (remark.kind === 'error' || base === undefined) {
     const call = event.body.kind === 'node.call' ? event.body.call : undefined;
-    const youCan = call?.method === 'node.remove' ? removalAdvice(record, call.nodeId) : deployAdvice(remark);
+    const youCan = call?.method === 'node.remove' ? removalRemedy(record, call.nodeId) : deployRemedy(remark);
     return {
       subject,
       line,
@@ -78,7 +78,7 @@ export function explainUndeployed(record: RunRecord, service: Service, well: Dra
   if (hasChanged || (well.isNoteworthy && well.chain.some((link) => isUserCause(link) && link.at > error.at)))
     return undefined;
   const { name } = service.spec;
-  const youCan = deployAdvice(error);
+  const youCan = deployRemedy(error);
   return {
     subject: name,
     line: sentencesOf(sender, error)[0],

@@ -11,9 +11,9 @@ import { isYetToComplete } from '../../observe/converged.ts';
 import { msg, type Text } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
-import { type Candidate, type Goal, verifiedAdvice } from '../future/trial.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
+import { forceUpdate } from '../future/steps.ts';
+import { type Goal, type RemedySteps, testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
@@ -51,7 +51,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Draft
   );
   const [created] = record.historyOf('service', service.id);
   const typo = missedConstraint(record, service);
-  const youCan = serviceAdvice(record, service.id) ?? skippedNodes(record, service)?.youCan;
+  const youCan = serviceRemedy(record, service.id) ?? skippedNodes(record, service)?.youCan;
   return {
     subject: name,
     line:
@@ -78,7 +78,7 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
   if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
   const { node, nodeStatus, row } = found;
   const host = record.nodeName(node.id);
-  const advice = verifiedAdvice(
+  const advice = testedRemedy(
     record,
     remediesOf(record, service, node, nodeStatus.fixable),
     moreTasks(record, service, 1),
@@ -182,7 +182,7 @@ function remediesOf(
   service: Service,
   node: Node,
   fixable: NodeStatus['fixable'],
-): readonly Candidate[] {
+): readonly RemedySteps[] {
   switch (fixable) {
     case 'constraints':
       return [
@@ -193,7 +193,7 @@ function remediesOf(
     case 'availability':
       return [activate(record, node)];
     case 'restarts':
-      return [forceUpdateAdvice(record, service)];
+      return [forceUpdate(record, service)];
     default:
       return [];
   }
@@ -308,7 +308,7 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
       .slice(0, 1)
       .flatMap(({ node, nodeStatus }) => remediesOf(record, service, node, nodeStatus.fixable)),
   ];
-  const youCan = verifiedAdvice(record, candidates, moreTasks(record, service, lost.length));
+  const youCan = testedRemedy(record, candidates, moreTasks(record, service, lost.length));
   return { clause: msg('hasNoTaskOn', list(hosts, 2)), links, origins, youCan };
 }
 

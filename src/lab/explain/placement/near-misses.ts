@@ -8,8 +8,8 @@ import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { constraintTypos, intendedLabel } from '../../observe/cause/typos.ts';
 import { exclusiveConstraints } from '../../observe/exclusive-constraints.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { changeNode, changeService, remedyStep } from '../future/advice.ts';
-import type { Candidate } from '../future/trial.ts';
+import { changeNode, changeService, remedyStep } from '../future/steps.ts';
+import type { RemedySteps } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { branchOf } from './decision.ts';
@@ -21,7 +21,7 @@ export interface NearMiss {
   /** Says how the scheduler treats it. */
   readonly sentence: Message;
   /** Undefined if no node has a similar label or attribute. */
-  readonly correction?: Candidate;
+  readonly correction?: RemedySteps;
 }
 
 /** The constraints that exclude each other. The correction follows what the user has probably meant. */

@@ -15,7 +15,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, type NodeFindings, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { futureOf, type Milestone } from '../future/look-ahead.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
 import { causesOf } from '../origins/causes.ts';
 import { withOrigins } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
@@ -53,7 +53,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Draft {
   const lost = conflict ? undefined : lostNodeOf(record, task);
   const typo = conflict ?? (service && lost === undefined ? missedConstraint(record, service) : undefined);
   const blockers = findBlockers(record, view, task, verdicts);
-  const advice = serviceAdvice(record, task.serviceId);
+  const advice = serviceRemedy(record, task.serviceId);
   const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
   const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? record.present;
@@ -87,7 +87,7 @@ function explainUnqueued(record: RunRecord, task: Task): Omit<Draft, 'subject' |
       rule: sourceRule('R-S3', msg('ruleNotLoaded')),
     };
   }
-  const youCan = serviceAdvice(record, task.serviceId);
+  const youCan = serviceRemedy(record, task.serviceId);
   return {
     line: msg('pendingOutdated', name),
     rule: sourceRule('R-S38', msg('ruleOutdated')),

@@ -1,4 +1,4 @@
-// Candidate fixes for a service that lacks nodes. The caller verifies them.
+// Remedies for a service that lacks nodes. The caller verifies them.
 
 import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
@@ -18,6 +18,7 @@ import { portKey } from '../../fixes/remedies.ts';
 import { fittingReservations } from '../../fixes/values.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
+import { faultRepairs } from '../future/repairs.ts';
 import {
   changeNode,
   isReady,
@@ -27,9 +28,8 @@ import {
   remedyStep,
   restoreHosts,
   stepFor,
-} from '../future/advice.ts';
-import { faultRepairs } from '../future/repairs.ts';
-import type { Advice, Candidate } from '../future/trial.ts';
+} from '../future/steps.ts';
+import type { RemedyStep, RemedySteps } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -46,7 +46,7 @@ import { type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 export function placementRemedies(
   record: RunRecord,
   service: Service,
-): { readonly preferred: readonly Candidate[]; readonly others: readonly Candidate[] } {
+): { readonly preferred: readonly RemedySteps[]; readonly others: readonly RemedySteps[] } {
   const view = schedulerViewOf(record.world);
   const tasks = view?.store.tasksOfService(service.id).filter(isYetToComplete) ?? [];
   const pending = tasks.filter(({ status }) => status.state === TaskState.Pending);
@@ -105,7 +105,7 @@ function bringBack(
   record: RunRecord,
   nodes: readonly Node[],
   service?: Service,
-): readonly (Advice | undefined)[] {
+): readonly (RemedyStep | undefined)[] {
   const hosts = nodes.map(({ id }) => record.nodeName(id)).filter((host) => record.world.hasHost(host));
   // The commands come first: while a node reconnects, its update can fail with "update out of sequence".
   return [...nodeCommands(record, nodes, service), ...restoreHosts(record, hosts.sort(compareStrings))];
@@ -115,7 +115,7 @@ function nodeCommands(
   record: RunRecord,
   nodes: readonly Node[],
   service?: Service,
-): readonly (Advice | undefined)[] {
+): readonly (RemedyStep | undefined)[] {
   return nodes.map((node) => {
     const mayLabel = service !== undefined && labelKind(record, service, node) !== 'untrue';
     return (mayLabel ? labelNode(record, service, node) : undefined) ?? activate(record, node);
@@ -130,7 +130,7 @@ export function nodeRepairs(
   record: RunRecord,
   service: Service,
   nodes = homeNodes(record, service),
-): readonly (readonly (Advice | undefined)[])[] {
+): readonly (readonly (RemedyStep | undefined)[])[] {
   const direct = bringBack(record, nodes, service);
   const faults = nodes.some(({ status }) => status.state !== 'ready') ? faultRepairs(record) : [];
   const joins = strayWorkers(record, service).map((host) => rejoin(record, host));
@@ -162,15 +162,15 @@ function strayWorkers(record: RunRecord, { id }: Service): readonly string[] {
 export function withNodeRepairs(
   record: RunRecord,
   service: Service,
-  changes: readonly Candidate[],
-): readonly Candidate[] {
+  changes: readonly RemedySteps[],
+): readonly RemedySteps[] {
   const repairs = nodeRepairs(record, service);
   return changes.flatMap((change) =>
     change === undefined ? [] : [change, ...repairs.map((steps) => [...steps, ...[change].flat()])],
   );
 }
 
-export function activate(record: RunRecord, node: Node): Advice | undefined {
+export function activate(record: RunRecord, node: Node): RemedyStep | undefined {
   if (node.spec.availability === 'active') return undefined;
   return changeNode(record, msg('activateNode'), node, { availability: 'active' });
 }
@@ -218,7 +218,7 @@ export function labelKind(record: RunRecord, service: Service, node: Node): Labe
 }
 
 /** Gives a node the labels that the constraints require, and activates it. */
-export function labelNode(record: RunRecord, service: Service, node: Node): Advice | undefined {
+export function labelNode(record: RunRecord, service: Service, node: Node): RemedyStep | undefined {
   const [labels, kind] = [labelsFor(service, node), labelKind(record, service, node)];
   const text = msg(node.spec.availability === 'active' ? 'labelNode' : 'labelAndActivateNode');
   const step = labels && kind && changeNode(record, text, node, { labels, availability: 'active' });
@@ -230,7 +230,7 @@ export function labelNode(record: RunRecord, service: Service, node: Node): Advi
   return step && kind !== 'former' ? { ...step, note } : step;
 }
 
-/** The number of nodes is limited, because each candidate has to be tried in a copy of the world. */
+/** The number of nodes is limited, because each remedy has to be tried in a copy of the world. */
 const maxNodesToLabel = 3;
 
 /** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
@@ -239,7 +239,7 @@ function labelCandidates(
   service: Service,
   nodes: readonly Node[],
   kind: LabelKind,
-): readonly Candidate[] {
+): readonly RemedySteps[] {
   const home = tasksThatRan(record, service.id).at(-1)?.nodeId;
   return nodes
     .filter((node) => labelKind(record, service, node) === kind)
@@ -259,7 +259,7 @@ function labelCandidates(
 const maxNewMachines = 3;
 
 /** Adds the workers that a number of tasks need, with the labels that their constraints require. */
-function addMachines(record: RunRecord, { spec }: Service, tasks: number): Candidate {
+function addMachines(record: RunRecord, { spec }: Service, tasks: number): RemedySteps {
   const { name, mode, task } = spec;
   if (!mayUseNewWorker(spec, record.state()?.list('node') ?? [])) return undefined;
   // A global service gets a new slot on a new machine, so the judge would not see that its data stays behind.
@@ -292,7 +292,7 @@ export function dropConstraints(
   record: RunRecord,
   service: Service,
   nodes: readonly Node[],
-): Advice | undefined {
+): RemedyStep | undefined {
   const [unmet = []] = nodes
     .filter((node) => !isUnusable(node))
     .map((node) => unmetConstraints(service, node))
@@ -301,7 +301,11 @@ export function dropConstraints(
   return drop && { ...drop, isLastResort: true };
 }
 
-function lowerReservation(record: RunRecord, { store }: SchedulerView, service: Service): Advice | undefined {
+function lowerReservation(
+  record: RunRecord,
+  { store }: SchedulerView,
+  service: Service,
+): RemedyStep | undefined {
   const fitting = fittingReservations({ swarm: record.swarm, state: store, service });
   const lower = stepFor(record, offerFor(record, service)('lowerReservation', fitting));
   return lower && { ...lower, isLastResort: true };
@@ -312,7 +316,7 @@ function publishFreePort(
   record: RunRecord,
   { scheduler }: SchedulerView,
   service: Service,
-): Advice | undefined {
+): RemedyStep | undefined {
   const held = [...scheduler.nodes.values()].flatMap(({ hostPorts }) => [...hostPorts.keys()]);
   const own = (service.spec.endpoint?.ports ?? [])
     .filter(({ publishMode }) => publishMode === 'host')

@@ -6,8 +6,8 @@ import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { departedManagers } from '../future/advice.ts';
-import { removalAdvice } from '../nodes/removal.ts';
+import { departedManagers } from '../future/steps.ts';
+import { removalRemedy } from '../nodes/removal.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { originsOf, withOrigins } from '../origins/fact-origins.ts';
@@ -72,7 +72,7 @@ export function explainLeader(record: RunRecord, serviceId?: string): Draft {
     return withDetails(withOrigins(record, draft, quorumFacts(reach)), absenceDetails(record, reach));
   }
   const [departed] = departedManagers(record);
-  const youCan = departed && removalAdvice(record, departed.id);
+  const youCan = departed && removalRemedy(record, departed.id);
   return withDetails(
     {
       ...elected,

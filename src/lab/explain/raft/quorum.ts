@@ -9,10 +9,10 @@ import { type Message, mentions, msg } from '../catalogue/message.ts';
 import { absenceTexts, causeText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { bootEnd, departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
-import { type Goal, hasSteps, verifiedAdvice } from '../future/trial.ts';
+import { bootEnd, departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/steps.ts';
+import { type Goal, hasSteps, testedRemedy } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
 import { currentOutage } from '../origins/availability.ts';
 import type { Disruption } from '../origins/disruptions.ts';
@@ -100,7 +100,7 @@ function withoutQuorum(
   );
   // Once the quorum is back, a manager that has left can be removed. Otherwise the next failure costs it again.
   const removals = departedManagers(record).flatMap((node) => removeNode(record, node));
-  const repair = verifiedAdvice(record, [[...restore, ...removals], restore, ...faultRepairs(record)], goal);
+  const repair = testedRemedy(record, [[...restore, ...removals], restore, ...faultRepairs(record)], goal);
   // A machine that is off may never return. Otherwise a repair that works is all that is needed.
   const booting = absent.filter(({ host }) => bootEnd(record, host) !== undefined);
   const needsRecovery =
@@ -108,7 +108,7 @@ function withoutQuorum(
     group.length + booting.length < needed &&
     (!hasSteps(repair) || absent.some(({ why }) => why === 'off'));
   const recovery = needsRecovery
-    ? verifiedAdvice(record, [forceNewCluster(survivor, members)], goal)
+    ? testedRemedy(record, [forceNewCluster(survivor, members)], goal)
     : undefined;
   const steps = [repair, recovery].filter(hasSteps).flat();
   const advice = steps.length > 0 ? steps : (repair ?? recovery);
@@ -127,7 +127,7 @@ function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclus
       line: msg('notReconnected', stalled.host, stalled.peer),
       rule: sourceRule('R-R232', msg('ruleReconnect')),
     };
-  const youCan = verifiedAdvice(record, faultRepairs(record), goal);
+  const youCan = testedRemedy(record, faultRepairs(record), goal);
   return {
     ...(youCan && { youCan }),
     line: electionLine(record, reach),

@@ -14,9 +14,9 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { crowdingText, lossClause } from '../cause-text.ts';
 import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { withChangedSpec } from '../future/advice.ts';
-import { startupAdvice } from '../future/prevention.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { startupRemedy } from '../future/prevention.ts';
+import { withChangedSpec } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
 import { returnLinks } from '../nodes/node.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -50,7 +50,7 @@ export function withHindsight(
     const { start, end } = outage;
     const causes = outageCauses(record, outage);
     const update = updateBehind(record, outage);
-    const youCan = well.youCan ?? startupAdvice(record, service, outage);
+    const youCan = well.youCan ?? startupRemedy(record, service, outage);
     // The last change of a task can descend from a later fault that has not prolonged the outage.
     const recovery = [...absence, ...well.chain.filter(({ root }) => root !== 'fault')];
     const recovered = msg('recovered', secondsText((end.at - start.at) / second));
@@ -72,7 +72,7 @@ export function withHindsight(
   if (dataLine !== undefined) return { ...well, line: dataLine, chain: chainOf(chain), isNoteworthy: true };
   const preference = missedPreference(record, service);
   if (preference !== undefined) {
-    const youCan = verifiedAdvice(record, [preference.correction], withChangedSpec(service));
+    const youCan = testedRemedy(record, [preference.correction], withChangedSpec(service));
     return {
       ...well,
       line: msg('but', summary, msg('preferenceIgnored', preference.written)),

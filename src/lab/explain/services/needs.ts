@@ -13,7 +13,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
 import { type ChainLink, type Draft, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
 import { dependencyOf, gapLink, networkGap, sharesNetwork } from '../network/dependencies.ts';
 import { runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -60,7 +60,7 @@ export function withNeeds(record: RunRecord, service: Service, summary: Message,
   const chain = chainOf(draft.isWell && !isApart ? [] : draft.chain.filter(isRoot), links.slice(0, 5));
   if (!draft.isWell) return withDetails({ ...draft, chain }, details.slice(0, 2));
   const youCan =
-    networkGap(record, first.client, first.target)?.youCan ?? serviceAdvice(record, first.target.id);
+    networkGap(record, first.client, first.target)?.youCan ?? serviceRemedy(record, first.target.id);
   const line = fitLine(msg('but', summary, clauseOf(first)), msg('sentence', clauseOf(first, draft.subject)));
   return withDetails({ subject: draft.subject, line, chain, ...(youCan && { youCan }) }, [
     ...details.slice(1, 3),

@@ -9,8 +9,8 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { sendLogin } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { sendLogin } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -74,7 +74,7 @@ export function explainPinnedDigest(
       ? sendLogin(service, flags)
       : { text: msg('resolveTagAgain'), command: `docker service update ${flags} ${name}` },
   );
-  const youCan = verifiedAdvice(record, updates, {
+  const youCan = testedRemedy(record, updates, {
     serviceId: service.id,
     isMet: (world) =>
       runningContainers(world).some(

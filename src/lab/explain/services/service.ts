@@ -17,11 +17,11 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { remedyStep } from '../future/advice.ts';
-import { dataAdvice } from '../future/data-advice.ts';
+import { dataRemedy } from '../future/data-remedies.ts';
 import { prevention } from '../future/prevention.ts';
-import { reconnectAdvice } from '../future/repairs.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { reconnectRemedy } from '../future/repairs.ts';
+import { remedyStep } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
 import { explainSilence } from '../nodes/silent-manager.ts';
@@ -99,7 +99,7 @@ function explainWithSurprise(record: RunRecord, service: Service): Draft {
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
   const youCan =
-    dataAdvice(record, service) ?? draft.youCan ?? surprise?.youCan ?? prevention(record, service);
+    dataRemedy(record, service) ?? draft.youCan ?? surprise?.youCan ?? prevention(record, service);
   const found = { ...draft, ...rule, chain, ...(youCan && { youCan }) };
   if (!isWell || isNoteworthy || surprise === undefined) return found;
   return { ...found, line: msg('because', service.spec.name, surprise.clause), isNoteworthy: true };
@@ -284,7 +284,7 @@ function explainLeftover(
     ({ event }) => event.action === 'remove' || event.after.desiredState > TaskState.Running,
   );
   const change = stop ?? findTask(record, task.id).at(-1);
-  const youCan = reconnectAdvice(record, task);
+  const youCan = reconnectRemedy(record, task);
   return {
     subject: name,
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),
@@ -306,7 +306,7 @@ function explainNoTasks(record: RunRecord, service: Service): Omit<Draft, 'line'
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
   const up = remedyStep(record, service, 'scaleUp');
-  const advice = verifiedAdvice(record, [up], { serviceId: service.id, tasks: 1 });
+  const advice = testedRemedy(record, [up], { serviceId: service.id, tasks: 1 });
   return {
     subject: name,
     isNoteworthy: true,
@@ -426,7 +426,7 @@ function explainDuplicateSlot(
     );
   const cause = pause ?? creations.at(-1);
   const label = remedyStep(record, service, 'touch');
-  const advice = verifiedAdvice(record, [label], { serviceId: service.id });
+  const advice = testedRemedy(record, [label], { serviceId: service.id });
   return {
     subject: name,
     line: msg(

@@ -8,9 +8,9 @@ import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { stepFor } from '../future/advice.ts';
-import { rollBack } from '../future/release-advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { rollBack } from '../future/release-remedies.ts';
+import { stepFor } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { fitLine, list } from '../phrases.ts';
@@ -102,7 +102,7 @@ function explainDeadlock(
     remediesFor(service.spec)('stopFirst'),
     allEdits(edits.force(), edits.stopFirst()),
   );
-  const advice = verifiedAdvice(record, [order, rollBack(record, service)], { serviceId: service.id });
+  const advice = testedRemedy(record, [order, rollBack(record, service)], { serviceId: service.id });
   return {
     subject: service.spec.name,
     line: msg('updateDeadlock', service.spec.name, name),

@@ -8,10 +8,10 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type ChainLink, type CitedRule, type Fix, sourceRule } from '../draft.ts';
+import { type ChainLink, type CitedRule, type PrintedStep, sourceRule } from '../draft.ts';
 import { isUserCause, maxRoots } from '../explanation.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { forceUpdate } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { couldRun, isHeartbeatTimeout, returnLinks } from '../nodes/node.ts';
 import { causesOf } from '../origins/causes.ts';
 import { changeLink, endsWaitForOldTask, linkAt } from '../origins/links.ts';
@@ -28,7 +28,7 @@ export interface Surprise {
   /** The commands and faults behind it. */
   readonly origins?: readonly ChainLink[];
   readonly rule?: CitedRule;
-  readonly youCan?: readonly Fix[] | undefined;
+  readonly youCan?: readonly PrintedStep[] | undefined;
 }
 
 /** Returns the most serious surprise, if there is any. */
@@ -172,7 +172,7 @@ function emptyNode(record: RunRecord, running: readonly Task[], service: Service
   const hadTask = record
     .changesOf('task')
     .some(({ event }) => event.action === 'update' && isOnNode(event.after));
-  const youCan = verifiedAdvice(record, [forceUpdateAdvice(record, service, msg('rebalance'))], {
+  const youCan = testedRemedy(record, [forceUpdate(record, service, msg('rebalance'))], {
     serviceId: service.id,
     isMet: (world) =>
       (stateOf(world)?.tasksOfService(service.id) ?? []).some((task) => isOnNode(task) && shouldRun(task)),

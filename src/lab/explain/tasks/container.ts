@@ -7,8 +7,8 @@ import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreAdvice, restoreHosts, unpause } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { restoreHosts, restoreRemedy, unpause } from '../future/steps.ts';
+import { type RemedyStep, testedRemedy } from '../future/trial.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink, timerLink } from '../origins/links.ts';
@@ -47,7 +47,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   }
   const outage = currentOutage(record, host);
   if (outage !== undefined && (!record.world.isUp(host) || outage.state === 'frozen')) {
-    const youCan = restoreAdvice(record, host);
+    const youCan = restoreRemedy(record, host);
     return {
       ...base,
       line: msg('containerOnUnavailableNode', name, host, outage.text),
@@ -67,14 +67,14 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
       closed,
     );
   if (container.paused !== undefined) {
-    const youCan = verifiedAdvice(record, [unpause(host, [container])], {
+    const youCan = testedRemedy(record, [unpause(host, [container])], {
       isMet: (world) => containerOf(world, host, container.key)?.paused === undefined,
     });
     return { ...base, line: msg('containerPaused', name, host), ...(youCan && { youCan }) };
   }
   const isStopped = ['created', 'exited'].includes(container.phase) && !isRestarting(container);
   if (!isStopped) return { ...base, line: activeLine(container, host) };
-  const youCan = verifiedAdvice(record, [startAdvice(record, found)], {
+  const youCan = testedRemedy(record, [startAdvice(record, found)], {
     isMet: (world) => containerOf(world, host, container.key)?.phase === 'running',
   });
   return {
@@ -107,7 +107,7 @@ function stoppedLine({ config: { name }, phase, startError, exitCode }: Containe
 }
 
 /** `docker start`, after the machine has been reconnected if it is cut off. */
-function startAdvice(record: RunRecord, { host, container }: StandaloneContainer): readonly Advice[] {
+function startAdvice(record: RunRecord, { host, container }: StandaloneContainer): readonly RemedyStep[] {
   const needsManagers = container.networks.some(({ scope }) => scope === 'swarm');
   return [
     ...(needsManagers ? restoreHosts(record, [host]) : []),

@@ -7,10 +7,10 @@ import type { Loss } from '../../observe/cause/cause.ts';
 import type { Lack } from '../../observe/cause/lacks.ts';
 import type { UnpushedImage } from '../../observe/unpushed.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Draft, Fix } from '../draft.ts';
+import type { Draft, PrintedStep } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { sendLogin, stepFor } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { sendLogin, stepFor } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { lackClause, lackDetails } from '../lack-text.ts';
 import { linkAt } from '../origins/links.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
@@ -41,14 +41,14 @@ export function withLack(
 }
 
 /** The advice for a missing path depends on the history of the task (missing-source.ts). */
-function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fix[] | undefined {
+function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly PrintedStep[] | undefined {
   if (lack.kind === 'image' && lack.unpushed)
-    return pushAdvice(record, service, lack.unpushed) ?? [{ text: msg('pushElsewhere') }];
+    return pushRemedy(record, service, lack.unpushed) ?? [{ text: msg('pushElsewhere') }];
   if (lack.kind === 'credentials')
-    return verifiedAdvice(record, [sendLogin(service)], { serviceId: service.id });
+    return testedRemedy(record, [sendLogin(service)], { serviceId: service.id });
   if (lack.kind === 'path' || lack.kind === 'push') return undefined;
   const repairs = nodeRepairs(record, service);
-  if (lack.kind === 'image') return verifiedAdvice(record, repairs, { serviceId: service.id });
+  if (lack.kind === 'image') return testedRemedy(record, repairs, { serviceId: service.id });
   const steps = reservationsFor(lack.users, record.state()).map((remedy, i, all) => {
     const step = stepFor(record, remedy);
     // A service may converge only once the others have their reservations too.
@@ -56,17 +56,17 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Fi
   });
   // Without room elsewhere, reservations leave a task pending. The machine from which it has moved has room.
   const hasMoved = lack.users[0]?.earlier !== undefined;
-  return verifiedAdvice(record, hasMoved ? [...repairs, steps] : [steps], { serviceId: service.id });
+  return testedRemedy(record, hasMoved ? [...repairs, steps] : [steps], { serviceId: service.id });
 }
 
 /** Undefined for a name without a registry or a namespace, because nobody may push to Docker Hub's official images. */
-function pushAdvice(
+function pushRemedy(
   record: RunRecord,
   service: Service,
   { name, machines: [host] }: UnpushedImage,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   if (!name.includes('/')) return undefined;
   const push = { text: msg('pushImage'), command: `docker push ${name}`, host };
   const withLogin = { ...push, command: `${loginCommand(name)} && ${push.command}` };
-  return verifiedAdvice(record, [push, withLogin], { serviceId: service.id });
+  return testedRemedy(record, [push, withLogin], { serviceId: service.id });
 }

@@ -1,4 +1,4 @@
-// Advice for a task whose machine lacks the source of a bind mount. An empty directory would let it start, but must
+// Remedies for a task whose machine lacks the source of a bind mount. An empty directory would let it start, but must
 // never take the place of data or of a file.
 
 import { isJob } from '../../../simulation/model/job.ts';
@@ -8,20 +8,20 @@ import { quoted } from '../../base/shell-words.ts';
 import { pathInput } from '../../fixes/machine-remedies.ts';
 import { holdersOfPath } from '../../observe/cause/lacks.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import type { PrintedStep } from '../draft.ts';
+import { forceUpdate } from '../future/steps.ts';
+import { type RemedyStep, testedRemedy } from '../future/trial.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 
 /** @param isFinal whether the restart policy allows no further task */
-export function missingSourceAdvice(
+export function missingSourceRemedy(
   record: RunRecord,
   task: Task,
   path: string,
   isFinal: boolean,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const host = record.nodeName(task.nodeId);
   const { mounts } = task.spec.container;
   const mount = mounts.find(({ source }) => source === path);
@@ -32,11 +32,11 @@ export function missingSourceAdvice(
   const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
   const service = record.state()?.get('service', task.serviceId);
   if (isFinal) {
-    const force = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
-    return force && verifiedAdvice(record, [force, [provide, force]], { serviceId: task.serviceId });
+    const force = service && !isJob(service.spec.mode) ? forceUpdate(record, service) : undefined;
+    return force && testedRemedy(record, [force, [provide, force]], { serviceId: task.serviceId });
   }
   const repairs = home && service ? nodeRepairs(record, service, [home]) : [];
-  return verifiedAdvice(record, [...repairs, provide], { serviceId: task.serviceId });
+  return testedRemedy(record, [...repairs, provide], { serviceId: task.serviceId });
 }
 
 function providePath(
@@ -45,7 +45,7 @@ function providePath(
   holder: string | undefined,
   mount: Mount | undefined,
   earlier: Task | undefined,
-): Advice {
+): RemedyStep {
   const copy = { copies: path, inputs: [pathInput(host, path)] };
   if (holder !== undefined) return { ...copy, text: msg('copySource', path, holder, host) };
   const hadData = earlier?.spec.container.mounts.some(({ target }) => target === mount?.target);

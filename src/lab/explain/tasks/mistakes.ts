@@ -5,10 +5,10 @@ import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/
 import type { Service } from '../../../simulation/model/objects.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type Draft, type Fix, sourceRule } from '../draft.ts';
-import { remedyStep } from '../future/advice.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
-import { hasSteps, isFullRepair, verifiedAdvice } from '../future/trial.ts';
+import { type Draft, type PrintedStep, sourceRule } from '../draft.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
+import { remedyStep } from '../future/steps.ts';
+import { hasSteps, isFullRepair, testedRemedy } from '../future/trial.ts';
 import type { Gap } from '../network/dependencies.ts';
 import type { RunRecord } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
@@ -30,7 +30,7 @@ export function withMistake(
   // Prefer giving a machine what it lacks, which keeps the user's change, even if an update must then be resumed.
   const isEnough = gap.loss?.kind === 'lack' ? hasSteps : isFullRepair;
   if (found.isWell || isEnough(found.youCan)) return found;
-  const general = serviceAdvice(record, service.id);
+  const general = serviceRemedy(record, service.id);
   const youCan = hasSteps(found.youCan) && !isFullRepair(general) ? undefined : general;
   return { ...found, ...(youCan && { youCan }) };
 }
@@ -52,7 +52,7 @@ function namedMistake(
     ...draft,
     line: msg('because', who, msg('testMistake', mistake)),
     rule: sourceRule('R-O8', msg('ruleHealthTest')),
-    youCan: testAdvice(record, service) ?? [{ text: msg('testForms') }],
+    youCan: testRemedy(record, service) ?? [{ text: msg('testForms') }],
   };
 }
 
@@ -68,7 +68,7 @@ export function withRefusal(
 }
 
 /** The flag `--health-cmd` can only set a test for a shell. */
-function testAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+function testRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { test: given } = service.spec.task.container.healthCheck ?? {};
   const [type, ...words] = (given && mistakeIn(given) && correctedTest(given)) || [];
   if (words.length === 0) return undefined;
@@ -78,5 +78,5 @@ function testAdvice(record: RunRecord, service: Service): readonly Fix[] | undef
     'correctTest',
     (type === 'CMD' ? words.map(quoted) : words).join(' '),
   );
-  return verifiedAdvice(record, [change], { serviceId: service.id });
+  return testedRemedy(record, [change], { serviceId: service.id });
 }

@@ -7,8 +7,8 @@ import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { forceUpdate } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { isContainerRunning } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { rootLink } from '../origins/links.ts';
@@ -32,8 +32,8 @@ export function explainRevived(record: RunRecord, task: Task): Draft | undefined
   const stop = { text: msg('stopContainer'), command: `docker stop ${container.id.slice(0, 12)}`, host };
   // The restart policy may have left the slot empty.
   const service = record.state()?.get('service', task.serviceId);
-  const refill = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
-  const youCan = verifiedAdvice(record, [stop, [stop, refill]], {
+  const refill = service && !isJob(service.spec.mode) ? forceUpdate(record, service) : undefined;
+  const youCan = testedRemedy(record, [stop, [stop, refill]], {
     serviceId: task.serviceId,
     isMet: (world) => !runsOn(world, host, task.id),
   });

@@ -8,8 +8,8 @@ import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, docsRule, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreAdvice } from '../future/advice.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
+import { restoreRemedy } from '../future/steps.ts';
 import { currentOutage, isContainerRunning, runningContainers } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -61,7 +61,7 @@ export function explainCrashLoop(record: RunRecord, task: Task): Draft | undefin
   )
     return undefined;
   const name = record.taskName(task);
-  const advice = serviceAdvice(record, task.serviceId);
+  const advice = serviceRemedy(record, task.serviceId);
   const uptime = duration(record.world.now - since);
   return {
     subject: name,
@@ -133,7 +133,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft |
   const { textWithDuration, cause } = outage;
   const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
   const runs = isContainerRunning(record, task) ? msg('stillRuns') : msg('doesNotRun');
-  const youCan = restoreAdvice(record, host, task.serviceId);
+  const youCan = restoreRemedy(record, host, task.serviceId);
   const placed = record.historyOf('task', task.id).findLast(({ event }) => event.action !== 'remove');
   return {
     subject: name,

@@ -14,10 +14,10 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import { missingSourceOf } from '../../observe/cause/lacks.ts';
 import { hasStarted } from '../../observe/programs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type ChainLink, type Draft, docsRule, type Fix, sourceRule } from '../draft.ts';
+import { type ChainLink, type Draft, docsRule, type PrintedStep, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { reconnectAdvice } from '../future/repairs.ts';
-import { serviceAdvice } from '../future/service-advice.ts';
+import { reconnectRemedy } from '../future/repairs.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
 import { explainDependency } from '../network/dependencies.ts';
 import { explainUnreportedTask } from '../nodes/silent-manager.ts';
 import { currentOutage, runningContainers } from '../origins/availability.ts';
@@ -29,7 +29,7 @@ import { explainPendingTask } from '../placement/pending.ts';
 import { explainPlaced } from '../placement/placement.ts';
 import { type Change, containerOf, type RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
-import { missingSourceAdvice } from './missing-source.ts';
+import { missingSourceRemedy } from './missing-source.ts';
 import { explainRevived } from './revived.ts';
 import {
   exitsText,
@@ -265,11 +265,11 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
 }
 
 /** @param isFinal whether the restart policy allows no further task */
-function adviceAfterEnd(record: RunRecord, task: Task, isFinal: boolean): readonly Fix[] | undefined {
+function adviceAfterEnd(record: RunRecord, task: Task, isFinal: boolean): readonly PrintedStep[] | undefined {
   const path = missingSourceOf(task);
   return path === undefined
-    ? serviceAdvice(record, task.serviceId)
-    : missingSourceAdvice(record, task, path, isFinal);
+    ? serviceRemedy(record, task.serviceId)
+    : missingSourceRemedy(record, task, path, isFinal);
 }
 
 /** How a container that Swarm has stopped has used its grace period. */
@@ -293,7 +293,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const ends = previousExits(record, task);
   const lastEnd = ends.at(-1);
   const advice =
-    (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? serviceAdvice(record, task.serviceId);
+    (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? serviceRemedy(record, task.serviceId);
   const reason = delay ? msg('restartDelay', duration(delay.setting)) : msg('startsAfterOldTask');
   const delayLine = ({ timer, setting }: TimedWait): Message => {
     if (ends.length === 0) return msg('waitsForRestartDelay', name, duration(setting));
@@ -347,7 +347,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Draft | unde
   const down = record
     .historyOf('node', old.task.nodeId)
     .findLast(({ event }) => event.action === 'update' && event.after.status.state === 'down');
-  const advice = reconnectAdvice(record, old.task);
+  const advice = reconnectRemedy(record, old.task);
   const lastLinkOf = (change: Change | undefined) => causesOf(record, change).slice(-1);
   return {
     subject: name,

@@ -13,8 +13,8 @@ import type { NetworkSpec, TaskSpec } from '../../../simulation/model/spec.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { remedyStep } from '../future/advice.ts';
-import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { remedyStep } from '../future/steps.ts';
+import { type RemedyStep, testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { list, quantity } from '../phrases.ts';
@@ -34,7 +34,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       rule: sourceRule('R-A1', msg('ruleAllocator')),
     };
   }
-  const advice = verifiedAdvice(record, [shortage.remedy], { serviceId: task.serviceId });
+  const advice = testedRemedy(record, [shortage.remedy], { serviceId: task.serviceId });
   const missing = linkAt(record.present, 'allocator', shortage.sentence);
   return {
     subject: name,
@@ -50,7 +50,7 @@ interface Shortage {
   /** A phrase to follow "the allocator has". */
   readonly what: Message;
   readonly sentence: Message;
-  readonly remedy?: Advice | undefined;
+  readonly remedy?: RemedyStep | undefined;
 }
 
 /**
@@ -114,7 +114,7 @@ function publishFreePorts(
   { services }: AllocatorState,
   service: Service,
   taken: readonly { readonly port: string }[],
-): Advice | undefined {
+): RemedyStep | undefined {
   const held = [...services.values()].flatMap(({ ports }) =>
     ports.map((each) => `${each.protocol}/${each.port}`),
   );

@@ -6,10 +6,10 @@ import type { AllocatorState } from '../../../simulation/manager/allocator/state
 import type { Task } from '../../../simulation/model/objects.ts';
 import { awaitedNetworks } from '../../observe/cause/obstacles.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type Draft, type Fix, sourceRule } from '../draft.ts';
+import { type Draft, type PrintedStep, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { remedyStep } from '../future/advice.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { remedyStep } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { list, quantity } from '../phrases.ts';
@@ -65,12 +65,12 @@ function scaleDown(
   { tasks }: AllocatorState,
   task: Task,
   networkId: string,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const service = record.state()?.get('service', task.serviceId);
   if (service?.spec.mode.kind !== 'replicated') return undefined;
   const holders = (record.state()?.tasksOfService(service.id) ?? []).filter(({ id }) =>
     tasks.get(id)?.some((address) => address.networkId === networkId),
   );
   const down = remedyStep(record, service, 'scaleDown', holders.length);
-  return verifiedAdvice(record, [down], { serviceId: service.id });
+  return testedRemedy(record, [down], { serviceId: service.id });
 }

@@ -47,7 +47,7 @@ export type PhaseKind =
   | 'update stopped'
   | 'other';
 
-/** The flags that a phase can name. tools/diagnosis/phase-candidates.ts shortens those that set a time. */
+/** The flags that a phase can name. tools/diagnosis/phase-remedies.ts shortens those that set a time. */
 export type PhaseSetting =
   | '--dispatcher-heartbeat'
   | 'lab balancer --health-interval'

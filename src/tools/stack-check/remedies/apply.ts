@@ -1,4 +1,4 @@
-// Chooses the candidate fixes for a finding (a problem that the stack check reports), and applies them. The
+// Chooses the remedies for a finding (a problem that the stack check reports), and applies them. The
 // check runs on a swarm generated for the stack files, or on a simulated copy of the user's real swarm.
 
 import type { Change } from '../../../lab/fixes/change.ts';
@@ -14,21 +14,21 @@ import { msg } from '../catalogue/message.ts';
 import type { CheckSettings } from '../check.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
-import { type Fix, fileFix } from './fixed-result.ts';
+import { fileRemedy, type StackRemedy } from './fixed-result.ts';
 import { fixesFor } from './remedies.ts';
 
 type Deployed = Pick<StackResult, 'services'>;
 
 /**
- * The candidate fixes for a finding. Each change is assigned to the file that has its key, or the nearest
+ * The remedies for a finding. Each change is assigned to the file that has its key, or the nearest
  * parent of that key. Without stack files, only the fixes that docker commands can make are returned.
  */
-export function candidatesFor(
+export function remediesOfFinding(
   finding: Finding,
   current: Deployed,
   machines: ClusterRequest,
   stacks: readonly OpenStack[],
-): readonly Fix[] {
+): readonly StackRemedy[] {
   const { stack } = serviceCalled(finding.service, serviceNamesIn(stacks)) ?? {};
   const locate = stack && stacks.flatMap(sourcesOf).length > 1 ? locator(sourcesOf(stack)) : undefined;
   const inItsFile = (change: Change): Change => {
@@ -48,7 +48,7 @@ export function withFixesApplied(
   files: readonly StackFile[],
   { cluster: realSwarm, lines = [] }: Pick<CheckSettings, 'cluster' | 'lines'>,
   machines: ClusterRequest,
-  fixes: readonly Fix[],
+  fixes: readonly StackRemedy[],
 ): readonly [readonly StackFile[], { cluster: ClusterRequest; lines: readonly string[] } | Size] {
   const cluster = promoted(machines, fixes);
   const swarm =
@@ -62,11 +62,11 @@ export function withFixesApplied(
 }
 
 /** @throws ScenarioFailure if a change would also affect the aliases of an anchor */
-export function fixedFiles(files: readonly StackFile[], fixes: readonly Fix[]): readonly StackFile[] {
+export function fixedFiles(files: readonly StackFile[], fixes: readonly StackRemedy[]): readonly StackFile[] {
   return files.map((file) => withTexts(file, fixedTexts(file, fixes)));
 }
 
-function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
+function fixedTexts(file: StackFile, fixes: readonly StackRemedy[]): readonly string[] {
   const sources = sourcesOf(file);
   const changes = fixes.flatMap((fix) => fix.changes);
   return sources.map(({ path, text }) =>
@@ -78,7 +78,7 @@ function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
 }
 
 /** The commands that make the fixes in the copy of a real swarm, with a machine in place of `NODE`. */
-function fixLines(fixes: readonly Fix[]): readonly string[] {
+function fixLines(fixes: readonly StackRemedy[]): readonly string[] {
   return fixes.flatMap((fix) =>
     asCommands(fix).commands.map((line) => line.replace(/ NODE$/, ` ${fix.label?.machine}`)),
   );
@@ -89,7 +89,7 @@ function candidates(
   { services }: Deployed,
   cluster: ClusterRequest,
   stack: OpenStack | undefined,
-): readonly Fix[] {
+): readonly StackRemedy[] {
   if (finding.name === 'no-majority') return promotions(cluster);
   const service = services.find(({ name }) => name === finding.service);
   // Changes must use the service's name in its stack file.
@@ -103,7 +103,7 @@ function candidates(
 }
 
 /** Promotes workers until there are three managers, which tolerate the loss of one. */
-function promotions(cluster: ClusterRequest): readonly Fix[] {
+function promotions(cluster: ClusterRequest): readonly StackRemedy[] {
   const workers = namesOf(cluster).filter(
     ({ name, role }) => role === 'worker' && cluster.nodes?.[name]?.off !== true,
   );
@@ -111,11 +111,11 @@ function promotions(cluster: ClusterRequest): readonly Fix[] {
   if (more === undefined || cluster.managers + workers.length < more.managers) return [];
   const promotes = workers.slice(0, more.managers - cluster.managers).map(({ name }) => name);
   const commands = [`docker node promote ${promotes.join(' ')}`];
-  return [{ ...fileFix([], msg('moreManagers', more.drawback)), commands, promotes }];
+  return [{ ...fileRemedy([], msg('moreManagers', more.drawback)), commands, promotes }];
 }
 
 /** The same cluster after the fixes have promoted some of its workers. */
-export function promoted(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterRequest {
+export function promoted(cluster: ClusterRequest, fixes: readonly StackRemedy[]): ClusterRequest {
   const chosen = fixes.flatMap(({ promotes = [] }) => promotes);
   if (chosen.length === 0) return cluster;
   const names = namesOf(cluster).map(({ name }) => name);
@@ -125,7 +125,7 @@ export function promoted(cluster: ClusterRequest, fixes: readonly Fix[]): Cluste
 }
 
 /** The same cluster with the node labels that the fixes add. */
-function labelled(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterRequest {
+function labelled(cluster: ClusterRequest, fixes: readonly StackRemedy[]): ClusterRequest {
   const nodes = { ...cluster.nodes };
   for (const { key, machine } of fixes.flatMap(({ label }) => label ?? []))
     nodes[machine] = { ...nodes[machine], labels: { ...nodes[machine]?.labels, [key]: 'yes' } };
@@ -133,7 +133,7 @@ function labelled(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterReques
 }
 
 /** Replaces the changes of a fix with a `docker service update` command for each service. */
-export function asCommands(fix: Fix): Fix {
+export function asCommands(fix: StackRemedy): StackRemedy {
   const services = new Set(
     fix.changes.flatMap(({ at: [section, name = ''] }) => (section === 'services' ? name : [])),
   );

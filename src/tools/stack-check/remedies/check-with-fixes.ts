@@ -6,9 +6,9 @@ import { openStack, type StackFile, sourcesOf } from '../../project/load/stack-f
 import { type CheckSettings, checkStack } from '../check.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult } from '../result.ts';
-import { asCommands, candidatesFor, fixedFiles, withFixesApplied } from './apply.ts';
+import { asCommands, fixedFiles, remediesOfFinding, withFixesApplied } from './apply.ts';
 import { withFixes } from './find-fixes.ts';
-import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
+import { combined, type FindingWithFix, type ResultWithFixes, type StackRemedy } from './fixed-result.ts';
 
 /** Limits a search to what a short report needs. */
 export interface FixLimits {
@@ -45,7 +45,7 @@ export async function fixStack(
       return true;
     },
     candidates: (finding, current) =>
-      skipped.includes(finding) ? [] : candidatesFor(finding, current, machines, openStacks),
+      skipped.includes(finding) ? [] : remediesOfFinding(finding, current, machines, openStacks),
     recheck: (fixes, groups) => {
       const [edited, swarm] = withFixesApplied(files, settings, machines, fixes);
       const alsoOnOneMachine = result.alsoOnOneMachine === true && (groups === undefined || needsOneMachine);
@@ -84,7 +84,7 @@ function fixedTexts(files: readonly StackFile[]): Pick<ResultWithFixes, 'fixedTe
   return { fixedText, ...(fixedOverrides.length > 0 && { fixedOverrides }) };
 }
 
-function distinctFixes(findings: readonly FindingWithFix[]): readonly Fix[] {
+function distinctFixes(findings: readonly FindingWithFix[]): readonly StackRemedy[] {
   return [...new Set(findings.flatMap(({ fix }) => fix ?? []))];
 }
 

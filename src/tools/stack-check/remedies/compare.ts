@@ -28,7 +28,7 @@ export function sameCell({ service, group }: Cell, cells: readonly Cell[]): Cell
   return cells.find((cell) => cell.service === service && cell.group === group);
 }
 
-/** The trials that show whether a candidate helps. The deployment is always judged. */
+/** The trials that show whether a remedy helps. The deployment is always judged. */
 export function affectedGroups(finding: Finding, before: StackResult): readonly TrialGroup[] {
   const groups = violatedCells(finding, before).map(({ group }) => group);
   return [

@@ -1,4 +1,4 @@
-// Searches for the smallest safe fix of each finding. In each round every service tries one candidate, and
+// Searches for the smallest safe fix of each finding. In each round every service tries one remedy, and
 // only the affected trials run, so the number of rounds does not grow with the number of services. The chosen
 // fixes are then confirmed together, in all trials.
 
@@ -7,32 +7,32 @@ import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
 import { affectedGroups, harmsData, isFixed, isSame, staysWithoutQuorum, worseCells } from './compare.ts';
-import { combined, type FindingWithFix, type Fix, fileFix } from './fixed-result.ts';
+import { combined, type FindingWithFix, fileRemedy, type StackRemedy } from './fixed-result.ts';
 import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
 
 export interface FixSubject {
-  /** Whether to try no further candidate, and only confirm the chosen ones. */
+  /** Whether to try no further remedy, and only confirm the chosen ones. */
   isExhausted?(): boolean;
   /** @param current the result with the fixes that the service has so far */
-  candidates(finding: Finding, current: StackResult): readonly Fix[];
+  candidates(finding: Finding, current: StackResult): readonly StackRemedy[];
   /**
    * @param groups the trials to run; default: all
    * @throws ScenarioFailure if the fixes cannot be applied, or docker rejects the result
    */
-  recheck(fixes: readonly Fix[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult>;
+  recheck(fixes: readonly StackRemedy[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult>;
 }
 
-/** The number of confirmations after which a service gets no further candidate, and the limit for all. */
+/** The number of confirmations after which a service gets no further remedy, and the limit for all. */
 const confirmations = { withRetry: 3, max: 6 };
-/** The most candidates in one chain. */
+/** The most remedies in one chain. */
 const maxChain = 3;
 
-interface Candidate {
-  readonly fix: Fix;
-  /** The number of candidates that it chains. */
+interface QueuedRemedy {
+  readonly fix: StackRemedy;
+  /** The number of remedies that it chains. */
   readonly length: number;
 }
 
@@ -40,8 +40,8 @@ interface Candidate {
 interface FindingSearch {
   readonly finding: Finding;
   /** The first is being tried, or is chosen. Undefined until the earlier findings of the service are done. */
-  queue?: Candidate[] | undefined;
-  /** The result with which the first candidate was chosen. */
+  queue?: QueuedRemedy[] | undefined;
+  /** The result with which the first remedy was chosen. */
   chosenIn?: StackResult | undefined;
 }
 
@@ -77,12 +77,12 @@ class Search {
     this.#steps = before.findings.map((finding) => ({ finding }));
   }
 
-  /** Tries the next candidate of every service. Returns false if none is left. */
+  /** Tries the next remedy of every service. Returns false if none is left. */
   async tryNext(): Promise<boolean> {
     const services = new Set(this.#steps.map(({ finding }) => finding.service));
     const trying = [...services].flatMap((service) => this.#openStep(service) ?? []);
     if (trying.length === 0) return false;
-    // A candidate may remove other findings of its service too.
+    // A remedy may remove other findings of its service too.
     const affected = this.#before.findings
       .filter(({ service }) => trying.some(({ finding }) => finding.service === service))
       .flatMap((finding) => affectedGroups(finding, this.#before));
@@ -167,7 +167,10 @@ class Search {
         const isFirst = chosen.find(({ finding }) => finding.service === service) === step;
         const longer = isFirst ? longerOutages(service, this.#before, after) : [];
         const tradeOff = outageTradeOff(longer, this.#protectsData(service));
-        return [step, combined(...fixesOf([step]), fileFix([], ...(tradeOff ? [tradeOff] : []), ...notes))];
+        return [
+          step,
+          combined(...fixesOf([step]), fileRemedy([], ...(tradeOff ? [tradeOff] : []), ...notes)),
+        ];
       }),
     );
     // Further managers are safe only with these pins, so all of them are one fix.
@@ -191,7 +194,7 @@ class Search {
     return this.#steps.filter(({ chosenIn }) => chosenIn !== undefined);
   }
 
-  /** The worst finding of a service that has candidates left and no fix. */
+  /** The worst finding of a service that has remedies left and no fix. */
   #openStep(service: string): FindingSearch | undefined {
     let current = this.#before;
     for (const step of this.#steps.filter(({ finding }) => finding.service === service)) {
@@ -207,7 +210,7 @@ class Search {
     return undefined;
   }
 
-  /** Drops the current candidate. The later fixes of the service were built on it, so they start again. */
+  /** Drops the current remedy. The later fixes of the service were built on it, so they start again. */
   #reject(step: FindingSearch | undefined): void {
     if (step === undefined) return;
     step.queue?.shift();
@@ -219,7 +222,7 @@ class Search {
   }
 
   /**
-   * A candidate has helped, but causes a new finding. Replaces it with its combinations with the fixes for that finding.
+   * A remedy has helped, but causes a new finding. Replaces it with its combinations with the fixes for that finding.
    * @param name the finding to fix instead, which need not be new
    */
   #chain(
@@ -239,7 +242,7 @@ class Search {
     const chains = this.#subject
       .candidates(caused, after)
       .map((next) => ({ fix: combined(first.fix, next), length: first.length + 1 }));
-    const key = ({ fix }: Candidate): string =>
+    const key = ({ fix }: QueuedRemedy): string =>
       fix.changes
         .map((each) => JSON.stringify(each))
         .sort((a, b) => Number(a > b) - Number(a < b))
@@ -287,7 +290,7 @@ class Search {
     return worseCells(this.#before, after, new Set(steps.map(({ finding }) => finding.service)));
   }
 
-  /** Undefined if docker rejects the fixes. That is a fault of a candidate, not of the user's file. */
+  /** Undefined if docker rejects the fixes. That is a fault of a remedy, not of the user's file. */
   async #recheck(
     steps: readonly FindingSearch[],
     groups?: ReadonlySet<TrialGroup>,
@@ -318,7 +321,7 @@ class Search {
   }
 }
 
-function fixesOf(steps: readonly FindingSearch[]): readonly Fix[] {
+function fixesOf(steps: readonly FindingSearch[]): readonly StackRemedy[] {
   return steps.flatMap(({ queue }) => queue?.[0]?.fix ?? []);
 }
 

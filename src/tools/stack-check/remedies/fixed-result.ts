@@ -7,7 +7,7 @@ import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 
-export interface Fix {
+export interface StackRemedy {
   readonly changes: readonly Change[];
   /** Commands to run on a manager before the stack is deployed again. */
   readonly commands: readonly string[];
@@ -22,8 +22,8 @@ export interface Fix {
 }
 
 export interface FindingWithFix extends Finding {
-  /** The verified fix. Absent if no candidate is safe and helps. Findings can share one. */
-  readonly fix?: Fix;
+  /** The verified fix. Absent if no remedy is safe and helps. Findings can share one. */
+  readonly fix?: StackRemedy;
   /** Describes the behaviour with the fix applied. */
   readonly holds?: string;
   readonly holdsMessage?: Message;
@@ -43,7 +43,9 @@ export interface ResultWithFixes extends StackResult {
 }
 
 /** The trade-off of a fix. A part that repeats is stated once. */
-export function withTradeOff(...parts: readonly Message[]): Pick<Fix, 'tradeOff' | 'tradeOffMessages'> {
+export function withTradeOff(
+  ...parts: readonly Message[]
+): Pick<StackRemedy, 'tradeOff' | 'tradeOffMessages'> {
   const tradeOffMessages = [...new Map(parts.map((part) => [inEnglish(part), part])).values()];
   return parts.length === 0
     ? {}
@@ -51,12 +53,12 @@ export function withTradeOff(...parts: readonly Message[]): Pick<Fix, 'tradeOff'
 }
 
 /** A fix without commands. */
-export function fileFix(changes: readonly Change[], ...tradeOff: readonly Message[]): Fix {
+export function fileRemedy(changes: readonly Change[], ...tradeOff: readonly Message[]): StackRemedy {
   return { changes, commands: [], ...withTradeOff(...tradeOff) };
 }
 
 /** One fix that does what all of these do. `false` stands for a part that does not apply. */
-export function combined(...parts: readonly (Fix | false)[]): Fix {
+export function combined(...parts: readonly (StackRemedy | false)[]): StackRemedy {
   const fixes = parts.filter((part) => part !== false);
   const changes = fixes.flatMap((fix) => fix.changes);
   const { promotes } = fixes.find((fix) => fix.promotes) ?? {};

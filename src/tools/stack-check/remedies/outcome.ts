@@ -4,7 +4,7 @@ import type { FindingName } from '../../project/load/finding-records.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
-import type { Fix } from './fixed-result.ts';
+import type { StackRemedy } from './fixed-result.ts';
 
 /** The trial group that shows each kind of finding. That of `never-back` depends on the restart policy. */
 const groupOf: ReadonlyMap<FindingName, TrialGroup> = new Map([
@@ -17,7 +17,7 @@ const groupOf: ReadonlyMap<FindingName, TrialGroup> = new Map([
 
 export function outcomeText(
   finding: Finding,
-  { commands }: Fix,
+  { commands }: StackRemedy,
   before: StackResult,
   { cells, comesUp }: StackResult,
 ): Message {

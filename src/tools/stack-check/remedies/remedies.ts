@@ -12,7 +12,6 @@ import { closedPort, closedTarget } from '../judge/ports.ts';
 import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeAdvice } from './advice.ts';
 import {
   configs,
-  type FixContext,
   inFile,
   largerNetworks,
   noHealthCheck,
@@ -20,15 +19,16 @@ import {
   offerFor,
   persistence,
   pin,
+  type RemedyContext,
   saferUpdates,
   separateMembers,
   wellFormedTest,
-} from './candidates.ts';
-import type { Fix } from './fixed-result.ts';
-import { labelFixes, networkFixes, virtualIpFixes } from './proxy-fixes.ts';
+} from './file-remedies.ts';
+import type { StackRemedy } from './fixed-result.ts';
+import { labelRemedies, networkRemedies, virtualIpRemedies } from './proxy-remedies.ts';
 
 interface FindingRow {
-  fixes?(context: FixContext, cause: Finding['cause'], offer: Offer): readonly (Option | Remedy)[];
+  fixes?(context: RemedyContext, cause: Finding['cause'], offer: Offer): readonly (Option | Remedy)[];
   advice?(service: StackService, cause: Finding['cause'], all: readonly StackService[]): Message | undefined;
 }
 
@@ -61,15 +61,15 @@ const remedies: Readonly<Record<FindingName, FindingRow>> = {
         : msg('constrainToManagers', routing.socketProxy),
   },
   'proxy-ignores-labels': {
-    fixes: labelFixes,
+    fixes: labelRemedies,
     advice: labelAdvice,
   },
   'proxy-cannot-reach': {
-    fixes: networkFixes,
+    fixes: networkRemedies,
     advice: () => msg('joinProxyNetwork'),
   },
   'proxy-wrong-network': {
-    fixes: networkFixes,
+    fixes: networkRemedies,
     advice: () => msg('joinProxyNetwork'),
   },
   'address-fails': {
@@ -127,22 +127,22 @@ const remedies: Readonly<Record<FindingName, FindingRow>> = {
   'bad-image-spreads': { fixes: (context) => saferUpdates(context, false), advice: updateAdvice },
   'update-loses': { fixes: (context) => saferUpdates(context, true), advice: updateAdvice },
   'stale-addresses': {
-    fixes: virtualIpFixes,
+    fixes: virtualIpRemedies,
     advice: ({ routing, image }) =>
       routing?.link === undefined ? msg('nameVirtualIp') : msg('keepServing', untagged(image)),
   },
   'loss-silences': { advice: (service) => msg('shortenDelay', canOverlap(service)) },
 };
 
-/** The candidates, smallest first. */
+/** The remedies, smallest first. */
 export function fixesFor(
   { name, cause }: Pick<Finding, 'name' | 'cause'>,
-  context: FixContext,
-): readonly Fix[] {
+  context: RemedyContext,
+): readonly StackRemedy[] {
   const options = remedies[name].fixes?.(context, cause, offerFor(context)) ?? [];
   const fixes = options
     .map((each) => (each && 'edit' in each ? inFile(context, each) : each))
-    .filter((fix): fix is Fix => fix !== false && fix.changes.length > 0);
+    .filter((fix): fix is StackRemedy => fix !== false && fix.changes.length > 0);
   const distinct = new Map(fixes.map((fix) => [JSON.stringify(fix.changes), fix]));
   return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
 }

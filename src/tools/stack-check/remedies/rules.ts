@@ -1,5 +1,5 @@
 // The safety rules that only a spec can decide; lab/explain/future/harm.ts judges what the trials show. They compare
-// the services as deployed with and without the fixes, so they hold for every candidate and every chain.
+// the services as deployed with and without the fixes, so they hold for every remedy and every chain.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Mount, ServiceSpec } from '../../../simulation/model/spec.ts';

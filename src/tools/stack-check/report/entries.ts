@@ -10,7 +10,7 @@ import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { atMost, codeRow, type Entry, onlyAt, type Row, row } from '../../report/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
-import { combined, type FindingWithFix, type Fix } from '../remedies/fixed-result.ts';
+import { combined, type FindingWithFix, type StackRemedy } from '../remedies/fixed-result.ts';
 import * as full from './finding-rows.ts';
 import type { Question } from './questions.ts';
 
@@ -197,7 +197,7 @@ function fixRows(findings: Group<FindingWithFix>, context: Context): readonly Ro
 }
 
 /** Returns the trade-off of a fix, without the figures of the outages that it makes longer. */
-function shortTradeOff({ tradeOffMessages }: Fix, t: Catalogue): string | undefined {
+function shortTradeOff({ tradeOffMessages }: StackRemedy, t: Catalogue): string | undefined {
   const parts = tradeOffMessages?.map((part) =>
     part.id === 'longerOutages' ? t.someOutagesLonger() : render(part, t),
   );

@@ -8,7 +8,7 @@ import { type Row, row } from '../../report/report.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
-import type { FindingWithFix, Fix } from '../remedies/fixed-result.ts';
+import type { FindingWithFix, StackRemedy } from '../remedies/fixed-result.ts';
 import type { StackResult } from '../result.ts';
 
 /** The result of a check, before or after the search for fixes. */
@@ -85,7 +85,7 @@ export function fixRows(finding: FindingWithFix, result: Result, t: Catalogue = 
 
 /** Returns the steps of a fix: commands to run, YAML to merge into each file, and entries to remove. */
 export function fixSteps(
-  { commands, changes, label }: Fix,
+  { commands, changes, label }: StackRemedy,
   { stack, isNameGuessed }: StackResult,
   t: Catalogue,
   write: YamlWriter = changeLines,

@@ -9,17 +9,17 @@ import type { Phase, PhaseSetting } from '../../lab/observe/outages/phases.ts';
 import { balancerInterval } from '../../lab/observe/outages/waits.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
-import type { Candidate, Suggestion } from './candidate.ts';
-import { partsOf } from './service-candidates.ts';
+import type { OfferedRemedy, RemedyPart } from './remedy-part.ts';
+import { partsOf } from './service-parts.ts';
 
 /** A change, and the seconds by which it is expected to shorten the outage. */
 export interface Saving {
-  readonly change: Candidate;
+  readonly change: RemedyPart;
   readonly seconds: number;
 }
 
 /** A usual value in microseconds, and the change to it. */
-type Shortening = readonly [usual: number, change: (value: number) => Suggestion];
+type Shortening = readonly [usual: number, change: (value: number) => OfferedRemedy];
 
 /** The other settings make a wait endless. Their remedies depend on more than a value, so they follow from the cause. */
 function shorteningsOf(offer: Offer): Readonly<Partial<Record<PhaseSetting, Shortening>>> {
@@ -55,7 +55,7 @@ export function savingsIn(phases: readonly Phase[], offer: Offer, session: Sessi
 }
 
 /** The fewest changes that together save this many seconds. Empty if all of them save less. */
-export function enoughFor(seconds: number, savings: readonly Saving[]): readonly Candidate[] {
+export function enoughFor(seconds: number, savings: readonly Saving[]): readonly RemedyPart[] {
   let left = seconds;
   const last = savings.findIndex((saving) => {
     left -= saving.seconds;

@@ -1,4 +1,4 @@
-// The steps that fixes are made of, each a command line or a sentence. trial.ts tests them.
+// The steps that remedies are made of, each a command line or a sentence. trial.ts tests them.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
@@ -25,24 +25,24 @@ import { observedNeeds } from '../../fixes/values.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
+import type { PrintedStep } from '../draft.ts';
 import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { duration, list } from '../phrases.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { tokenCommand } from './console.ts';
-import { type Advice, type Goal, verifiedAdvice } from './trial.ts';
+import { type Goal, type RemedyStep, testedRemedy } from './trial.ts';
 
 /**
- * The advice to restore a machine, if a trial shows that it works.
+ * The remedy to restore a machine, if a trial shows that it works.
  * @param serviceId the service that needs the machine. If it needs other lost machines too, they are included.
  */
-export function restoreAdvice(
+export function restoreRemedy(
   record: RunRecord,
   host: string,
   serviceId?: string,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const restore = restoreHosts(record, [host]);
   const tasks = record.state()?.tasksOfService(serviceId ?? '') ?? [];
   const hosts = record.world
@@ -50,11 +50,11 @@ export function restoreAdvice(
     .filter((name) => name === host || tasks.some(({ nodeId }) => record.nodeName(nodeId) === name));
   const all = serviceId === undefined ? undefined : restoreHosts(record, hosts);
   if (restore.length === 0) return undefined;
-  return verifiedAdvice(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
+  return testedRemedy(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
 }
 
 /** The steps for machines that are off, paused, unreachable or locked. None if all of them are available. */
-export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly Advice[] {
+export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly RemedyStep[] {
   const hostsThatAre = (state: string) =>
     hosts.filter((host) => currentOutage(record, host)?.state === state);
   const repairAll = (
@@ -106,12 +106,12 @@ export function openPort(
   { world }: RunRecord,
   host: string,
   port = managerPortOf(world.stateOf(host)),
-): Advice {
+): RemedyStep {
   return repair(msg('openPort', port, host), [{ kind: 'open', host, port }]);
 }
 
 /** @param earlier how many managers are unlocked before this one */
-function unlock(record: RunRecord, host: string, earlier: number): Advice {
+function unlock(record: RunRecord, host: string, earlier: number): RemedyStep {
   const { group, needed } = managerReach(record);
   const step = { text: msg('unlockHost', host), command: 'docker swarm unlock', host };
   return group.length + earlier + 1 < needed
@@ -120,18 +120,18 @@ function unlock(record: RunRecord, host: string, earlier: number): Advice {
 }
 
 /** A sentence that asks the user to undo injected faults. */
-export function repair(text: Message, undo: readonly Fault[]): Advice {
+export function repair(text: Message, undo: readonly Fault[]): RemedyStep {
   return { text, inputs: undo.map((fault) => ({ kind: 'fault', fault })) };
 }
 
 /** The recovery from a permanent loss of quorum. */
-export function forceNewCluster(host: string, members: readonly string[]): Advice {
+export function forceNewCluster(host: string, members: readonly string[]): RemedyStep {
   const note = msg('newClusterLoses', list([...new Set(members)].filter((each) => each !== host)), host);
   return { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host, note };
 }
 
 /** Makes a worker join the swarm again at the leader. It leaves first, unless it has done so. */
-export function rejoin(record: RunRecord, host: string): Advice | undefined {
+export function rejoin(record: RunRecord, host: string): RemedyStep | undefined {
   const [manager] = record.leader() ?? [];
   if (manager === undefined) return undefined;
   // Reports and explanations hide a token, so the command asks for it.
@@ -178,7 +178,7 @@ export function remedyStep<Name extends RemedyName>(
   return stepFor(record, remediesFor(spec)(name, ...values));
 }
 
-type CommandStep = Advice & { readonly command: string };
+type CommandStep = RemedyStep & { readonly command: string };
 
 /** For a service of a stack, it also says what to change in the stack file. */
 export function changeService(
@@ -196,7 +196,7 @@ export function changeService(
 }
 
 /** Logs in to the registry of a service's image, and updates the service with that login and further flags. */
-export function sendLogin({ spec }: Service, ...flags: readonly string[]): Advice | undefined {
+export function sendLogin({ spec }: Service, ...flags: readonly string[]): RemedyStep | undefined {
   const remedy = remediesFor(spec)('registryLogin');
   const update = ['docker service update --with-registry-auth', ...flags, spec.name].join(' ');
   const command = `${loginCommand(spec.task.container.image)} && ${update}`;
@@ -214,28 +214,28 @@ export function stackFileOf(record: RunRecord, service: Service): string {
 }
 
 /** The remedy for a deploy that has failed with this remark. No trial can test it, because it changes the user's file. */
-export function deployAdvice(remark: Remark): readonly Fix[] | undefined {
+export function deployRemedy(remark: Remark): readonly PrintedStep[] | undefined {
   const file = remark.kind === 'error' ? renamedFile(remark.text) : undefined;
   return file && [{ text: msg('renameFile', file.kind, file.name, file.next) }];
 }
 
 /** Replaces all tasks of a service without changing anything else. */
-export function forceUpdateAdvice(record: RunRecord, service: Service, text = msg('forceUpdate')): Advice {
+export function forceUpdate(record: RunRecord, service: Service, text = msg('forceUpdate')): RemedyStep {
   return changeService(record, text, service, edits.force());
 }
 
-export function unpause(host: string, containers: readonly Container[]): Advice {
+export function unpause(host: string, containers: readonly Container[]): RemedyStep {
   const names = containers.map(({ config }) => config.name);
   return { text: msg('unpause', names.length), command: `docker unpause ${names.join(' ')}`, host };
 }
 
-/** Undefined without a leader, so that the other steps of a fix are tried alone. */
+/** Undefined without a leader, so that the other steps of a remedy are tried alone. */
 export function changeNode(
   record: RunRecord,
   text: Message,
   node: Node,
   change: Partial<Pick<NodeSpec, 'labels' | 'availability'>>,
-): Advice | undefined {
+): RemedyStep | undefined {
   const command = nodeCommand(nodeArgument(node, record.state()?.list('node') ?? []), node.spec, {
     ...node.spec,
     ...change,
@@ -244,11 +244,11 @@ export function changeNode(
 }
 
 /** The steps that `docker node rm` needs first, and the command itself. */
-export function removeNode(record: RunRecord, node: Node): readonly Advice[] {
+export function removeNode(record: RunRecord, node: Node): readonly RemedyStep[] {
   const [host, argument] = [record.nodeName(node.id), nodeArgument(node, record.state()?.list('node') ?? [])];
   // Without a leader, the steps follow a repair, after which the managers need time for an election.
   const demote = `${record.leader() ? '' : 'sleep 30 && '}docker node demote ${argument}`;
-  const first: readonly Advice[] =
+  const first: readonly RemedyStep[] =
     node.spec.role === 'manager'
       ? [{ text: msg('demoteNode'), command: demote }]
       : hasLeft(record.swarm, host, node.id) || isWiped(record, node.id)

@@ -26,9 +26,9 @@ import { volumeSharers } from '../../project/services/sharing.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';
-import { combined, type Fix, fileFix } from './fixed-result.ts';
+import { combined, fileRemedy, type StackRemedy } from './fixed-result.ts';
 
-export interface FixContext {
+export interface RemedyContext {
   /** As deployed with the fixes that were chosen so far. */
   readonly service: StackService;
   readonly all: readonly StackService[];
@@ -37,10 +37,10 @@ export interface FixContext {
 }
 
 /** A fix, or false if its preconditions are not met. */
-export type Option = Fix | false;
+export type Option = StackRemedy | false;
 
 /** The table of remedies, with what the check knows about the service. */
-export function offerFor(context: FixContext): Offer {
+export function offerFor(context: RemedyContext): Offer {
   const { service } = context;
   return remediesFor(service.spec, {
     name: service.name,
@@ -52,18 +52,18 @@ export function offerFor(context: FixContext): Offer {
 }
 
 /** A remedy as changes to the stack file, in which a constraint has spaces around its operator. */
-export function inFile({ service }: FixContext, remedy: Remedy | false): Option {
+export function inFile({ service }: RemedyContext, remedy: Remedy | false): Option {
   if (remedy === false) return false;
   const changes = fileChanges(remedy.spec, remedy.edit, service.name).map((change) =>
     change.at.at(-1) === 'constraints'
       ? { ...change, value: String(change.value).replace(/ ?== ?/, ' == ') }
       : change,
   );
-  return fileFix(changes, ...(remedy.drawback === undefined ? [] : [msg('drawback', wordsOf(remedy))]));
+  return fileRemedy(changes, ...(remedy.drawback === undefined ? [] : [msg('drawback', wordsOf(remedy))]));
 }
 
 /** The MINOR of version 3.MINOR. */
-function fileVersionOf({ stack }: FixContext): number {
+function fileVersionOf({ stack }: RemedyContext): number {
   return Number(stack?.config.version.split('.')[1] ?? Number.POSITIVE_INFINITY);
 }
 
@@ -71,7 +71,7 @@ function fileVersionOf({ stack }: FixContext): number {
  * Changes of `update_config` and the health check, in the order in which they are tried: the smallest first.
  * @param losesRequests whether even an update to a good image loses requests. Otherwise only a bad image does harm
  */
-export function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
+export function saferUpdates(context: RemedyContext, losesRequests: boolean): readonly Option[] {
   const { service } = context;
   const offer = offerFor(context);
   const oneByOne = inFile(context, service.replicas > 1 && offer('oneAtATime'));
@@ -104,19 +104,22 @@ export function saferUpdates(context: FixContext, losesRequests: boolean): reado
   ];
 }
 
-export function noHealthCheck({ name }: StackService): Fix {
-  return fileFix([{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }], msg('hangsUnnoticed'));
+export function noHealthCheck({ name }: StackService): StackRemedy {
+  return fileRemedy(
+    [{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }],
+    msg('hangsUnnoticed'),
+  );
 }
 
 /** It starts from the test as it is written, so that its variables stay. */
-export function wellFormedTest({ service: { name }, stack }: FixContext): Option {
+export function wellFormedTest({ service: { name }, stack }: RemedyContext): Option {
   const written = writtenTest(stack?.contents ?? [], name);
   const value = mistakeIn(written) && correctedTest(written);
-  return value !== undefined && fileFix([{ at: ['services', name, 'healthcheck', 'test'], value }]);
+  return value !== undefined && fileRemedy([{ at: ['services', name, 'healthcheck', 'test'], value }]);
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */
-function healthCheck(context: FixContext): Option {
+function healthCheck(context: RemedyContext): Option {
   const { service, stack } = context;
   const { profile, role, port } = service;
   // An unset variable gets a made-up value, which must not end up in the user's file.
@@ -126,7 +129,7 @@ function healthCheck(context: FixContext): Option {
 }
 
 /** Keeps the members of a cluster off each other's local files. */
-export function separateMembers(context: FixContext): Option {
+export function separateMembers(context: RemedyContext): Option {
   const { service } = context;
   const { role, replicas, hosts, storage } = service;
   return (
@@ -140,14 +143,14 @@ export function separateMembers(context: FixContext): Option {
 }
 
 /** False for `replicas: ${N}` without a value for N, where the number is a guess. */
-function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext): boolean {
+function hasOneReplica({ service: { name, spec, replicas }, stack }: RemedyContext): boolean {
   const variable = replicasVariable(stack?.contents ?? [], name);
   const isGuessed = stack?.unset.some((each) => each.name === variable) === true;
   return spec.mode.kind === 'replicated' && replicas === 1 && !isGuessed;
 }
 
 /** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
-export function pin(context: FixContext): Option {
+export function pin(context: RemedyContext): Option {
   const { service, all } = context;
   const { fullName, storage, hosts } = service;
   const offer = offerFor(context);
@@ -161,22 +164,22 @@ export function pin(context: FixContext): Option {
   const onManager = unplacedSocket(service) !== undefined && inFile(context, offer('onManagers'));
   return combined(
     { ...constraint, commands, label: { key: fullName, machine: hosts[0] ?? '' } },
-    onManager && combined(onManager, fileFix([], msg('filesToManager'))),
+    onManager && combined(onManager, fileRemedy([], msg('filesToManager'))),
     exclusiveAccess(context),
   );
 }
 
 /** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */
-function exclusiveAccess(context: FixContext): Option {
+function exclusiveAccess(context: RemedyContext): Option {
   if (needsExclusiveAccess(context.service)) return inFile(context, offerFor(context)('stopFirst'));
-  return startsFirst(context.service) && fileFix([], msg('sameFilesInUpdate'));
+  return startsFirst(context.service) && fileRemedy([], msg('sameFilesInUpdate'));
 }
 
 /**
  * Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed
  * hostname.
  */
-export function persistence(context: FixContext): Option {
+export function persistence(context: RemedyContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
   const offer = offerFor(context);
@@ -191,7 +194,7 @@ export function persistence(context: FixContext): Option {
   const file = settingsFileOf(profile, spec.task.container);
   return combined(
     inFile(context, offer('volume', path, volume)),
-    fileFix(
+    fileRemedy(
       [{ at: ['volumes', volume], value: {} }],
       ...(file === undefined ? [] : [msg('mountElsewhere', file)]),
     ),
@@ -208,7 +211,7 @@ function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefine
  * Replaces the bind mounts of settings files next to the stack file with configs. Private keys belong in
  * secrets, and scripts would lose their mode.
  */
-export function configs(context: FixContext): Option {
+export function configs(context: RemedyContext): Option {
   const { service, stack } = context;
   const { name, storage, profile } = service;
   const binds = storage.filter(({ type, scope }) => type === 'bind' && scope === 'local');
@@ -231,11 +234,11 @@ export function configs(context: FixContext): Option {
       { at: ['configs', source, 'file'], value: file },
     ];
   });
-  return fileFix(changes, msg('immutableConfigs'));
+  return fileRemedy(changes, msg('immutableConfigs'));
 }
 
 /** Makes a network of the service 16 times as large. One with a subnet in the file keeps its addresses. */
-export function largerNetworks({ service, stack }: FixContext): readonly Option[] {
+export function largerNetworks({ service, stack }: RemedyContext): readonly Option[] {
   if (stack === undefined) return [];
   const { services, networks } = stack.config;
   const joined = [...(mappingAt(services.get(service.name) ?? new Map(), 'networks')?.keys() ?? [])];
@@ -246,7 +249,7 @@ export function largerNetworks({ service, stack }: FixContext): readonly Option[
     const fallback = `10.${200 + ([...networks.keys()].indexOf(name) + 1)}.0.0/24`;
     const subnet = widened(pool === undefined ? fallback : stringAt(pool, 'subnet'));
     if (isExternal(network) || others.length > 0 || subnet === undefined) return false;
-    return fileFix(
+    return fileRemedy(
       [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
       msg('newSubnet', subnet),
     );

@@ -1,27 +1,27 @@
 // The remedy for a request that SIGKILL has cut off: a stop grace period that is longer than the request.
 
 import { type Remedy, remediesFor } from '../../fixes/remedies.ts';
-import type { Fix } from '../draft.ts';
-import { stepFor, withChangedSpec } from '../future/advice.ts';
+import type { PrintedStep } from '../draft.ts';
 import { runAhead } from '../future/look-ahead.ts';
 import { replayWith } from '../future/prevention.ts';
-import { verifiedAdvice } from '../future/trial.ts';
+import { stepFor, withChangedSpec } from '../future/steps.ts';
+import { testedRemedy } from '../future/trial.ts';
 import type { Incident } from './incident.ts';
 
 /**
  * Undefined unless the request would have got its response with that grace period.
  * @param responseTime how long the task's program needs for a request, in microseconds
  */
-export function graceAdvice(
+export function graceRemedy(
   incident: Incident,
   taskId: string,
   responseTime: number,
-): readonly Fix[] | undefined {
+): readonly PrintedStep[] | undefined {
   const { record } = incident;
   const service = record.state()?.get('service', record.taskOf(taskId)?.serviceId ?? '');
   const remedy = service && remediesFor(service.spec)('longerGrace', responseTime);
   if (!remedy || !wouldRespond(incident, remedy, responseTime)) return undefined;
-  return verifiedAdvice(record, [stepFor(record, remedy)], withChangedSpec(service));
+  return testedRemedy(record, [stepFor(record, remedy)], withChangedSpec(service));
 }
 
 /** Repeats the run as if the service had always had the grace period. */

@@ -22,7 +22,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import { lookupLabel, setLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import type { Labels, NodeSpec, ServiceSpec } from '../../simulation/model/spec.ts';
-import type { Candidate } from './candidate.ts';
+import type { RemedyPart } from './remedy-part.ts';
 
 function nodeOf(swarm: Swarm, machine: string): Node | undefined {
   return swarm
@@ -49,7 +49,7 @@ export function labelsText(labels: Labels): string {
 type IsSpared = (machine: string) => boolean;
 
 /** Gives a further machine the labels that a service asks for. A machine that the test spares comes last. */
-export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpared): readonly Candidate[] {
+export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpared): readonly RemedyPart[] {
   const [wanted, nodes] = [requiredLabels(spec), nodesOf(swarm)];
   // If machines have the label, but none has this value, those machines are meant.
   const hasValue = nodes.some((node) => meetsConstraints(spec.task.placement.constraints, node));
@@ -76,7 +76,7 @@ export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpare
 }
 
 /** Labels a machine again that has joined as a new node, and so has lost its labels. */
-export function lostLabel(spec: ServiceSpec, swarm: Swarm): Candidate | false {
+export function lostLabel(spec: ServiceSpec, swarm: Swarm): RemedyPart | false {
   const wanted = requiredLabels(spec);
   const nodes = nodesOf(swarm).filter((node) => missingLabels(node, wanted)?.length);
   // Only a replay shows the nodes that were removed, so it is made only if a machine has left.
@@ -114,7 +114,7 @@ export function activations(
   lost: readonly string[],
   swarm: Swarm,
   isSpared: IsSpared,
-): readonly Candidate[] {
+): readonly RemedyPart[] {
   const activate = (old: NodeSpec): NodeSpec => ({ ...old, availability: 'active' });
   return outages
     .flatMap(({ state, machines }) => (state === 'paused' || state === 'drained' ? machines : []))
@@ -126,7 +126,7 @@ export function activations(
 }
 
 /** Demotes and removes the entry of each manager that has left by force, and so still counts in Raft. */
-export function oldEntries({ absent }: QuorumCause, swarm: Swarm): readonly Candidate[] {
+export function oldEntries({ absent }: QuorumCause, swarm: Swarm): readonly RemedyPart[] {
   return absent
     .filter(({ why, host, nodeId }) => why === 'left' && nodeOf(swarm, host)?.id !== nodeId)
     .map(({ host, nodeId }) => ({
@@ -156,7 +156,7 @@ function nodeChange(
   setting: string,
   action: string,
   change: (old: NodeSpec) => NodeSpec,
-): Candidate {
+): RemedyPart {
   const machine = node.description?.hostname ?? '';
   const argument = nodeArgument(node, swarm.state()?.list('node') ?? []);
   return {
@@ -186,7 +186,7 @@ export function pathCopies(
   path: string,
   holders: readonly string[],
   swarm: Swarm,
-): Candidate | false {
+): RemedyPart | false {
   const copy = pathCopy(spec, path, holders, nodesOf(swarm));
   function* commands({ machines, world }: Swarm): Fiber<void> {
     for (const { name } of machines) world.inject(pathInput(name, path));

@@ -1,4 +1,4 @@
-// The advice for a service that does not converge. An incident often has two causes, such as a bad release and a lost
+// The remedy for a service that does not converge. An incident often has two causes, such as a bad release and a lost
 // node, so each change of the service is tried alone, and then after each repair of what the service runs on.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -14,33 +14,25 @@ import { lostSuccessor, serviceCause } from '../../observe/cause/cause-of.ts';
 import { isLostToFault } from '../../observe/cause/losses.ts';
 import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
-import { absenceOf, attachAdvice, dependencyOf } from '../network/dependencies.ts';
+import type { PrintedStep } from '../draft.ts';
+import { absenceOf, attachRemedy, dependencyOf } from '../network/dependencies.ts';
 import { runningContainers } from '../origins/availability.ts';
 import { missedConstraint } from '../placement/near-misses.ts';
 import { nodeRepairs, placementRemedies } from '../placement/remedies.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
-import {
-  forceUpdateAdvice,
-  offerFor,
-  remedyStep,
-  removeNode,
-  stepFor,
-  unpause,
-  withChangedSpec,
-} from './advice.ts';
-import { earlierSettings, rollBack } from './release-advice.ts';
+import { earlierSettings, rollBack } from './release-remedies.ts';
 import { registryRepair } from './repairs.ts';
 import { runningTasks, standingOf } from './standing.ts';
-import { type Advice, type Candidate, type Goal, hasSteps, verifiedAdvice } from './trial.ts';
+import { forceUpdate, offerFor, remedyStep, removeNode, stepFor, unpause, withChangedSpec } from './steps.ts';
+import { type Goal, hasSteps, type RemedyStep, type RemedySteps, testedRemedy } from './trial.ts';
 
-/** By record and service ID, because the explanations of a service and of its tasks ask for the same advice. */
-const known = new WeakMap<object, Map<string, readonly Fix[] | undefined>>();
+/** By record and service ID, because the explanations of a service and of its tasks ask for the same remedy. */
+const known = new WeakMap<object, Map<string, readonly PrintedStep[] | undefined>>();
 
 /** Undefined if the service converges by itself, or if nothing helps. */
-export function serviceAdvice(record: RunRecord, serviceId: string): readonly Fix[] | undefined {
-  const advice = known.get(record.edition) ?? new Map<string, readonly Fix[] | undefined>();
+export function serviceRemedy(record: RunRecord, serviceId: string): readonly PrintedStep[] | undefined {
+  const advice = known.get(record.edition) ?? new Map<string, readonly PrintedStep[] | undefined>();
   known.set(record.edition, advice);
   if (!advice.has(serviceId)) {
     const state = record.state();
@@ -52,11 +44,11 @@ export function serviceAdvice(record: RunRecord, serviceId: string): readonly Fi
   return advice.get(serviceId);
 }
 
-function adviceFor(record: RunRecord, cause: ServiceCause): readonly Fix[] | undefined {
+function adviceFor(record: RunRecord, cause: ServiceCause): readonly PrintedStep[] | undefined {
   const { service } = cause;
   if (cause.kind === 'update stopped' && service.updateStatus?.state === 'rollback_completed')
-    return verifiedAdvice(record, allowances(record, cause), withChangedSpec(service));
-  const advice = verifiedAdvice(record, remediesOf(record, cause), goalOf(record, service));
+    return testedRemedy(record, allowances(record, cause), withChangedSpec(service));
+  const advice = testedRemedy(record, remediesOf(record, cause), goalOf(record, service));
   return hasSteps(advice) ? [...advice, ...removalWarning(record, cause)] : advice;
 }
 
@@ -77,7 +69,7 @@ function goalOf(record: RunRecord, service: Service): Goal {
  * Repairs come before changes, and changes that keep what the user wanted come before those that undo it.
  * @param clients the IDs of the services that depend on this one, and for which its remedies are sought
  */
-function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): Candidate[] {
+function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): RemedySteps[] {
   const { service, lost } = cause;
   const obstacle = cause.kind === 'shortfall' ? cause.obstacle.kind : undefined;
   const dependency = 'loss' in cause || 'obstacle' in cause ? dependencyOf(record, cause) : undefined;
@@ -89,13 +81,13 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
     ...(absence ? remediesOf(record, absence, helped) : []),
   ];
   // The repair comes first, because the command waits until the service has converged.
-  const afterRepairs = (change: Candidate, changed = service): readonly Candidate[] =>
+  const afterRepairs = (change: RemedySteps, changed = service): readonly RemedySteps[] =>
     change === undefined
       ? []
       : [[], ...otherRepairs, ...nodeRepairs(record, changed)].map((repair) => [repair, change].flat());
   const force = isJob(service.spec.mode)
     ? undefined
-    : forceUpdateAdvice(record, service, lost && msg('forceStuckUpdate'));
+    : forceUpdate(record, service, lost && msg('forceStuckUpdate'));
   // Such a task keeps its old error, and is not placed even once a node qualifies (R-S38).
   const isAbandoned =
     cause.kind === 'shortfall' &&
@@ -107,7 +99,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
     ...nodeRepairs(record, service),
     ...[
       missedConstraint(record, service)?.correction,
-      dependency && attachAdvice(record, service, dependency),
+      dependency && attachRemedy(record, service, dependency),
       ...allowances(record, cause),
       resumption(record, cause),
       lost || obstacle === 'not restarted' || isAbandoned ? force : undefined,
@@ -122,7 +114,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
 }
 
 /** For an update that a fault has paused, and not its release. */
-function resumption(record: RunRecord, cause: ServiceCause): Advice | undefined {
+function resumption(record: RunRecord, cause: ServiceCause): RemedyStep | undefined {
   const isBlameless =
     cause.kind === 'update stopped' && cause.loss !== undefined && isLostToFault(cause.loss);
   return isBlameless && cause.service.updateStatus?.state === 'paused'
@@ -130,7 +122,7 @@ function resumption(record: RunRecord, cause: ServiceCause): Advice | undefined 
     : undefined;
 }
 
-function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {
+function unpauseAll(record: RunRecord, { id }: Service): readonly RemedyStep[] {
   const paused = runningContainers(record.world).filter(
     ({ task, container }) => task.serviceId === id && container.paused !== undefined,
   );
@@ -142,8 +134,8 @@ function unpauseAll(record: RunRecord, { id }: Service): readonly Advice[] {
   );
 }
 
-/** Advice for a program that is killed for lack of time or memory: raise that limit, and redo a rolled-back update. */
-function allowances(record: RunRecord, cause: ServiceCause): readonly Candidate[] {
+/** Remedies for a program that is killed for lack of time or memory: raise that limit, and redo a rolled-back update. */
+function allowances(record: RunRecord, cause: ServiceCause): readonly RemedySteps[] {
   const { service } = cause;
   const failed = 'loss' in cause ? cause.loss?.task : undefined;
   const task = failed ?? (cause.kind === 'shortfall' ? cause.tasks[0] : undefined);
@@ -166,7 +158,7 @@ function allowanceFor(record: RunRecord, service: Service, task: Task): Remedy |
 }
 
 /** Removing the lost node also ends the updater's wait, but as a failure of the task. */
-function removalWarning(record: RunRecord, { service, lost }: ServiceCause): readonly Fix[] {
+function removalWarning(record: RunRecord, { service, lost }: ServiceCause): readonly PrintedStep[] {
   const host = lost?.outages[0]?.machines[0] ?? '';
   const node = record.state()?.get('node', record.nodeId(host) ?? '');
   if (node === undefined || service.spec.update?.failureAction !== 'rollback') return [];
@@ -174,6 +166,6 @@ function removalWarning(record: RunRecord, { service, lost }: ServiceCause): rea
     stateOf(world)?.get('service', service.id)?.updateStatus?.state === 'rollback_completed';
   const removal = removeNode(record, node).filter((step) => step.host === undefined);
   const rollsBack =
-    service.updateStatus?.state === 'updating' && verifiedAdvice(record, [removal], { isMet: isRolledBack });
+    service.updateStatus?.state === 'updating' && testedRemedy(record, [removal], { isMet: isRolledBack });
   return rollsBack ? [{ text: msg('removalRollsBack', host) }] : [];
 }

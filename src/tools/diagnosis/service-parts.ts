@@ -18,19 +18,19 @@ import { namespaceLabel } from '../../simulation/docker/compose/convert/namespac
 import { registryOf } from '../../simulation/docker/service/auth.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
-import type { Candidate, Suggestion } from './candidate.ts';
+import type { OfferedRemedy, RemedyPart } from './remedy-part.ts';
 
 /** A script may scale a service on purpose, so `findFix` changes this setting only at creation or deploy. */
 export const replicasSetting: SettingKey = 'deploy.replicas';
 
 /** The parts of a suggestion. Empty if it does not apply. */
-export function partsOf(suggestion: Suggestion, session: Session): readonly Candidate[] {
+export function partsOf(suggestion: OfferedRemedy, session: Session): readonly RemedyPart[] {
   return [suggestion]
     .flat()
     .flatMap((part) => (part && 'edit' in part ? partFor(part, session) : part || []));
 }
 
-function partFor({ name, spec, action, edit, drawback }: Remedy, session: Session): Candidate | [] {
+function partFor({ name, spec, action, edit, drawback }: Remedy, session: Session): RemedyPart | [] {
   const form = formOf(spec, session);
   // No command changes the mode of a service that exists.
   if (name === 'global' && form === updateCommand) return [];

@@ -16,8 +16,8 @@ import type { Labels } from '../../simulation/model/spec.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { allowedMachines, maxPicksOf, minorityOf, targetsAround } from '../search/fault-targets.ts';
-import type { Candidate } from './candidate.ts';
-import { labelsText, withLabels } from './node-candidates.ts';
+import { labelsText, withLabels } from './node-remedies.ts';
+import type { RemedyPart } from './remedy-part.ts';
 
 /** The value of the label for a zone that the swarm does not have yet. */
 const thirdZone = 'third';
@@ -31,7 +31,7 @@ interface Zone {
 
 type Places = readonly (readonly [machine: string, labels: Labels])[];
 
-export class MachineCandidates {
+export class MachineRemedies {
   /** The labels of zones as a placement names them, such as `node.labels.zone`. */
   readonly zoneLabels: readonly string[];
   readonly #cluster: ClusterRequest;
@@ -81,7 +81,7 @@ export class MachineCandidates {
   }
 
   /** @param session a run with the changes so far */
-  forQuorum(cause: QuorumCause, session: Session): readonly (Candidate | false)[] {
+  forQuorum(cause: QuorumCause, session: Session): readonly (RemedyPart | false)[] {
     const key = this.#options.by ?? this.#lostZoneKey(cause);
     const needsThird =
       key !== undefined && this.#lostZones === 1 && groupsBy(this.#layout.machines, key).size === 2;
@@ -110,12 +110,12 @@ export class MachineCandidates {
   }
 
   /** @param session a run with the changes so far */
-  oneMoreWorker({ beginning }: Session, labels?: Labels): Candidate {
+  oneMoreWorker({ beginning }: Session, labels?: Labels): RemedyPart {
     return this.#resized('worker', countOf('worker', beginning.cluster) + 1, this.#zones('worker'), labels);
   }
 
   /** Offered only if the machines are still unchanged, because a search fails more machines at once in a larger swarm. */
-  workerWith(labels: Labels, session: Session): Candidate | false {
+  workerWith(labels: Labels, session: Session): RemedyPart | false {
     return equalData(session.beginning.cluster, this.#cluster) && this.oneMoreWorker(session, labels);
   }
 
@@ -127,7 +127,7 @@ export class MachineCandidates {
    * Each added machine goes to the zone that has the fewest machines of its role, and gets `labels`. A setting does the
    * same, unless only the test or its commands know the zones.
    */
-  #resized(role: NodeRole, size: number, zones: readonly Zone[], labels: Labels = []): Candidate {
+  #resized(role: NodeRole, size: number, zones: readonly Zone[], labels: Labels = []): RemedyPart {
     const { cluster: resized, added } = withSize(this.#cluster, { role, size });
     const places = added.flatMap(({ name }): Places => {
       const [emptiest] = zones.toSorted(bySize);
@@ -153,7 +153,7 @@ export class MachineCandidates {
   }
 
   /** Moves the fewest managers with which a majority survives every loss of zones. */
-  #movedManagers(by: string, zones: readonly Zone[]): Candidate | false {
+  #movedManagers(by: string, zones: readonly Zone[]): RemedyPart | false {
     const places: Places[number][] = [];
     for (;;) {
       const sorted = zones.toSorted(bySize);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { causeOf } from '../../../src/lab/observe/cause/cause-of.ts';
-import { changesFor } from '../../../src/tools/diagnosis/candidates.ts';
-import { MachineCandidates } from '../../../src/tools/diagnosis/machine-candidates.ts';
-import { partsOf } from '../../../src/tools/diagnosis/service-candidates.ts';
+import { changesFor } from '../../../src/tools/diagnosis/cause-remedies.ts';
+import { MachineRemedies } from '../../../src/tools/diagnosis/machine-remedies.ts';
+import { partsOf } from '../../../src/tools/diagnosis/service-parts.ts';
 import { sessionAfter } from '../../lab/shell/run.ts';
 
 // Each attempt that cannot help may wait for a whole day of virtual time.
@@ -13,7 +13,7 @@ test.each([
   const { session } = await sessionAfter(`lab cluster --managers 1 --workers 0
     docker service create -d --name web --constraint ${constraint} web:1; sleep 5`);
   const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
-  const machines = new MachineCandidates(session, {});
+  const machines = new MachineRemedies(session, {});
   const { text } = machines.oneMoreWorker(session);
   const candidates = changesFor(cause, session, machines).flatMap((each) => partsOf(each, session));
   expect(candidates.some((each) => each.text === text)).toBe(expected);
@@ -24,7 +24,7 @@ test('a further worker is no candidate for a service that is pinned to a lost ma
     docker service create -q --name web --constraint node.hostname==worker1 nginx
     lab crash worker1; sleep 30`);
   const cause = causeOf(session.swarm, { service: 'web' }) ?? expect.unreachable();
-  const candidates = changesFor(cause, session, new MachineCandidates(session, {})).flatMap((each) =>
+  const candidates = changesFor(cause, session, new MachineRemedies(session, {})).flatMap((each) =>
     partsOf(each, session),
   );
   const texts = candidates.map(({ text }) => text).join();

@@ -9,12 +9,12 @@ import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-b
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { ClusterSpec } from '../../simulation/model/spec.ts';
 
-export interface Candidate {
-  /** A later candidate for the same setting replaces this one. */
+export interface RemedyPart {
+  /** A later remedy for the same setting replaces this one. */
   readonly setting: string;
   /** The advice, such as `give web 2 replicas (--replicas 2)`. */
   readonly text: string;
-  /** The candidate as settings, if they can express it. `text` is its advice, with those settings as `--set` options. */
+  /** The remedy as settings, if they can express it. `text` is its advice, with those settings as `--set` options. */
   readonly settings?: { readonly set: readonly string[]; readonly text: string } | undefined;
   /** What its first run has shown, to follow `text`. */
   readonly observed?: () => string | undefined;
@@ -33,4 +33,4 @@ export interface Candidate {
 }
 
 /** A change to try, or several that only work together. `false` stands for a change that does not apply. */
-export type Suggestion = Candidate | Remedy | readonly (Candidate | Remedy | false)[] | false;
+export type OfferedRemedy = RemedyPart | Remedy | readonly (RemedyPart | Remedy | false)[] | false;

@@ -8,23 +8,23 @@ import type { OpenStack } from '../../project/load/stack-file.ts';
 import { definitionsOf } from '../../project/load/written.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
 import { msg } from '../catalogue/message.ts';
-import { type FixContext, inFile, type Option, offerFor } from './candidates.ts';
-import { type Fix, fileFix } from './fixed-result.ts';
+import { inFile, type Option, offerFor, type RemedyContext } from './file-remedies.ts';
+import { fileRemedy, type StackRemedy } from './fixed-result.ts';
 
-export function networkFixes(context: FixContext): readonly Fix[] {
+export function networkRemedies(context: RemedyContext): readonly StackRemedy[] {
   const { name, routing: { link } = {} } = context.service;
   if (link === undefined) return [];
   if (link.sharedNetworks.length > 0)
-    return link.sharedNetworks.map((network) => fileFix(networkLabel(context, link, network)));
+    return link.sharedNetworks.map((network) => fileRemedy(networkLabel(context, link, network)));
   return link.proxyNetworks.map((network) =>
-    fileFix(
+    fileRemedy(
       [...attach(context, network), ...networkLabel(context, link, network)],
       msg('reachableOn', network, name),
     ),
   );
 }
 
-function networkLabel(context: FixContext, link: ProxyLink, network: string): readonly Change[] {
+function networkLabel(context: RemedyContext, link: ProxyLink, network: string): readonly Change[] {
   if (link.labels === undefined || link.labels.exposure.networks.includes(network)) return [];
   const isCaddy = link.labels.product === 'caddy-docker-proxy';
   return setLabel(
@@ -35,14 +35,14 @@ function networkLabel(context: FixContext, link: ProxyLink, network: string): re
 }
 
 /** Traefik refuses a service that has labels with both. */
-function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink): string {
+function traefikPrefix({ service: { spec } }: RemedyContext, { labels }: ProxyLink): string {
   const hasOld = [...spec.labels, ...spec.task.container.labels].some(([key]) =>
     /^traefik\.docker\./i.test(key),
   );
   return labels?.product === 'traefik-3' && !hasOld ? 'traefik.swarm' : 'traefik.docker';
 }
 
-export function virtualIpFixes(context: FixContext): readonly Option[] {
+export function virtualIpRemedies(context: RemedyContext): readonly Option[] {
   const { spec, routing: { link } = {} } = context.service;
   const fix = inFile(context, offerFor(context)('virtualIp'));
   if (link === undefined) return [fix];
@@ -67,7 +67,7 @@ export function virtualIpFixes(context: FixContext): readonly Option[] {
 }
 
 /** Repeats the labels of the containers under `deploy`, corrects them, and adds the port if the image has only one. */
-export function labelFixes(context: FixContext): readonly Fix[] {
+export function labelRemedies(context: RemedyContext): readonly StackRemedy[] {
   const { service, stack } = context;
   if (service.routing?.link === undefined) return [];
   const { labels, isSeenLocally } = service.routing.link;
@@ -88,11 +88,11 @@ export function labelFixes(context: FixContext): readonly Fix[] {
     ...corrections.flatMap(({ key, value }) => setLabel(context, key, value)),
     ...lacking.flatMap(({ name }) => setLabel(context, portLabel(name), String(port))),
   ];
-  return [fileFix(changes)];
+  return [fileRemedy(changes)];
 }
 
 /** Labels are written as a list or as a mapping. */
-function setLabel(context: FixContext, key: string, value: string): readonly Change[] {
+function setLabel(context: RemedyContext, key: string, value: string): readonly Change[] {
   const at = ['services', context.service.name, 'deploy', 'labels'];
   const labels = written(context, 'labels', 'deploy');
   if (isMapping(labels)) return [{ at: [...at, key], value }];
@@ -104,7 +104,7 @@ function setLabel(context: FixContext, key: string, value: string): readonly Cha
 }
 
 /** @param network its name in the swarm */
-function attach(context: FixContext, network: string): readonly Change[] {
+function attach(context: RemedyContext, network: string): readonly Change[] {
   const { service, stack } = context;
   const at = ['services', service.name, 'networks'];
   if (stack === undefined) return [{ at, value: network, adds: true }];
@@ -124,7 +124,7 @@ function keyOfNetwork({ stack, config: { networks } }: OpenStack, name: string):
 }
 
 /** A value of the service, in the last file that has it. */
-function written({ service, stack }: FixContext, key: string, parent?: string): Value | undefined {
+function written({ service, stack }: RemedyContext, key: string, parent?: string): Value | undefined {
   return definitionsOf(stack?.contents ?? [], service.key)
     .map((definition) => (parent === undefined ? definition : mappingAt(definition, parent))?.get(key))
     .find((value) => value !== undefined);

@@ -1,4 +1,4 @@
-// Advice that undoes a change of a service: a rollback, or an update to earlier settings.
+// Remedies that undo a change of a service: a rollback, or an update to earlier settings.
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
@@ -8,14 +8,14 @@ import { allEdits, edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { stackOf } from '../network/service-names.ts';
 import type { RunRecord } from '../record.ts';
-import { changeService, stackFileOf } from './advice.ts';
-import type { Advice } from './trial.ts';
+import { changeService, stackFileOf } from './steps.ts';
+import type { RemedyStep } from './trial.ts';
 
 /** How many earlier specs are tried. Each costs several trials. */
 const maxEarlierSpecs = 2;
 
 /** Undefined if the previous spec has the same tasks. */
-export function rollBack(record: RunRecord, service: Service): Advice | undefined {
+export function rollBack(record: RunRecord, service: Service): RemedyStep | undefined {
   const { previousSpec, spec } = service;
   if (
     previousSpec === undefined ||
@@ -30,13 +30,13 @@ export function rollBack(record: RunRecord, service: Service): Advice | undefine
 }
 
 /**
- * Advice to restore earlier values that a rollback no longer reaches, newest first: the image alone, and then all
+ * Remedies to restore earlier values that a rollback no longer reaches, newest first: the image alone, and then all
  * settings that can keep a task from running. An image keeps its digest, because its tag may have moved.
  */
 export function earlierSettings(
   record: RunRecord,
   service: Service,
-): readonly { readonly advice: Advice; readonly spec: ServiceSpec }[] {
+): readonly { readonly advice: RemedyStep; readonly spec: ServiceSpec }[] {
   const earlier = record
     .historyOf('service', service.id)
     .flatMap(({ event }) => (event.action === 'update' ? event.before.spec.task : []))

@@ -23,29 +23,29 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
-import type { Suggestion } from './candidate.ts';
-import type { MachineCandidates } from './machine-candidates.ts';
-import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-candidates.ts';
-import { healthTestFor } from './service-candidates.ts';
+import type { MachineRemedies } from './machine-remedies.ts';
+import { activations, furtherLabels, lostLabel, oldEntries, pathCopies } from './node-remedies.ts';
+import type { OfferedRemedy } from './remedy-part.ts';
+import { healthTestFor } from './service-parts.ts';
 
 /** Most promising first. */
-type Candidates = readonly Suggestion[];
+type Remedies = readonly OfferedRemedy[];
 
 /** Only managers bring a quorum back. More replicas may keep a count true, but leave the swarm unable to act. */
-export function changesFor(cause: Cause, session: Session, machines: MachineCandidates): Candidates {
+export function changesFor(cause: Cause, session: Session, machines: MachineRemedies): Remedies {
   if ('service' in cause) return serviceChanges(cause, session, machines);
   const repairs = [cause.locked.length > 0 && withoutAutolock, ...oldEntries(cause, session.swarm)];
   return [...repairs, ...machines.forQuorum(cause, session)];
 }
 
-export function changesAgainst({ name, subject }: MetRace, session: Session): Candidates {
+export function changesAgainst({ name, subject }: MetRace, session: Session): Remedies {
   const service = session.swarm.state()?.findByName('service', subject);
   if (service === undefined || races[name].subjectKind !== 'service') return [];
   return remediesAgainst(name, service.spec);
 }
 
 /** The pins with which changes would no longer do this harm. */
-export function pinsFor(harms: readonly Harm[], services: readonly Service[]): Suggestion {
+export function pinsFor(harms: readonly Harm[], services: readonly Service[]): OfferedRemedy {
   return [...pinsAgainst(harms)].flatMap(([name, machine]) => {
     const service = services.find(({ spec }) => spec.name === name);
     return service ? remediesFor(service.spec)('pinToData', machine) : [];
@@ -53,7 +53,7 @@ export function pinsFor(harms: readonly Harm[], services: readonly Service[]): S
 }
 
 /** Global mode for each of these services that has a replica for each machine, and has not returned to one. */
-export function changesForVacancies(names: readonly string[], session: Session): Candidates {
+export function changesForVacancies(names: readonly string[], session: Session): Remedies {
   const { swarm } = session;
   const state = swarm.state();
   return names.flatMap((name) => {
@@ -70,7 +70,7 @@ export function changesForVacancies(names: readonly string[], session: Session):
  * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`
  * says why the next task does not serve yet, and `typo` is a constraint that no node meets.
  */
-function serviceChanges(cause: ServiceCause, session: Session, machines: MachineCandidates): Candidates {
+function serviceChanges(cause: ServiceCause, session: Session, machines: MachineRemedies): Remedies {
   const { swarm } = session;
   const { service } = cause;
   const state = swarm.state();
@@ -159,7 +159,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
   }
 }
 
-function lackChanges(lack: Lack, { spec }: Service, offer: Offer, swarm: Swarm): Candidates {
+function lackChanges(lack: Lack, { spec }: Service, offer: Offer, swarm: Swarm): Remedies {
   if (lack.kind === 'path')
     return [pathCopies(spec, lack.path, lack.holders, swarm), offer('pin', lack.holders[0] ?? '')];
   if (lack.kind === 'memory') return [reservationsFor(lack.users, swarm.state())];
@@ -171,8 +171,8 @@ function placementChanges(
   { typo, isBesideOldTask, lacks, outages }: NoNode,
   offer: Offer,
   session: Session,
-  machines: MachineCandidates,
-): Candidates {
+  machines: MachineRemedies,
+): Remedies {
   const { swarm } = session;
   const { spec } = service;
   const state = swarm.state();

@@ -1,18 +1,18 @@
-// The advice for a service whose task has started without its data, which is still on another machine.
+// The remedy for a service whose task has started without its data, which is still on another machine.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../draft.ts';
+import type { PrintedStep } from '../draft.ts';
 import { runningContainers } from '../origins/availability.ts';
 import { nodeRepairs, unmetConstraints } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
-import { changeService } from './advice.ts';
-import { verifiedAdvice } from './trial.ts';
+import { changeService } from './steps.ts';
+import { testedRemedy } from './trial.ts';
 
 /** Undefined for a service with several replicas, because no constraint holds each of them on its own machine. */
-export function dataAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+export function dataRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { data } = record;
   const { name, mode } = service.spec;
   const loss = runningContainers(record.world)
@@ -42,7 +42,7 @@ export function dataAdvice(record: RunRecord, service: Service): readonly Fix[] 
         each.container.mounts.some(({ source }) => source === home.source),
     );
   const repairs = nodeRepairs(record, { ...service, spec: edit(service.spec) }, [node]);
-  return verifiedAdvice(
+  return testedRemedy(
     record,
     repairs.map((steps) => [...steps, pin]),
     { serviceId: service.id, isMet: isHome },
