@@ -89,7 +89,9 @@ test.each([
   const why = await explainerAfter(`${postgres}; docker service update -d ${mistake} db; sleep 60`);
   const [, home] = /puts db\.1 on (\w+)/.exec((await explainerAfter(postgres))('db')) ?? [];
   expect(why('db')).toMatch(
-    new RegExp(`You can: .*\\n.* --constraint-add node.hostname==${home} db\\n.*\\n.* ${remedy}`),
+    new RegExp(
+      `You can: .*\\n.* --constraint-add node.hostname==${home} db\\nThe change .*\\n.*\\n.* ${remedy}`,
+    ),
   );
 });
 

@@ -29,7 +29,7 @@ test('a finding is Chinese, with its fix and its trade-off, and keeps its name a
     when: expect.stringMatching(/^\w+ 被排空$/),
     why: expect.stringMatching(/^卷 rows 留在 \w+ 上/),
     holds: '它能找回自己的数据',
-    fix: { tradeOff: expect.stringMatching(/^那台机器下线时，db 会中断/), commands: finding?.fix?.commands },
+    fix: { tradeOff: expect.stringMatching(/^NODE 下线时，服务会中断/), commands: finding?.fix?.commands },
   });
 });
 
@@ -55,6 +55,8 @@ const special = [
     'cell',
     'column',
     'columnName',
+    'drawback',
+    'moreManagers',
     'label',
     'longerIn',
     'nodes',
