@@ -25,7 +25,7 @@ export type RaceName = (typeof raceNames)[number];
 export const harmlessSeed = defaultSeed;
 
 /** A setting of a service that can keep it out of a race. lab/fixes/races.ts has the edit for each. */
-export type RaceRemedy = 'update delay' | 'start-first' | 'stop-first' | 'no restart delay';
+type RaceRemedy = 'update delay' | 'start-first' | 'stop-first' | 'no restart delay';
 
 /** What a search knows about the system under test before it plans the loss of a machine. */
 export interface SystemFacts {

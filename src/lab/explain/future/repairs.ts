@@ -1,6 +1,7 @@
 // Suggests undoing the faults that are in force.
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
@@ -11,7 +12,8 @@ import { currentOutage } from '../origins/availability.ts';
 import { faultsInForce } from '../origins/faults-in-force.ts';
 import { faultSummary } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
-import { isReady, openPort, repair, restoreHosts, restoreRemedy } from './steps.ts';
+import { leaderOf } from '../record.ts';
+import { isReady, openPort, repair, restoreHosts } from './steps.ts';
 import { type RemedyStep, type RemedySteps, testedRemedy } from './trial.ts';
 
 /** Each single repair costs a trial. */
@@ -24,6 +26,37 @@ export function faultRepairs(record: RunRecord): readonly RemedySteps[] {
   );
   const distinct = groupsOf(repairs, (steps) => steps.map(({ text }) => text)).map(([first]) => first);
   return [...distinct.slice(-maxSingleRepairs), distinct.flat()];
+}
+
+/**
+ * The remedy to restore a machine, if a trial shows that it works.
+ * @param serviceId the service that needs the machine. If it needs other lost machines too, they are included.
+ */
+export function restoreRemedy(
+  record: RunRecord,
+  host: string,
+  serviceId?: string,
+): readonly PrintedStep[] | undefined {
+  const restore = restoreHosts(record, [host]);
+  const tasks = record.state()?.tasksOfService(serviceId ?? '') ?? [];
+  const hosts = record.world
+    .hostNames()
+    .filter((name) => name === host || tasks.some(({ nodeId }) => record.nodeName(nodeId) === name));
+  const all = serviceId === undefined ? undefined : restoreHosts(record, hosts);
+  if (restore.length === 0) return undefined;
+  return testedRemedy(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
+}
+
+/** Whether the leader has heard from a machine again. */
+function hasReconnected(record: RunRecord, host: string): (world: SwarmWorld) => boolean {
+  // Each heartbeat starts a new grace period, so the node's timer changes.
+  const graceTimerIn = (world: SwarmWorld) => {
+    const [, manager] = leaderOf(world) ?? [];
+    const known = manager?.leadership?.reactors?.dispatcher.nodes.get(record.nodeId(host) ?? '');
+    return known?.session && `${manager?.leadership?.term}/${known.timer}`;
+  };
+  const before = graceTimerIn(record.world);
+  return (world) => (graceTimerIn(world) ?? before) !== before;
 }
 
 /** The remedy that lets the managers reach the machine of a task that they have given up. */

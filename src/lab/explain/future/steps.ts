@@ -30,28 +30,9 @@ import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { duration, list } from '../phrases.ts';
 import { managerReach } from '../raft/manager-reach.ts';
-import { leaderOf, type RunRecord, stateOf } from '../record.ts';
+import { type RunRecord, stateOf } from '../record.ts';
 import { tokenCommand } from './console.ts';
-import { type Goal, type RemedyStep, testedRemedy } from './trial.ts';
-
-/**
- * The remedy to restore a machine, if a trial shows that it works.
- * @param serviceId the service that needs the machine. If it needs other lost machines too, they are included.
- */
-export function restoreRemedy(
-  record: RunRecord,
-  host: string,
-  serviceId?: string,
-): readonly PrintedStep[] | undefined {
-  const restore = restoreHosts(record, [host]);
-  const tasks = record.state()?.tasksOfService(serviceId ?? '') ?? [];
-  const hosts = record.world
-    .hostNames()
-    .filter((name) => name === host || tasks.some(({ nodeId }) => record.nodeName(nodeId) === name));
-  const all = serviceId === undefined ? undefined : restoreHosts(record, hosts);
-  if (restore.length === 0) return undefined;
-  return testedRemedy(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
-}
+import type { Goal, RemedyStep } from './trial.ts';
 
 /** The steps for machines that are off, paused, unreachable or locked. None if all of them are available. */
 export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly RemedyStep[] {
@@ -278,18 +259,6 @@ export function isReady(world: SwarmWorld, nodeId: string): boolean {
 export function isUsable(world: SwarmWorld, nodeId: string): boolean {
   const node = stateOf(world)?.get('node', nodeId);
   return node?.status.state === 'ready' && node.spec.availability === 'active';
-}
-
-/** Whether the leader has heard from a machine again. */
-function hasReconnected(record: RunRecord, host: string): (world: SwarmWorld) => boolean {
-  // Each heartbeat starts a new grace period, so the node's timer changes.
-  const graceTimerIn = (world: SwarmWorld) => {
-    const [, manager] = leaderOf(world) ?? [];
-    const known = manager?.leadership?.reactors?.dispatcher.nodes.get(record.nodeId(host) ?? '');
-    return known?.session && `${manager?.leadership?.term}/${known.timer}`;
-  };
-  const before = graceTimerIn(record.world);
-  return (world) => (graceTimerIn(world) ?? before) !== before;
 }
 
 /** The goal for a service that has converged, but to the wrong spec: it must converge to the changed one. */

@@ -3,7 +3,7 @@
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreRemedy } from '../future/steps.ts';
+import { restoreRemedy } from '../future/repairs.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';

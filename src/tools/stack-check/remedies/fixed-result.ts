@@ -43,9 +43,7 @@ export interface ResultWithFixes extends StackResult {
 }
 
 /** The trade-off of a fix. A part that repeats is stated once. */
-export function withTradeOff(
-  ...parts: readonly Message[]
-): Pick<StackRemedy, 'tradeOff' | 'tradeOffMessages'> {
+function withTradeOff(...parts: readonly Message[]): Pick<StackRemedy, 'tradeOff' | 'tradeOffMessages'> {
   const tradeOffMessages = [...new Map(parts.map((part) => [inEnglish(part), part])).values()];
   return parts.length === 0
     ? {}
