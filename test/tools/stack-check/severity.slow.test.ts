@@ -212,7 +212,7 @@ describe('one standard for outages', () => {
     const slow = { ...readSettings('images: { kibana: { responds_after: 30s } }', 'x'), groups: new Set([]) };
     const { findings } = await checkAndFix(fileOf(text), { ...slow, managers: 1, workers: 0 });
     expect(findings).toMatchObject([
-      { name: 'never-comes-up', severity: 'error', fix: { changes: [{ value: '90s' }] } },
+      { name: 'never-comes-up', severity: 'error', fix: { changes: [{ value: '3m' }] } },
     ]);
   });
 
