@@ -77,9 +77,10 @@ const kinds: readonly ((between: (min: number, max: number) => number) => Incide
     expected: ['update-order=stop-first'],
   }),
   (between) => ({
-    keys: `image: ${image}, ports: [{ mode: host, published: ${between(80, 9000)}, target: 80 }], deploy: { replicas: 2, update_config: { order: start-first } }`,
-    workers: 1,
-    startup: between(1, 5),
+    keys: `image: ${image}, ports: [{ mode: host, published: ${between(80, 9000)}, target: 80 }], deploy: { mode: global, update_config: { order: start-first, failure_action: rollback } }`,
+    // With fewer machines or a slower start, the stack check rejects the remedy, because it lengthens an outage.
+    workers: 4,
+    startup: between(1, 2),
     steps: `sleep 20; ${update}; sleep 90`,
     trials: ['new image'],
     property: 'converged shop_app within 1m',
