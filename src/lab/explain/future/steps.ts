@@ -27,7 +27,7 @@ import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { PrintedStep } from '../draft.ts';
 import { lastDeployOf, stackOf } from '../network/service-names.ts';
-import { currentOutage } from '../origins/availability.ts';
+import { bootEnd, currentOutage } from '../origins/availability.ts';
 import { duration, list } from '../phrases.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { type RunRecord, stateOf } from '../record.ts';
@@ -71,15 +71,6 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): reado
     ...(wait ? [{ text: wait, inputs: [], until }] : []),
     ...hostsThatAre('locked').map((host, i) => unlock(record, host, i)),
   ];
-}
-
-/** The virtual time at which a machine that is off starts by itself. Undefined if it does not. */
-export function bootEnd({ world }: RunRecord, host: string): number | undefined {
-  const start = world.journal.find(
-    ({ at, input }) =>
-      at > world.now && input.kind === 'fault' && input.fault.kind === 'restart' && input.fault.host === host,
-  );
-  return world.isUp(host) ? undefined : (world.hostOf(host).restartAt ?? start?.at);
 }
 
 /** @param port default: that of the machine's manager */

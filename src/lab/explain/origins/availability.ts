@@ -80,12 +80,24 @@ export function currentOutage(record: RunRecord, host: string): Unavailability |
   return { state, text, textWithDuration: cause === undefined ? text : withDuration, cause };
 }
 
+/** The virtual time at which a machine that is off starts by itself. Undefined if it does not. */
+export function bootEnd({ world }: RunRecord, host: string): number | undefined {
+  const start = world.journal.find(
+    ({ at, input }) =>
+      at > world.now && input.kind === 'fault' && input.fault.kind === 'restart' && input.fault.host === host,
+  );
+  return world.isUp(host) ? undefined : (world.hostOf(host).restartAt ?? start?.at);
+}
+
 /** Says when the machines that the line or its details name are back, if they are restarting. */
-export function withReturns({ world }: RunRecord, draft: Draft): Draft {
+export function withReturns(record: RunRecord, draft: Draft): Draft {
+  const { world } = record;
   const named = new Set([draft.line, ...(draft.details ?? [])].flatMap(argumentsOf));
-  const returning = world.hostNames().filter((host) => named.has(host) && world.willRestart(host));
+  const returning = world
+    .hostNames()
+    .filter((host) => named.has(host) && bootEnd(record, host) !== undefined);
   if (returning.length === 0) return draft;
-  const last = Math.max(...returning.map((host) => world.hostOf(host).restartAt ?? 0));
+  const last = Math.max(...returning.map((host) => bootEnd(record, host) ?? 0));
   const sentence = msg('comingBack', list(returning, 3), returning.length, duration(last - world.now));
   return { ...draft, details: [sentence, ...(draft.details ?? [])] };
 }

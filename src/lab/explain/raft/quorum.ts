@@ -11,10 +11,10 @@ import { type ChainLink, type Draft, docsRule, sourceRule, withDetails } from '.
 import { chainOf, isUserCause } from '../explanation.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
-import { bootEnd, departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/steps.ts';
+import { departedManagers, forceNewCluster, removeNode, restoreHosts } from '../future/steps.ts';
 import { type Goal, hasSteps, testedRemedy } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
-import { currentOutage } from '../origins/availability.ts';
+import { bootEnd, currentOutage } from '../origins/availability.ts';
 import type { Disruption } from '../origins/disruptions.ts';
 import { withOrigins } from '../origins/fact-origins.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
