@@ -2,12 +2,10 @@
 // the swarm's state was replaced. What was last recorded about it may be outdated, so its containers are listed.
 
 import type { Service } from '../../simulation/model/objects.ts';
-import { shouldRun } from '../observe/converged.ts';
 import { msg } from './catalogue/message.ts';
 import type { ChainLink, Draft } from './draft.ts';
 import { chainOf } from './explanation.ts';
-import { currentOutage, isContainerRunning, runningContainers } from './origins/availability.ts';
-import { lastDisruption } from './origins/disruptions.ts';
+import { currentOutage, runningContainers } from './origins/availability.ts';
 import { rootLink } from './origins/links.ts';
 import { fitLine, list } from './phrases.ts';
 import { explainLeader } from './raft/election.ts';
@@ -74,17 +72,16 @@ export function explainUnknown(
   return { subject, line, chain: chainOf(chain) };
 }
 
-/** The faults of the machines on which tasks of a service were last recorded as running, and run no longer. */
+/** The faults of the unavailable machines that have had a task of a service, the latest task first. */
 function lostMachineLinks(record: RunRecord, serviceId: string): readonly ChainLink[] {
-  const tasks = new Map(record.changesOf('task').map((change) => [change.event.id, taskOf(change)]));
-  return [...tasks.values()]
-    .filter(
-      (task) =>
-        task.serviceId === serviceId &&
-        shouldRun(task) &&
-        task.nodeId !== '' &&
-        !isContainerRunning(record, task),
-    )
-    .flatMap(({ nodeId }) => lastDisruption(record, record.nodeName(nodeId), record.last.seq)?.link ?? [])
+  const hosts = record
+    .changesOf('task')
+    .map(taskOf)
+    .flatMap(({ serviceId: id, nodeId }) =>
+      id === serviceId && nodeId !== '' ? record.nodeName(nodeId) : [],
+    );
+  return [...new Set(hosts.toReversed())]
+    .filter((host) => record.world.hasHost(host))
+    .flatMap((host) => currentOutage(record, host)?.cause?.link ?? [])
     .slice(0, 2);
 }

@@ -235,4 +235,35 @@ describe('an obstacle that a fault hides', () => {
     expect(afterRepair(explain('web'))).toEqual([expect.stringContaining('worker1 is drained')]);
     expect(explain('app')).toMatch(/is not enough.*keeps failing.*--image app:2/s);
   });
+
+  test('a bad release is named while an engine restarts', async () => {
+    const explain = await explainerAfter(
+      `lab image app:1 --stop 100s
+      docker service create -q --name app ${onWorker1} --update-order start-first --update-failure-action continue app:1
+      lab image app:2 --exit 1 --after 1s; docker service update -d --image app:2 app
+      ssh worker1 systemctl restart docker & sleep 3`,
+    );
+    expect(explain('app')).toMatch(/is not enough.*keeps failing/);
+  });
+
+  test('a worker that was lost before the only manager is named', async () => {
+    const explain = await explainerAfter(
+      `docker service create -q --name web ${onWorker1} nginx; lab crash worker1; sleep 60; lab crash manager1`,
+    );
+    expect(explain('web')).toMatch(/worker1 loses power/);
+  });
+
+  test('a registry that is down is named during an update, and not otherwise', async () => {
+    const explain = await explainerAfter(
+      `docker service create -q --name web --replicas 2 --update-delay 1m web:1
+      docker service create -q --name db db:1; docker service update -d --image web:2 web; sleep 20; lab registry down`,
+    );
+    expect(explain('web')).toMatch(/Also in force:\n.*registry/);
+    expect(explain('db')).not.toMatch(/registry/);
+  });
+});
+
+test('a service gets the remedy of a needed service that is scaled to 0', async () => {
+  const explain = await explainerAfter(`${shop}; docker service scale -d api=0; sleep 30`);
+  expect(explain('web')).toMatch(/You can:.*\n +docker service (scale api=1|update --replicas 1 api)/);
 });

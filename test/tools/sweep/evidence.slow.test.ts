@@ -239,7 +239,7 @@ describe('requests', () => {
       'lab isolate manager1',
       'sleep 150',
     ];
-    expect(await run(lines)).toMatchObject(saying(0, /assumes an ideal load balancer/));
+    expect(await run(lines, { verbose: true })).toMatchObject(saying(0, /assumes an ideal load balancer/));
   });
 
   test('go through a load balancer, and see its failures beside another client', async () => {

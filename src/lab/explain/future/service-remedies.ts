@@ -46,6 +46,12 @@ export function serviceRemedy(record: RunRecord, serviceId: string): readonly Pr
 
 function adviceFor(record: RunRecord, cause: ServiceCause): readonly PrintedStep[] | undefined {
   const { service } = cause;
+  const { mode } = service.spec;
+  if (mode.kind === 'replicated' && mode.replicas === 0)
+    return testedRemedy(record, [remedyStep(record, service, 'scaleUp')], {
+      serviceId: service.id,
+      tasks: 1,
+    });
   if (cause.kind === 'update stopped' && service.updateStatus?.state === 'rollback_completed')
     return testedRemedy(record, allowances(record, cause), withChangedSpec(service));
   const advice = testedRemedy(record, remediesOf(record, cause), goalOf(record, service));

@@ -2,6 +2,7 @@
 // left out. The `focus` is the object that the user asked about, such as a service or the leader.
 
 import { managerPortOf, overlayPortOf } from '../../../simulation/cluster/ports.ts';
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
@@ -17,7 +18,8 @@ export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, d
   const isBeforeChainEnds = ({ at, seq }: Event) =>
     draft.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
   const all = faultsInForce(record).filter((event) => focus !== undefined || isBeforeChainEnds(event));
-  if (all.length === 0) return draft;
+  const registry = registryOutageOf(record, focus, draft);
+  if (all.length === 0 && registry.length === 0) return draft;
   const hosts = machinesOf(record, focus, draft);
   // One link stands for the faults that have hit several managers at once.
   const merged = draft.chain.filter(({ sentence }) => sentence.id === 'managersUnreachable');
@@ -31,11 +33,24 @@ export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, d
             record.hits.get(seq)?.every((host) => argumentsOf(link.sentence).includes(host)),
         ),
     )
+    .concat(registry)
     .map((event) => rootLink(record, event))
     .filter(({ event, sentence }) =>
       draft.chain.every((link) => link.event !== event || link.sentence.id !== sentence.id),
     );
   return faults.length === 0 ? draft : { ...draft, faults };
+}
+
+/** The fault that has taken the registry down, if the subject is a service in an update, which may need to pull. */
+function registryOutageOf(record: RunRecord, focus: Focus | undefined, { chain }: Draft): readonly Event[] {
+  const service = focus?.kind === 'service' ? record.state()?.findByName('service', focus.name) : undefined;
+  const config = record.world.configOf(registryHost);
+  if (service?.updateStatus?.state !== 'updating' || config.role !== 'registry' || !config.state.down)
+    return [];
+  const latest = [...record.registryOutages].slice(-1);
+  return latest.flatMap((seq) =>
+    chain.some(({ event, root }) => event === seq && root === 'fault') ? [] : record.eventOf(seq),
+  );
 }
 
 /**

@@ -2,15 +2,17 @@
 // swarm without a manager shows no drained node. This file finds such an obstacle in a copy whose faults are repaired.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { dueRepairs } from '../../../simulation/faults/repair.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
 import { isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
 import { serviceFacts } from '../../observe/cause/facts.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
 import { type Draft, withDetails } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { runAhead } from '../future/look-ahead.ts';
+import { futureOf, runAhead } from '../future/look-ahead.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import type { RunRecord } from '../record.ts';
 
@@ -20,10 +22,10 @@ export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draf
   const repairs = [...dueRepairs(record.world)];
   // A lasting obstacle of the present is in the draft already, and a machine that it names is back in the copy.
   const isKnown = present !== undefined && isBlocked(present) && present.obstacle.kind !== 'no node';
-  if (repairs.length === 0 || isKnown) return draft;
-  const world = record.world.fork();
-  for (const fault of repairs) world.inject({ kind: 'fault', fault });
-  runAhead(world);
+  // A reboot or the restart of an engine needs no repair, but hides an obstacle too.
+  const hasFault = repairs.length > 0 || present?.loss?.kind === 'machine';
+  if (!hasFault || isKnown) return draft;
+  const world = repairs.length > 0 ? repairedCopy(record, repairs) : futureOf(record).world;
   const { scope, cause } = shortfallIn(SwarmView.of(world), id) ?? {};
   if (!scope || !cause || !isBlocked(cause)) return draft;
   const { line, clause } = causeText(cause);
@@ -39,6 +41,13 @@ export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draf
     .toSorted((a, b) => b.at - a.at);
   const origins = [...draft.chain.filter(isUserCause).slice(0, 2), ...latest.slice(0, 1)];
   return withDetails({ ...draft, chain: chainOf(draft.chain, origins) }, [msg('evenAfterRepair', line)]);
+}
+
+function repairedCopy(record: RunRecord, repairs: readonly Fault[]): SwarmWorld {
+  const world = record.world.fork();
+  for (const fault of repairs) world.inject({ kind: 'fault', fault });
+  runAhead(world);
+  return world;
 }
 
 function shortfallIn(swarm: RunRecord['swarm'], serviceId: string) {

@@ -20,6 +20,7 @@ import { chainOf } from '../explanation.ts';
 import { dataRemedy } from '../future/data-remedies.ts';
 import { prevention } from '../future/prevention.ts';
 import { reconnectRemedy } from '../future/repairs.ts';
+import { serviceRemedy } from '../future/service-remedies.ts';
 import { remedyStep } from '../future/steps.ts';
 import { testedRemedy } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
@@ -305,8 +306,7 @@ function isUpdateComplete({ updateStatus }: Service): boolean {
 function explainNoTasks(record: RunRecord, service: Service): Omit<Draft, 'line'> {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
-  const up = remedyStep(record, service, 'scaleUp');
-  const advice = testedRemedy(record, [up], { serviceId: service.id, tasks: 1 });
+  const advice = serviceRemedy(record, service.id);
   return {
     subject: name,
     isNoteworthy: true,
