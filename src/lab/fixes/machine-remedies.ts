@@ -16,7 +16,7 @@ import { nextName } from './values.ts';
 export const withoutAutolock = {
   setting: 'autolock',
   text: 'turn autolock off (docker swarm update --autolock=false)',
-  swarm: (spec: ClusterSpec) => ({ ...spec, autoLock: false }),
+  swarm: (spec: ClusterSpec): ClusterSpec => ({ ...spec, autoLock: false }),
   drawback:
     'leaves the key to the secrets on the disks of the managers: to keep it on, unlock each manager after a restart',
 };
@@ -24,7 +24,7 @@ export const withoutAutolock = {
 export const heartbeatPeriod = (period: number) => ({
   setting: 'heartbeat period',
   text: `shorten the heartbeat period (docker swarm update --dispatcher-heartbeat ${timeText(period)})`,
-  swarm: (spec: ClusterSpec) => ({
+  swarm: (spec: ClusterSpec): ClusterSpec => ({
     ...spec,
     dispatcherHeartbeat: Math.min(period, spec.dispatcherHeartbeat),
   }),
@@ -34,7 +34,7 @@ export const heartbeatPeriod = (period: number) => ({
 export const balancerChecks = (interval: number) => ({
   setting: balancerInterval,
   text: `let the load balancer check more often (${balancerInterval} ${timeText(interval)})`,
-  balancer: (config: LoadBalancerConfig) => ({
+  balancer: (config: LoadBalancerConfig): LoadBalancerConfig => ({
     ...config,
     checkEvery: Math.min(interval, config.checkEvery),
   }),

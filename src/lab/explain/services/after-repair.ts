@@ -28,6 +28,8 @@ export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draf
   const world = repairs.length > 0 ? repairedCopy(record, repairs) : futureOf(record).world;
   const { scope, cause } = shortfallIn(SwarmView.of(world), id) ?? {};
   if (!scope || !cause || !isBlocked(cause)) return draft;
+  // The explanation of a pending task already has all that each node lacks.
+  if (present?.obstacle.kind === 'no node' && cause.obstacle.kind === 'no node') return draft;
   const { line, clause } = causeText(cause);
   if (JSON.stringify([draft.line, draft.details]).includes(JSON.stringify(clause))) return draft;
   // The other facts are about tasks and machines of the copy, which the record lacks.
