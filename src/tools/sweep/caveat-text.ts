@@ -18,7 +18,7 @@ const usualIds = ['ideal-load-balancer', 'swarm-size', 'startup-time'];
 
 /** The caveats that are listed and counted without `--verbose`. The usual ones would distract from them. */
 export function notableCaveats(caveats: readonly Caveat[] = []): readonly Caveat[] {
-  return caveats.filter(({ id }) => !usualIds.includes(id));
+  return caveats.filter(({ id, accepted }) => accepted !== undefined || !usualIds.includes(id));
 }
 
 const maxSubjects = 12;
