@@ -9,21 +9,25 @@ import { causeAmong, causeOf, isBlocked } from '../../lab/observe/cause/cause-of
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { DataObserver } from '../../lab/observe/data/observer.ts';
+import { shortOutage } from '../../lab/observe/outages/phases.ts';
 import { unmetConditions } from '../../lab/operations/conditions.ts';
 import { serviceOf } from '../../lab/properties/conditions/condition.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
+import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import { skippedSteps } from '../run/report-steps.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
 import { checkOf } from './early-check.ts';
-import { neededFaults } from './needed-faults.ts';
 import { type WholeOutage, wholeOutage } from './outage.ts';
 import { racesBehind } from './races.ts';
+import { isClose, isSameOutage } from './same-outage.ts';
 import type { UserTest } from './user-test.ts';
 
 export interface RemedyRows {
@@ -122,6 +126,40 @@ export async function withOrigins(subject: TestDefinition, given: CheckedFailure
     const { commandsBehind } = await import('./history.ts');
     return { ...found, faults, commands: commandsBehind(found, cause) };
   });
+}
+
+/** Each fault costs at least one more run, so a long schedule or a long run keeps its earlier faults. */
+const maxFaults = 6;
+const maxEvents = 200_000;
+
+/**
+ * The faults of a given schedule, as in `run --faults`, that an outage needs. The test runs again without each of them,
+ * the latest first. Undefined for a failure without an outage.
+ */
+async function neededFaults(
+  subject: TestDefinition,
+  { checked, failure, outage }: CheckedFailure,
+): Promise<readonly ScheduledFault[] | undefined> {
+  if (outage === undefined) return undefined;
+  const { beginning, faults, swarm } = checked.run.session;
+  const hasSameOutage = async (kept: readonly ScheduledFault[]): Promise<boolean> => {
+    const again = await checkDefinition(
+      { ...subject, ...eventLimitOf(checked) },
+      { seed: beginning.seed, faults: fromSchedule({ ...faults.schedule, faults: kept }, { mayMiss: true }) },
+      { hasStory: false, stopsWhen: (session) => session.swarm.world.now > failure.at + shortOutage },
+    );
+    const same = again.run.session.properties.failures.find((each) => isSameFailure(each, failure));
+    if (same === undefined || !isClose(same.at / second, failure.at / second)) return false;
+    const other = await wholeOutage(subject, again, same);
+    return other !== undefined && isSameOutage(outage, other);
+  };
+  const affordable = Math.min(maxFaults, Math.floor(maxEvents / swarm.world.handled));
+  let needed = faults.schedule.faults;
+  for (const fault of needed.toReversed().slice(0, affordable)) {
+    const others = needed.filter((each) => each !== fault);
+    if (await hasSameOutage(others)) needed = others;
+  }
+  return needed;
 }
 
 /** Whether a cause, or its root, rests on a setting of a service or a node. */
