@@ -7,7 +7,7 @@ import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Loss, Obstacle, ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
-import { serviceAnswering } from '../../observe/cause/needs.ts';
+import { missingAddress, serviceAnswering } from '../../observe/cause/needs.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type ChainLink, type CitedRule, type Draft, type PrintedStep, sourceRule } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
@@ -26,14 +26,8 @@ export interface Gap {
 
 /** The service that a program waits for, or without which it has failed. */
 export function dependencyOf(record: RunRecord, gap: Gap): Service | undefined {
-  const address = lackedAddress(gap);
+  const address = missingAddress(gap);
   return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
-}
-
-export function lackedAddress({ loss, obstacle }: Gap): string | undefined {
-  const lacked =
-    loss?.kind === 'dependency' ? loss.address : loss?.kind === 'unhealthy' ? loss.lacks : undefined;
-  return obstacle?.kind === 'dependency' ? obstacle.address : lacked;
 }
 
 function networksOf({ networks }: TaskSpec): readonly string[] {

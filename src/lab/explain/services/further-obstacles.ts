@@ -12,6 +12,7 @@ import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { isBlocked, serviceCause, wantedSlots } from '../../observe/cause/cause-of.ts';
 import { serviceFacts } from '../../observe/cause/facts.ts';
 import { lossOf } from '../../observe/cause/losses.ts';
+import { missingAddress } from '../../observe/cause/needs.ts';
 import { type Gap, gapOf } from '../../observe/cause/obstacles.ts';
 import {
   containerOf,
@@ -24,7 +25,7 @@ import { type Message, mentions, msg } from '../catalogue/message.ts';
 import { causeText, lossClause } from '../cause-text.ts';
 import { type Draft, withDetails } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
-import { dependencyOf, isAnyName, lackedAddress } from '../network/dependencies.ts';
+import { dependencyOf, isAnyName } from '../network/dependencies.ts';
 import { isOldEntry, runningContainers } from '../origins/availability.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { list } from '../phrases.ts';
@@ -153,7 +154,7 @@ function earlierFailureDetails(
 
 /** Says what is wrong with the address that a program lacks: its name or its port. */
 function addressDetails(record: RunRecord, gap: Gap): readonly Message[] {
-  const [name, port] = lackedAddress(gap)?.split(':') ?? [];
+  const [name, port] = missingAddress(gap)?.split(':') ?? [];
   if (name === undefined) return [];
   if (!isAnyName(record, name)) return [msg('because', name, msg('nothingHasName'))];
   const target = dependencyOf(record, gap);

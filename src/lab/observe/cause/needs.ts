@@ -3,14 +3,21 @@
 
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
-import type { ServiceCause } from './cause.ts';
+import type { Loss, Obstacle, ServiceCause } from './cause.ts';
 
-/** The address that the tasks of a service wait for, or without which they have ended. */
-export function missingAddressOf(cause: ServiceCause): string | undefined {
-  if (cause.kind === 'shortfall' && cause.obstacle.kind === 'dependency') return cause.obstacle.address;
-  const loss = 'loss' in cause ? cause.loss : undefined;
+/** The address that a task waits for, or without which it has ended. */
+export function missingAddress({ loss, obstacle }: { loss?: Loss; obstacle?: Obstacle }): string | undefined {
+  if (obstacle?.kind === 'dependency') return obstacle.address;
   if (loss?.kind === 'dependency') return loss.address;
   return loss?.kind === 'unhealthy' ? loss.lacks : undefined;
+}
+
+/** The address that the tasks of a service lack, according to its cause. */
+export function missingAddressOf(cause: ServiceCause): string | undefined {
+  return missingAddress({
+    loss: 'loss' in cause ? cause.loss : undefined,
+    obstacle: cause.kind === 'shortfall' ? cause.obstacle : undefined,
+  });
 }
 
 /** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
