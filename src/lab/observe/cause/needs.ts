@@ -6,7 +6,13 @@ import type { Reader } from '../../../simulation/store/reader.ts';
 import type { Loss, Obstacle, ServiceCause } from './cause.ts';
 
 /** The address that a task waits for, or without which it has ended. */
-export function missingAddress({ loss, obstacle }: { loss?: Loss; obstacle?: Obstacle }): string | undefined {
+export function missingAddress({
+  loss,
+  obstacle,
+}: {
+  loss?: Loss | undefined;
+  obstacle?: Obstacle | undefined;
+}): string | undefined {
   if (obstacle?.kind === 'dependency') return obstacle.address;
   if (loss?.kind === 'dependency') return loss.address;
   return loss?.kind === 'unhealthy' ? loss.lacks : undefined;
