@@ -1,6 +1,7 @@
 // Typed access to the flag values of one command line.
 
-import type { Nanoseconds } from '../../engine/api.ts';
+// The package ships each declaration that this file imports, and `api.ts` would add the types of the whole Engine API.
+import type { Nanoseconds } from '../../engine/api/common.ts';
 import { parseBool } from '../../engine/encoding/query.ts';
 import { parseDuration, parseNanoseconds } from '../../model/duration.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
