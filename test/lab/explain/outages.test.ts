@@ -26,6 +26,13 @@ test('a request would fail again while the only task is stopping', async () => {
   expect(why('request')).not.toContain('would succeed now');
 });
 
+test('a request would fail again while the program answers after its timeout', async () => {
+  const why = await explainerAfter(
+    `lab image app --response-time 20s; ${create} -p 80:80 app; curl -s --max-time 2 manager1 || true`,
+  );
+  expect(why('request')).toMatch(/^The request to manager1:80 timed out, and would fail again\./);
+});
+
 test('a container that docker restart has revived ends no outage', async () => {
   const why = await explainerAfter(
     `${create} nginx; old=$(docker ps -q); docker restart $old; sleep 30; docker stop $old; sleep 30`,
