@@ -182,7 +182,7 @@ export class LabAssertions extends LabListeners {
     unmet.add(name);
     const description = check();
     unmet.delete(name);
-    session.assertedAt = session.swarm.world.now;
+    session.checks.assertedAt = session.swarm.world.now;
     session.faults.noteAssertion();
     session.addStoryLine('kept', '', description);
   }

@@ -32,6 +32,7 @@ import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
 import { listedStates, servicesWithListedReplicas } from './listed-replicas.ts';
 import { withWatchedStates } from './task-reads.ts';
+import { TypedServices } from './typed-services.ts';
 
 /** The startup time of the docker client. It spaces a script's commands as a shell would. */
 const clientStartupTime = 50 * millisecond;
@@ -83,7 +84,7 @@ export class DockerClients {
   }
 
   get typedServices(): Set<string> {
-    return this.#driver.session.typedServices;
+    return this.#driver.session.feature(TypedServices).names;
   }
 
   get swarm(): Swarm {

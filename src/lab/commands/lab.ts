@@ -152,7 +152,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
       isUnmetWait && error.hasTimedOut
         ? `${error.message}. If it needs longer, raise --timeout`
         : error.message,
-      /* isMalformed */ command === expect && session.unmetExpectation?.found === undefined,
+      /* isMalformed */ command === expect && session.checks.unmetExpectation?.found === undefined,
     );
     terminal.err(`${path}: ${error.message}\n`);
     return 1;

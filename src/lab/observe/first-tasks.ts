@@ -12,10 +12,11 @@ const firstTasks = new WeakMap<Swarm, Map<string, Task>>();
 /** The virtual time at which watching began. */
 const watchedSince = new WeakMap<Swarm, number>();
 
-export function watchFirstTasks(swarm: Swarm): void {
-  const tasks = new Map<string, Task>();
+/** @param original the swarm of which this one is a copy, and whose first tasks it takes over */
+export function watchFirstTasks(swarm: Swarm, original?: Swarm): void {
+  const tasks = new Map(original && firstTasks.get(original));
   firstTasks.set(swarm, tasks);
-  watchedSince.set(swarm, swarm.world.now);
+  watchedSince.set(swarm, (original && watchedSince.get(original)) ?? swarm.world.now);
   watchCommits(swarm.world, ({ manager, host, events }) => {
     if (isInOtherSwarm(swarm.world, host)) return;
     for (const event of events) {
@@ -33,12 +34,6 @@ function refusesToStart({ world }: Swarm, machine: string, { id }: Task): boolea
   const memory = world.hasHost(machine) ? world.stateOf(machine) : undefined;
   const refusal = memory?.role === 'node' ? memory.daemon.containers.get(id)?.refusal : undefined;
   return refusal !== undefined && refusal.reason !== 'locked';
-}
-
-/** Gives a copy of a swarm, which is watched already, the first tasks of its original. */
-export function copyFirstTasks(original: Swarm, copy: Swarm): void {
-  for (const [name, task] of firstTasks.get(original) ?? []) firstTasks.get(copy)?.set(name, task);
-  watchedSince.set(copy, watchedSince.get(original) ?? copy.world.now);
 }
 
 /** The first one with this task's name since `watchFirstTasks`, also of an earlier service of the same name. */

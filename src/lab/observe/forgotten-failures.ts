@@ -9,8 +9,9 @@ import { type ReadingRun, staleRecords } from './stale-records.ts';
 /** The IDs of the services that have had a failed or rejected task. */
 const failedServices = new WeakMap<Swarm, Set<string>>();
 
-export function watchFailedTasks(swarm: Swarm): void {
-  const services = new Set<string>();
+/** @param original the swarm of which this one is a copy, and whose failures it takes over */
+export function watchFailedTasks(swarm: Swarm, original?: Swarm): void {
+  const services = new Set(original && failedServices.get(original));
   failedServices.set(swarm, services);
   watchCommits(swarm.world, ({ events }) => {
     for (const event of events) {
@@ -19,11 +20,6 @@ export function watchFailedTasks(swarm: Swarm): void {
       if (status.state === TaskState.Failed || status.state === TaskState.Rejected) services.add(serviceId);
     }
   });
-}
-
-/** Gives a copy of a swarm, which is watched already, the failures of its original. */
-export function copyFailedTasks(original: Swarm, copy: Swarm): void {
-  for (const id of failedServices.get(original) ?? []) failedServices.get(copy)?.add(id);
 }
 
 /** Call it after an assertion has found no failed task. It adds a caveat if the service has had one. */

@@ -103,8 +103,8 @@ export function* expectCondition(
   expectation: Expectation,
   caller: Caller,
 ): Fiber<string> {
-  for (const action of session.beforeCheck) yield* action(words, expectation.isNegated) ?? [];
-  session.unmetExpectation = { words, isNegated: expectation.isNegated };
+  for (const action of session.checks.beforeExpect) yield* action(words, expectation.isNegated) ?? [];
+  session.checks.unmetExpectation = { words, isNegated: expectation.isNegated };
   return yield* inSwarmOf(session, words, assertCondition(session, words, expectation, caller));
 }
 
@@ -125,7 +125,7 @@ function* assertCondition(
   const description = given || `${isNegated ? 'not ' : ''}${words.join(' ')}`;
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== isNegated) {
-    session.unmetExpectation = undefined;
+    session.checks.unmetExpectation = undefined;
     const condition = conditionIn(words, session);
     noteStaleRecords(condition, session);
     if (!isNegated) noteUnnoticedFault(condition, session);
@@ -138,7 +138,7 @@ function* assertCondition(
     return !given && hidesValue(condition) ? `${description} (${probe.found()})` : description;
   }
   const found = unavailable ?? probe.found();
-  session.unmetExpectation = { words, isNegated, found };
+  session.checks.unmetExpectation = { words, isNegated, found };
   const { swarm } = session;
   const causes = isNegated ? [] : hiddenCauses(swarm, conditionIn(words, session), swarm.world.now);
   const message = `at ${formatTime(swarm.world.now)}: expected ${description}, but ${[found, ...causes].join('; ')}`;

@@ -4,6 +4,7 @@
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { listOf } from '../base/wording.ts';
 import type { PropertyCaveat } from '../properties/result.ts';
+import type { Feature } from '../session/features.ts';
 import type { Session } from '../session/session.ts';
 
 export const idleFaultId = 'fault-hit-nothing';
@@ -42,14 +43,17 @@ export function were(hosts: readonly string[]): string {
 }
 
 /** The calls of `restart` in one session. */
-interface Restarts {
+class Restarts implements Feature {
   /** The keys of the calls that have turned a machine on. */
-  readonly repairs: Set<string>;
+  repairs = new Set<string>();
   /** The caveats of the other calls, by each of their keys. */
-  readonly idle: Map<string, Set<string>>;
-}
+  idle = new Map<string, Set<string>>();
 
-const restartsOf = new WeakMap<Session, Restarts>();
+  continueFrom(original: Restarts): void {
+    this.repairs = copyPlain(original.repairs);
+    this.idle = copyPlain(original.idle);
+  }
+}
 
 /**
  * `restart` only turns machines on, so a test that means to power-cycle a running machine has no fault. But tests also
@@ -60,8 +64,7 @@ const restartsOf = new WeakMap<Session, Restarts>();
 export function noteRestart(session: Session, hosts: readonly string[], isDelayed: boolean): void {
   const { swarm, commands } = session;
   const { world } = swarm;
-  const restarts = restartsOf.get(session) ?? { repairs: new Set(), idle: new Map() };
-  restartsOf.set(session, restarts);
+  const restarts = session.feature(Restarts);
   const keys = [
     `at ${world.now}`,
     commands.current?.location ?? [],
@@ -89,14 +92,9 @@ export function noteRestart(session: Session, hosts: readonly string[], isDelaye
     restarts.idle.set(key, (restarts.idle.get(key) ?? new Set<string>()).add(caveat.text));
 }
 
-export function copyRestarts(original: Session, clone: Session): void {
-  const restarts = restartsOf.get(original);
-  if (restarts !== undefined) restartsOf.set(clone, copyPlain(restarts));
-}
-
 /** A delayed `restart` of these machines now has something to turn on. */
 export function noteCrash(session: Session, hosts: readonly string[]): void {
-  if (restartsOf.has(session) && session.swarm.hasScheduledInputs) withdraw(session, hosts.map(bootKey));
+  if (session.swarm.hasScheduledInputs) withdraw(session, hosts.map(bootKey));
 }
 
 function bootKey(host: string): string {
@@ -104,7 +102,7 @@ function bootKey(host: string): string {
 }
 
 function withdraw(session: Session, keys: readonly string[]): void {
-  const idle = restartsOf.get(session)?.idle;
+  const { idle } = session.feature(Restarts);
   for (const key of keys)
-    for (const text of idle?.get(key) ?? []) session.properties.assertions.state.caveats.delete(text);
+    for (const text of idle.get(key) ?? []) session.properties.assertions.state.caveats.delete(text);
 }

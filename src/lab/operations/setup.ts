@@ -18,7 +18,7 @@ import type { LoadBalancerOptions } from '../setup/load-balancer.ts';
 import { balancerConfig, LoadBalancer } from '../setup/load-balancer.ts';
 import { type ProgramScript, serviceProgram } from '../setup/program.ts';
 import { type TickOptions, tickChecks, tickShape } from '../setup/ticks.ts';
-import { noteDescription } from './late-images.ts';
+import { DescribedImages } from './described-images.ts';
 import { crash, wipe } from './machine-faults.ts';
 import { checkPort } from './network-faults.ts';
 import type { Caller } from './wait.ts';
@@ -143,8 +143,7 @@ export function defineImage(
     on === undefined && Object.keys(behaviour).length === 0 ? findUnpushed(swarm.world, name) : undefined;
   if (built) swarm.changeRegistry((state) => withPushed(state, name, { ...built.content, isDeclared: true }));
   swarm.scriptImage(name, behaviour, on);
-  session.describedImages.add(imageName(name));
-  noteDescription(session, imageName(name), behaviour);
+  session.feature(DescribedImages).add(imageName(name), behaviour);
 }
 
 export function defineProgram({ swarm }: Session, service: string, script: ProgramScript): void {

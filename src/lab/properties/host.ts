@@ -21,8 +21,7 @@ export interface PropertyHost {
   > & { readonly beganAt: number | undefined };
   /** The command lines of this world, from which its plan is made. */
   readonly history: { add(at: number, machine: string, line: string): void } | undefined;
-  /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */
-  exemptions: Set<string> | undefined;
+  readonly checks: { exemptions: Set<string> | undefined };
   addStoryLine(kind: StoryKind, who: string, text: string): void;
   onWorldReplaced(listener: () => void): void;
 }

@@ -5,6 +5,7 @@ import { isZoneKey } from '../../simulation/model/labels.ts';
 import { groupsOf } from '../base/groups.ts';
 import { namesOf } from '../setup/cluster.ts';
 import type { Session } from './session.ts';
+import { SettingEffects } from './settings.ts';
 
 type Names = readonly string[];
 type NodeLabels = ReadonlyMap<string, string>;
@@ -17,9 +18,12 @@ interface Peers {
 }
 
 /** Only the roles that have added machines. */
-function peersIn({ settingEffects, beginning }: Session): readonly Peers[] {
+function peersIn(session: Session): readonly Peers[] {
+  const { beginning } = session;
   const added = new Set(
-    [...settingEffects.values()].flatMap((effect) => effect.added?.map(({ name }) => name) ?? []),
+    [...session.feature(SettingEffects).byText.values()].flatMap(
+      (effect) => effect.added?.map(({ name }) => name) ?? [],
+    ),
   );
   if (added.size === 0) return [];
   return groupsOf(namesOf(beginning.cluster), ({ role }) => role)

@@ -1,6 +1,7 @@
 // The assertions and waits of a session that have not succeeded, and the `lab` commands of a script that were refused.
 // Such a check counts unless the script tests its exit status, which it may do much later, as in `wait $pid || ...`.
 
+import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
 import type { FailedVerdict } from '../properties/failure.ts';
 import type { Session } from './session.ts';
@@ -29,6 +30,32 @@ export interface Check extends StatusCause {
   isUnreadable?: () => boolean;
 }
 
+/** What a session knows about the assertions and waits of its workload, in all of its worlds. */
+export class Checks {
+  /** The assertions that have not succeeded, and the waits that have failed. */
+  readonly open = new Set<Check>();
+  /** When the workload last made an assertion, in microseconds of virtual time. */
+  assertedAt: number | undefined;
+  /** The latest `lab expect`, unless it held. `found` is absent if it is malformed or has an unknown name. */
+  unmetExpectation:
+    | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
+    | undefined;
+  /** These actions run before each `lab expect` with a built-in condition, to try out a fix. */
+  readonly beforeExpect: BeforeExpect[] = [];
+  /** The exemptions that `all settled with exemptions` has needed, by name. Undefined unless the test states it. */
+  exemptions: Set<string> | undefined;
+
+  /**
+   * The assertions, waits and refusals that fail the run. Read them at the end of the run: until then an assertion may still
+   * finish, or the script may test its exit status.
+   */
+  get failed(): readonly Check[] {
+    return [...this.open].filter(({ isTested, isUnreadable }) => !isTested && isUnreadable?.() !== false);
+  }
+}
+
+export type BeforeExpect = (words: readonly string[], isNegated: boolean) => Fiber<void> | undefined;
+
 export interface OpenCheck {
   succeed(): void;
   /** @param isMalformed the check has a wrong flag or an unknown name, so it has asked nothing */
@@ -46,16 +73,16 @@ export function openCheck(name: string, session: Session, { place, followStatus 
     message: 'it did not finish, so it was not tested',
     isTested: false,
   };
-  session.openChecks.add(check);
-  if (name !== 'wait') session.assertedAt = check.at;
+  session.checks.open.add(check);
+  if (name !== 'wait') session.checks.assertedAt = check.at;
   followStatus?.(check);
   return {
     succeed: () => {
-      session.openChecks.delete(check);
+      session.checks.open.delete(check);
       // The earlier tries of a polling loop are no failures.
-      for (const other of session.openChecks)
+      for (const other of session.checks.open)
         if (other.isTested && other.kind === check.kind && isOnSameLine(other, check))
-          session.openChecks.delete(other);
+          session.checks.open.delete(other);
       session.faults.noteAssertion();
       // `expectCondition` records a `lab expect`, with its condition.
       if (name === 'load') session.properties.assertions.add({ text: check.command });
@@ -84,7 +111,7 @@ export function addRefusal(
     isTested: session.faults.hasInjected,
     needsHandler: true,
   };
-  session.openChecks.add(check);
+  session.checks.open.add(check);
   return check;
 }
 
@@ -96,8 +123,8 @@ export function isOnSameLine(
 }
 
 /** How many assertions and waits have failed without failing the run, because a script or a `catch` has handled them. */
-export function handledFailures({ openChecks, properties }: Session): number {
-  const handled = [...openChecks].filter(
+export function handledFailures({ checks, properties }: Session): number {
+  const handled = [...checks.open].filter(
     ({ kind, isTested }) => (kind === 'assertion' || kind === 'wait') && isTested,
   );
   return handled.length + properties.assertions.state.unmet.size;

@@ -15,6 +15,7 @@ import { type RaceMeeting, type RaceMode, raceModes } from '../../simulation/sim
 import { formatTime } from '../base/time.ts';
 import { invalidChoice } from '../base/validate.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
+import type { Feature } from './features.ts';
 import type { Plan } from './plan/plan.ts';
 
 export interface RaceSetting {
@@ -26,6 +27,15 @@ export interface MetRace extends RaceMeeting {
   readonly name: RaceName;
   /** The race has only changed the course of the run. No harm was possible, so there is no other side to try. */
   readonly isIncidental?: true;
+}
+
+/** The races that the run has met in the earlier worlds of its session. */
+export class EarlierRaces implements Feature {
+  met: readonly MetRace[] = [];
+
+  continueFrom(original: EarlierRaces): void {
+    this.met = original.met;
+  }
 }
 
 /** @throws ScenarioFailure for an unknown name or mode */

@@ -6,11 +6,9 @@ import { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../../simulation/docker/process.ts';
 import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
-import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { standardView, type View } from '../../simulation/engine/view.ts';
-import { watchInvariants, withUnchecked } from '../../simulation/invariants/harness/watch.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { Streams } from '../../simulation/sim/random.ts';
@@ -34,14 +32,15 @@ import { PortableProperties } from '../properties/portable-properties.ts';
 import { type ClusterRequest, clusterShape } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
 import { isSelector, layoutOf, selectMachines } from '../setup/layout.ts';
-import type { SettingEffect } from '../setup/settings.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
-import type { Check } from './checks.ts';
+import { Checks } from './checks.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
+import { type Feature, type FeatureClass, Features } from './features.ts';
+import { InvariantWatch } from './invariant-watch.ts';
 import { captionOf, type Narrator, type SayOptions } from './narrator.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
-import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
+import { EarlierRaces, harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, type SessionContent, sessionText } from './saved-session.ts';
 import { chosenSeed } from './seed-format.ts';
@@ -76,6 +75,16 @@ export type ServiceOccasion = 'saved swarm' | 'definition' | 'update';
 
 export type ServiceAmendment = (spec: ServiceSpec, occasion: ServiceOccasion) => ServiceSpec;
 
+/** The tools that belong to one world, and are replaced with it. */
+interface WorldTools {
+  readonly inspector: Inspector;
+  /** The workload's random streams. They are outside the world, which records only what the workload does. */
+  readonly random: Streams;
+  readonly outside: RequestSender;
+  readonly fibers: Fibers;
+  readonly subjects: Subjects;
+}
+
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
@@ -83,83 +92,60 @@ export class Session implements PropertyHost {
   amendCluster: (cluster: ClusterRequest) => ClusterRequest = (cluster) => cluster;
   /** Changes each service that a client creates or updates, to try out a fix. */
   amendService: ServiceAmendment | undefined;
-  /** What each of `beginning.set` has done so far. */
-  readonly settingEffects = new Map<string, SettingEffect>();
-  readonly variables = new VariableSettings();
-  /** The services that `lab.service.create` has created. Their fixes are printed as its options. */
-  readonly typedServices = new Set<string>();
   valueWatcher: ValueWatcher | undefined;
-  readonly #invariants: boolean;
-  readonly #trace: ((line: string) => void) | undefined;
-  readonly #onStart: SessionOptions['onStart'];
-  readonly #keepsSeed: boolean;
-  /** Whether `story` has the events of the world. */
-  readonly hasStory: boolean;
-  readonly faults: FaultInjector;
-  readonly #worldListeners: (() => void)[] = [];
-  #beginning: WorldSetup;
-  #swarm: Swarm;
-  #inspector: Inspector;
-  /** The workload's random streams. They are outside the world, which records only what the workload does. */
-  #random: Streams;
-  #outside: RequestSender;
-  #fibers: Fibers;
-  #subjects: Subjects;
-  readonly #story: StoryLog;
-  #history: CommandHistory | undefined = new CommandHistory();
-  #isPastConcealed = false;
-  #racesOfEarlierWorlds: readonly MetRace[] = [];
+  /** Set while the run is recorded as chapters. */
+  narrator: Narrator | undefined;
+  /** Called when a wait of the workload is met. The story has no line for that, because it is saved and printed as JSON. */
+  onWaitMet: ((what: string) => void) | undefined;
+  /** The fact of the latest error of a `lab` command, if it has one. */
+  errorFact: ErrorFact | undefined;
   /**
    * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
    * of the session share this object.
    */
   explanations: { refusal?: string | undefined } = {};
-  /** The worlds saved by `lab fork`, serialized, by name. */
-  readonly forks = new Map<string, string>();
-  /** In a clone with a seed: that seed, by the name of each fork that is older than the clone. */
-  readonly forkSeeds = new Map<string, string>();
-  /** The figures of `lab record` by name, from all worlds of the session. */
-  readonly records = new Map<string, number>();
+
+  readonly #options: SessionOptions;
+  readonly #features = new Features<Session>(this);
+  readonly #worldListeners: (() => void)[] = [];
+  readonly #story: StoryLog;
+  #beginning: WorldSetup;
+  #swarm: Swarm;
+  #tools: WorldTools;
+  #history: CommandHistory | undefined = new CommandHistory();
+  #isPastConcealed = false;
+
+  readonly faults: FaultInjector;
+  readonly variables = this.feature(VariableSettings);
+  readonly checks = new Checks();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */
   readonly notSimulated = new NotSimulatedList();
-  /** The images that `lab image` has described since this world was created or loaded. */
-  readonly describedImages = new Set<string>();
-  /** The images that were described after their containers had started, and not used since, each with that time. */
-  readonly lateImages = new Map<string, number>();
+  readonly properties = new PortableProperties(this);
+  readonly commands = new RunningCommands(this);
 
-  constructor(
-    beginning: WorldSetup,
-    {
-      invariants = false,
-      trace,
-      onStart,
-      onLine,
-      hasStory = true,
-      faults,
-      keepsSeed = false,
-      amendService,
-    }: SessionOptions = {},
-  ) {
-    this.amendService = amendService;
-    this.#keepsSeed = keepsSeed;
-    this.hasStory = hasStory;
-    this.#story = new StoryLog(hasStory ? undefined : () => this.#swarm.world.handled);
-    if (onLine !== undefined) this.listen(onLine);
-    this.faults = new FaultInjector(this, faults);
-    this.#invariants = invariants;
-    this.#trace = trace;
-    this.#onStart = onStart;
+  constructor(beginning: WorldSetup, options: SessionOptions = {}) {
+    this.#options = options;
+    this.amendService = options.amendService;
+    this.#story = new StoryLog(this.hasStory ? undefined : () => this.#swarm.world.handled);
+    if (options.onLine !== undefined) this.listen(options.onLine);
+    this.faults = new FaultInjector(this, options.faults);
     this.#beginning = beginning;
     this.#swarm = this.#create(beginning);
-    this.#inspector = new Inspector({ swarm: this.#swarm });
-    this.#random = workloadStreams(this.#swarm);
-    this.#outside = this.#outsideOf(this.#swarm);
-    this.#fibers = new Fibers(this.#swarm);
-    this.#subjects = new Subjects(this.#swarm);
+    this.#tools = this.#toolsOf(this.#swarm);
     this.machinesChanged();
     this.faults.setInitialRaces();
+  }
+
+  /** The state that a feature keeps in this session. */
+  feature<T extends Feature>(featureClass: FeatureClass<Session, T>): T {
+    return this.#features.get(featureClass);
+  }
+
+  /** Whether `story` has the events of the world. */
+  get hasStory(): boolean {
+    return this.#options.hasStory ?? true;
   }
 
   get swarm(): Swarm {
@@ -168,30 +154,30 @@ export class Session implements PropertyHost {
 
   /** The races that the run has met, in all worlds of the session. */
   get metRaces(): readonly MetRace[] {
-    return [...this.#racesOfEarlierWorlds, ...racesMetIn(this.#swarm)];
+    return [...this.feature(EarlierRaces).met, ...racesMetIn(this.#swarm)];
   }
 
   get inspector(): Inspector {
-    return this.#inspector;
+    return this.#tools.inspector;
   }
 
   /** An integer from 0 to `bound` - 1, from the random stream of a purpose. */
   random(purpose: string, bound: number): number {
-    return this.#random.stream(`lab/${purpose}`).draw(bound);
+    return this.#tools.random.stream(`lab/${purpose}`).draw(bound);
   }
 
   /** Sends client requests to services. Its blocking methods must not be used in a session. */
   get outside(): RequestSender {
-    return this.#outside;
+    return this.#tools.outside;
   }
 
   get fibers(): Fibers {
-    return this.#fibers;
+    return this.#tools.fibers;
   }
 
   /** The names that conditions may use in this world. */
   get subjects(): Subjects {
-    return this.#subjects;
+    return this.#tools.subjects;
   }
 
   /** The seed and the cluster from which the current world was created. */
@@ -284,7 +270,7 @@ export class Session implements PropertyHost {
 
   /** Replaces the world with a new one. */
   reset(setup: WorldSetup): void {
-    const seed = chosenSeed(this.#keepsSeed ? undefined : setup.seed, this.#beginning.seed);
+    const seed = chosenSeed(this.#options.keepsSeed ? undefined : setup.seed, this.#beginning.seed);
     const beginning = { ...this.#beginning, ...setup, seed, cluster: this.amendCluster(setup.cluster) };
     const { lines, writer } = this.#story;
     let swarm: Swarm;
@@ -340,7 +326,7 @@ export class Session implements PropertyHost {
     this.#beginning = beginning;
     this.#history = lines && new CommandHistory(lines);
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
-    this.#onStart?.(swarm.world);
+    this.#options.onStart?.(swarm.world);
     const state = swarm.state();
     if (state !== undefined) this.#story.writer.loadNames(state);
     this.#story.writer.resume(swarm);
@@ -354,31 +340,36 @@ export class Session implements PropertyHost {
    * @param from the other session's swarm, or an earlier state of it
    */
   copy(other: Session, from = other.swarm): void {
+    this.#copyWorld(other, from, 'world');
+  }
+
+  /**
+   * Like `copy`, with all that the other session has observed of the run so far. A clone and a fork of a search both start
+   * so. The caller copies properties and faults.
+   */
+  continueFrom(other: Session): void {
+    this.#copyWorld(other, other.swarm, 'session');
+    this.#tools.random.load(other.#tools.random.save());
+    this.#story.heldCount = other.heldCount;
+  }
+
+  #copyWorld(other: Session, from: Swarm, scope: 'world' | 'session'): void {
     const swarm = from.at(from.world.fork());
     this.#beginning = other.#beginning;
     this.#isPastConcealed = other.#isPastConcealed;
     this.explanations = other.explanations;
-    for (const [text, effect] of other.settingEffects) this.settingEffects.set(text, effect);
     this.#history = other.#history && new CommandHistory(other.#history.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.writer.resume(swarm);
-    this.#watch(swarm, other.notSimulated);
+    this.#watch(swarm, other.notSimulated, scope === 'session' ? from : undefined);
     this.#enter(swarm);
-  }
-
-  /** Like `copy`, with the session's private state. `copySession` copies the rest. */
-  continueFrom(other: Session): void {
-    this.copy(other);
-    this.variables.add(other.variables.values);
-    this.#random.load(other.#random.save());
-    this.#racesOfEarlierWorlds = other.#racesOfEarlierWorlds;
-    this.#story.heldCount = other.heldCount;
+    this.#features.continueFrom(other.#features, scope);
   }
 
   /** Takes all later random numbers from another seed. No plan can repeat that. */
   reseed(seed: string): void {
     this.#swarm.world.inject({ kind: 'fault', fault: { kind: 'reseed', seed } });
-    this.#random.reseed(seed);
+    this.#tools.random.reseed(seed);
     this.#history = undefined;
   }
 
@@ -423,44 +414,17 @@ export class Session implements PropertyHost {
     );
   }
 
-  readonly properties = new PortableProperties(this);
-  readonly commands = new RunningCommands(this);
-
   // The story.
 
-  /** The actors that have already been introduced in the story shown on screen. */
-  readonly introduced = new Set<string>();
+  /** The actors that the story on the screen has introduced already. */
+  get introduced(): Set<string> {
+    return this.#story.introduced;
+  }
 
   /** How many assertions and properties held, in all worlds of the session. */
   get heldCount(): number {
     return this.#story.heldCount;
   }
-
-  /** The latest `lab expect`, unless it held. `found` is absent if it is malformed or has an unknown name. */
-  unmetExpectation:
-    | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
-    | undefined;
-  /** The fact of the latest error of a `lab` command, if it has one. */
-  errorFact: ErrorFact | undefined;
-  /** They run before each `lab expect` with a built-in condition, to try out a fix. */
-  readonly beforeCheck: ((words: readonly string[], isNegated: boolean) => Fiber<void> | undefined)[] = [];
-  /** When the workload last made an assertion, in microseconds of virtual time. */
-  assertedAt: number | undefined;
-  /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
-  readonly openChecks = new Set<Check>();
-
-  /**
-   * The assertions, waits and refusals that fail the run. Read them at the end of the run: until then an assertion may still
-   * finish, or the script may test its exit status.
-   */
-  get failedAssertions(): readonly Check[] {
-    return [...this.openChecks].filter(
-      ({ isTested, isUnreadable }) => !isTested && isUnreadable?.() !== false,
-    );
-  }
-
-  /** The known differences that `all settled with exemptions` has had to ignore, by name. */
-  exemptions: Set<string> | undefined;
 
   /** The story so far. */
   get story(): readonly StoryLine[] {
@@ -478,12 +442,6 @@ export class Session implements PropertyHost {
     this.#story.writer.addLine(this.#swarm.world.now, kind, who, text);
   }
 
-  /** Called when a wait of the workload is met. That is no line of the story, which is saved and printed as JSON. */
-  onWaitMet: ((what: string) => void) | undefined;
-
-  /** Set while the run is recorded as chapters. */
-  narrator: Narrator | undefined;
-
   /** Adds narration to the story, which starts a chapter. */
   say(text: string, options: SayOptions = {}): void {
     const caption = captionOf(text, options);
@@ -496,33 +454,29 @@ export class Session implements PropertyHost {
     this.#story.writer.addCommand(this.#swarm.world.now, host, command);
   }
 
-  /** Which of the requested invariants could not be checked, and why. Undefined if all were. */
-  unchecked: string | undefined;
-
-  #watch(swarm: Swarm, original?: NotSimulatedList): void {
-    this.notSimulated.watch(swarm, original);
+  /** @param continued the swarm of which this one is a copy, if the observers take over what they know of its past */
+  #watch(swarm: Swarm, notSimulated?: NotSimulatedList, continued?: Swarm): void {
+    this.notSimulated.watch(swarm, notSimulated);
     swarm.amendService = (given, isNew) => {
       const isForming = swarm !== this.#swarm;
-      if (isNew && !isForming) this.#subjects.state.attempted.add(given.name);
+      if (isNew && !isForming) this.subjects.state.attempted.add(given.name);
       const isDeploy = this.commands.current?.words.includes('stack') === true;
       const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
       const [spec, actualOccasion] = withSettingsOf(this, swarm, given, occasion);
       return this.amendService?.(spec, actualOccasion) ?? spec;
     };
-    watchFirstTasks(swarm);
-    DataObserver.of(swarm.world);
-    watchFailedTasks(swarm);
-    if (!this.#invariants) return;
-    watchInvariants(swarm, undefined, (text) => {
-      this.unchecked = withUnchecked(this.unchecked, text);
-    });
+    watchFirstTasks(swarm, continued);
+    const data = DataObserver.of(swarm.world);
+    if (continued !== undefined) data.continueFrom(DataObserver.of(continued.world).history);
+    watchFailedTasks(swarm, continued);
+    if (this.#options.invariants) this.feature(InvariantWatch).watch(swarm);
   }
 
   #create({ seed, cluster, fresh, races }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
     this.#story.writer.follow(swarm.world);
-    this.#onStart?.(swarm.world);
+    this.#options.onStart?.(swarm.world);
     this.#watch(swarm);
     for (const { name, mode } of harmlessExcept(races)) swarm.setRace(name, mode);
     if (!fresh) formSwarm(swarm, cluster);
@@ -531,34 +485,36 @@ export class Session implements PropertyHost {
 
   /** Starts the story of a world with its lines so far, and returns the watchers for that world. */
   #watchers(storyLines: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
+    const { trace } = this.#options;
     this.#story.begin(storyLines);
     return [
       ...(this.hasStory ? [this.#story.writer] : []),
-      ...(this.#trace ? [createTrace<SwarmTypes>(this.#trace)] : []),
+      ...(trace ? [createTrace<SwarmTypes>(trace)] : []),
     ];
   }
 
   #enter(swarm: Swarm): void {
-    this.#fibers.abortAll();
-    this.describedImages.clear();
-    this.lateImages.clear();
-    this.#racesOfEarlierWorlds = this.metRaces;
+    this.fibers.abortAll();
+    this.#features.onWorldReplaced();
+    this.feature(EarlierRaces).met = this.metRaces;
     this.#swarm = swarm;
     this.#story.placeEarlierLines();
-    this.#inspector = new Inspector({ swarm });
-    this.#random = workloadStreams(swarm);
-    this.#outside = this.#outsideOf(swarm);
-    this.#fibers = new Fibers(swarm);
-    this.#subjects = new Subjects(swarm);
+    this.#tools = this.#toolsOf(swarm);
     this.machinesChanged();
     for (const listener of this.#worldListeners) listener();
   }
 
-  #outsideOf(swarm: Swarm): RequestSender {
+  #toolsOf(swarm: Swarm): WorldTools {
     const onLine = (who: string, line: string): void => this.addStoryLine('request', who, line);
-    return new RequestSender(swarm, onLine, () => {
-      throw new Error('a session must wait in a fiber, not block');
-    });
+    return {
+      inspector: new Inspector({ swarm }),
+      random: new Streams(reseedsOf(swarm).at(-1) ?? swarm.world.seed, () => {}),
+      outside: new RequestSender(swarm, onLine, () => {
+        throw new Error('a session must wait in a fiber, not block');
+      }),
+      fibers: new Fibers(swarm),
+      subjects: new Subjects(swarm),
+    };
   }
 
   /** Gives each machine a docker context of the same name, as in `docker --context worker1 ps`. */
@@ -573,10 +529,6 @@ function reseedsOf({ world }: Swarm): readonly string[] {
   return world.journal.flatMap(({ input }) =>
     input.kind === 'fault' && input.fault.kind === 'reseed' ? input.fault.seed : [],
   );
-}
-
-function workloadStreams(swarm: Swarm): Streams {
-  return new Streams(reseedsOf(swarm).at(-1) ?? swarm.world.seed, () => {});
 }
 
 function requireMachine(names: readonly string[], name: string): string {

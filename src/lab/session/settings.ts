@@ -7,8 +7,19 @@ import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { differInSetting, withSetting } from '../fixes/service-setting.ts';
-import { isCalled, parseSetting } from '../setup/settings.ts';
+import { isCalled, parseSetting, type SettingEffect } from '../setup/settings.ts';
+import type { Feature } from './features.ts';
 import type { ServiceOccasion, Session } from './session.ts';
+
+/** What each setting of the world has done so far. */
+export class SettingEffects implements Feature {
+  readonly isAboutWorld = true;
+  readonly byText = new Map<string, SettingEffect>();
+
+  continueFrom(original: SettingEffects): void {
+    for (const [text, effect] of original.byText) this.byText.set(text, effect);
+  }
+}
 
 /**
  * A later update by the workload wins over a setting, and so does a later definition that changes the same value. A
@@ -16,11 +27,14 @@ import type { ServiceOccasion, Session } from './session.ts';
  * @returns the occasion `update` for such a definition
  */
 export function withSettingsOf(
-  { beginning: { set = [] }, settingEffects, commands }: Session,
+  session: Session,
   swarm: Swarm,
   given: ServiceSpec,
   occasion: ServiceOccasion,
 ): readonly [ServiceSpec, ServiceOccasion] {
+  const { commands } = session;
+  const { set = [] } = session.beginning;
+  const settingEffects = session.feature(SettingEffects).byText;
   const overriddenBy = commands.current?.location ?? 'a later command';
   const own = set.flatMap((text) => {
     const setting = parseSetting(text);

@@ -14,6 +14,7 @@ export class StoryLog {
   lines: StoryLine[] = [];
   /** How many assertions and properties held, in all worlds. */
   heldCount = 0;
+  readonly introduced = new Set<string>();
   readonly listeners = new Set<(line: StoryLine) => void>();
   readonly #position: (() => number) | undefined;
 

@@ -1,5 +1,7 @@
 // The variables that settings give to a workload, such as `PAUSE=30`, and what the workload has done with them.
 
+import type { Feature } from './features.ts';
+
 interface GivenVariable {
   readonly value: string;
   isRead: boolean;
@@ -9,7 +11,7 @@ interface GivenVariable {
   overriddenBy?: string;
 }
 
-export class VariableSettings {
+export class VariableSettings implements Feature {
   readonly given = new Map<string, GivenVariable>();
   /** The names that the workload has looked up. They are kept only if there is a setting. */
   readonly readNames = new Set<string>();
@@ -18,6 +20,10 @@ export class VariableSettings {
 
   add(variables: ReadonlyMap<string, string>): void {
     for (const [name, value] of variables) this.given.set(name, { value, isRead: false });
+  }
+
+  continueFrom(original: VariableSettings): void {
+    this.add(original.values);
   }
 
   get values(): ReadonlyMap<string, string> {

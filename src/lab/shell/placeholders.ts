@@ -2,6 +2,7 @@
 
 import { stackOf } from '../explain/network/service-names.ts';
 import { nodeStates, updateStates } from '../observe/views.ts';
+import { SavedWorlds } from '../operations/worlds.ts';
 import type { Session } from '../session/session.ts';
 
 /** Lists the completions of a path. Folders end with a slash. */
@@ -29,7 +30,8 @@ export function namesFor(usageWord: string, session: Session, files: Files, word
   });
 }
 
-function objectNames(placeholder: string, { swarm, inspector, docker, forks }: Session): readonly string[] {
+function objectNames(placeholder: string, session: Session): readonly string[] {
+  const { swarm, inspector, docker } = session;
   const state = swarm.state();
   const machines = swarm.machines.map(({ name }) => name);
   const specs = (kind: 'service' | 'network' | 'config' | 'secret' | 'volume'): readonly string[] =>
@@ -65,7 +67,7 @@ function objectNames(placeholder: string, { swarm, inspector, docker, forks }: S
     case 'IMAGE':
       return tasks().map(({ image }) => image);
     case 'NAME':
-      return [...forks.keys()];
+      return [...session.feature(SavedWorlds).byName.keys()];
     default:
       return [];
   }

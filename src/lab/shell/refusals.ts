@@ -63,7 +63,7 @@ function refuseCondition(
   session: Session,
   isScript: boolean,
 ): void {
-  const earlier = [...session.openChecks].find(
+  const earlier = [...session.checks.open].find(
     (check) =>
       check.isUnreadable !== undefined && check.command === call.command && isOnSameLine(check, call),
   );

@@ -42,12 +42,12 @@ export async function runBaseline(
   // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
   const fixFirst = (what: string): ScenarioFailure =>
     new ScenarioFailure(`${location ?? 'it'} fails even without faults, so fix that first: ${what}`);
-  const isRefused = !session.properties.hasFailed && session.failedAssertions[0]?.kind === 'refusal';
+  const isRefused = !session.properties.hasFailed && session.checks.failed[0]?.kind === 'refusal';
   if (broken?.verdict === 'not tested')
     throw new ScenarioFailure(
       `it fails even without faults, so fix that first: ${isRefused ? broken.found : verdictText(broken)}`,
     );
-  if (failure !== undefined && session.failedAssertions.length === 0)
+  if (failure !== undefined && session.checks.failed.length === 0)
     throw fixFirst([failure.message, ...(failure.advice ?? [])].join('\n'));
   const command = await firstUnexplained(test, checked);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));

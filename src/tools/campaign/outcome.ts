@@ -82,7 +82,7 @@ function isInPlan(
   const result = session.properties.results.find(({ text }) => text === property);
   if (result !== undefined) return result.condition !== undefined;
   if (error !== undefined || location === undefined || failure?.isInPlan) return true;
-  return session.failedAssertions.some(({ kind }) => kind === 'assertion');
+  return session.checks.failed.some(({ kind }) => kind === 'assertion');
 }
 
 export function verdictOfFailure(failure: PropertyFailure | undefined): RunVerdict {

@@ -143,7 +143,7 @@ export class ChapterRecorder implements Narrator {
   /** @param problems why the run has failed. Apart from assertions, they become failed checks of the last chapter */
   chapters(problems: readonly string[]): readonly RecordedChapter[] {
     const failed = new Map(
-      this.#session.failedAssertions.map((check) => [assertionLine(check), this.#checks.get(check)]),
+      this.#session.checks.failed.map((check) => [assertionLine(check), this.#checks.get(check)]),
     );
     for (const text of problems) {
       const entry = failed.get(text);
@@ -242,7 +242,7 @@ export class ChapterRecorder implements Narrator {
 
   /** @returns whether there was a new one */
   #addOpenChecks(): boolean {
-    const added = [...this.#session.openChecks].filter((check) => !this.#checks.has(check));
+    const added = [...this.#session.checks.open].filter((check) => !this.#checks.has(check));
     for (const check of added) {
       const entry: Entry = { what: 'check', at: this.#now, text: '', held: false };
       this.#checks.set(check, entry);

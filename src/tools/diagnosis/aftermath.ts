@@ -72,7 +72,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
   const { session } = checked.run;
   let settled: ReturnType<typeof settledCopy> | undefined;
   const later = () => (settled ??= settledCopy(session));
-  const waits = [...session.openChecks].filter(({ kind }) => kind === 'wait');
+  const waits = [...session.checks.open].filter(({ kind }) => kind === 'wait');
   return {
     // A run can end just before a new task starts beside another one.
     data: dataOf(checked).data.map((use) => {

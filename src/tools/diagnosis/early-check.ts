@@ -3,9 +3,9 @@
 import { AssertionFailure, ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime, timeText } from '../../lab/base/time.ts';
-import { copySession } from '../../lab/operations/clone.ts';
 import { unmetConditions, waitForCondition } from '../../lab/operations/conditions.ts';
 import type { Caller } from '../../lab/operations/wait.ts';
+import type { BeforeExpect } from '../../lab/session/checks.ts';
 import { Session } from '../../lab/session/session.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -34,10 +34,10 @@ export function beforeCheckAt(
   place: string,
   session: Session,
   order: 'first' | 'last',
-  action: Session['beforeCheck'][number],
+  action: BeforeExpect,
 ): void {
   // Compare only the ends, because the place of an assertion names its script without the folder.
-  session.beforeCheck[order === 'first' ? 'unshift' : 'push']((words, isNegated) =>
+  session.checks.beforeExpect[order === 'first' ? 'unshift' : 'push']((words, isNegated) =>
     session.properties.currentLine()?.endsWith(place) ? action(words, isNegated) : undefined,
   );
 }
@@ -45,16 +45,17 @@ export function beforeCheckAt(
 /** Copies a session now. The result tells later whether a check or a wait succeeds in that copy. */
 export function trialIn(session: Session, check: (copy: Session) => Fiber<unknown>): () => boolean {
   const copy = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }, { hasStory: false });
-  copySession(session, copy);
+  copy.continueFrom(session);
   return () => attempt(ScenarioFailure, () => [copy.fibers.drive(check(copy))]) !== undefined;
 }
 
 /** Waits in a copy of a run that has ended long after its last input, because an attempt would repeat the whole run. */
 function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
-  const { unmetExpectation: unmet, openChecks, swarm, faults } = run.session;
+  const { checks, swarm, faults } = run.session;
+  const unmet = checks.unmetExpectation;
   const isQuiet = failure.at - (swarm.world.journal.at(-1)?.at ?? 0) > longestWait;
   // If several checks have failed, `unmet` may belong to a later one.
-  if (unmet === undefined || openChecks.size > 1 || !isQuiet) return false;
+  if (unmet === undefined || checks.open.size > 1 || !isQuiet) return false;
   // A copy has neither background jobs nor the repairs of injected faults.
   if (run.hasUnfinishedJobs || faults.hasSource) return false;
   return unmet.isNegated || !trialIn(run.session, (copy) => waitForCondition(copy, unmet.words, waitLimit))();

@@ -1,5 +1,6 @@
 // Words a remedy from the table for a report, in the form in which the user has defined its service.
 
+import { TypedServices } from '../../lab/api/typed-services.ts';
 import {
   createFlags,
   fileChanges,
@@ -67,10 +68,11 @@ export function healthTestFor(spec: ServiceSpec, port: number, session: Session)
 }
 
 /** The form in which the user has defined the service. */
-function formOf(spec: ServiceSpec, { beginning, typedServices }: Session): typeof updateCommand {
-  if (beginning.cluster.content?.services?.some(({ Name }) => Name === spec.name)) return updateCommand;
+function formOf(spec: ServiceSpec, session: Session): typeof updateCommand {
+  if (session.beginning.cluster.content?.services?.some(({ Name }) => Name === spec.name))
+    return updateCommand;
   if (lookupLabel(spec.labels, namespaceLabel) !== undefined) return fileKeys;
-  return typedServices.has(spec.name) ? typedOptions : createFlags;
+  return session.feature(TypedServices).names.has(spec.name) ? typedOptions : createFlags;
 }
 
 function loginForm({ name, task }: ServiceSpec, form: typeof updateCommand, { docker }: Session): string {

@@ -124,6 +124,6 @@ function horizonOf({ checked: { run }, lastChange }: Prediction): number {
   return Math.max(0, end - (faults.beganAt ?? run.workloadEnd));
 }
 
-function handlesTimeouts({ openChecks }: Session): boolean {
-  return [...openChecks].some(({ kind, isTested }) => kind === 'wait' && isTested);
+function handlesTimeouts({ checks }: Session): boolean {
+  return [...checks.open].some(({ kind, isTested }) => kind === 'wait' && isTested);
 }

@@ -5,6 +5,7 @@ import { quoted } from '../../lab/base/shell-words.ts';
 import { applyChanges } from '../../lab/fixes/edit-file.ts';
 import { fileChanges } from '../../lab/fixes/forms.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { SettingEffects } from '../../lab/session/settings.ts';
 import { parseSetting, setFlags, settingName } from '../../lab/setup/settings.ts';
 import { parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import { serviceCreate } from '../../simulation/docker/commands/service-create.ts';
@@ -13,7 +14,9 @@ import type { Project } from '../project/project.ts';
 import type { ExportedWorkload } from './workloads.ts';
 
 /** The settings that have changed a service in the run. */
-function changesIn({ beginning: { set = [] }, settingEffects }: Session) {
+function changesIn(session: Session) {
+  const { set = [] } = session.beginning;
+  const settingEffects = session.feature(SettingEffects).byText;
   return [...new Set(set)].flatMap((text) => {
     const [setting, change] = [parseSetting(text), settingEffects.get(text)?.change];
     // Refuse a setting with a password, which would otherwise be written into the exported script.
@@ -52,7 +55,8 @@ export function scriptWithSettings(workload: ExportedWorkload, session: Session)
   const [variable] = session.variables.given.keys();
   if (variable !== undefined) throw refusal(variable);
   // The script's own commands would not give labels and links to the added machines.
-  const [size] = [...session.settingEffects].find(([, { added = [] }]) => added.length > 0) ?? [];
+  const [size] =
+    [...session.feature(SettingEffects).byText].find(([, { added = [] }]) => added.length > 0) ?? [];
   if (size !== undefined && /\bnode update\b.*--label-|\blab link\b/.test(workload.text)) throw refusal(size);
   // An unsafe line may change PATH, after which `command docker` would miss the runner's guards.
   const mayBypass =

@@ -16,8 +16,9 @@ export type Observation = Readonly<Partial<Record<Language, string>>>;
 
 /** What the session's latest `lab` command has observed. Undefined if it passed, or if only its message says why not. */
 export function observationIn(session: Session): Observation | 'malformed' | undefined {
-  if (session.unmetExpectation === undefined) return session.errorFact && { zh: factText(session.errorFact) };
-  const { words, found, isNegated } = session.unmetExpectation;
+  if (session.checks.unmetExpectation === undefined)
+    return session.errorFact && { zh: factText(session.errorFact) };
+  const { words, found, isNegated } = session.checks.unmetExpectation;
   const condition = attempt(ScenarioFailure, () => parseCondition(words));
   if (condition === undefined) return 'malformed';
   const missing = missingName(condition, session);

@@ -174,7 +174,7 @@ export class Sandbox {
 
   #run(command: string, system: System, timeout: number): CommandResult {
     const [output, errors] = [new Capture(), new Capture()];
-    this.#session.unmetExpectation = undefined;
+    this.#session.checks.unmetExpectation = undefined;
     this.#session.errorFact = undefined;
     const words: string[] = [];
     this.#session.commands.onStart = (sender) => words.push(...sender.words);

@@ -208,27 +208,23 @@ export async function checkTest(
  * A command that was refused after an injected fault fails the run only if it is refused without faults too.
  * A search has made that run already, before its first fault.
  */
-async function confirmRefusals(
-  test: Test,
-  { openChecks, faults }: Session,
-  { cwd }: TestOptions,
-): Promise<void> {
-  const unsure = [...openChecks].filter(({ kind }) => kind === 'refusal under faults');
+async function confirmRefusals(test: Test, { checks, faults }: Session, { cwd }: TestOptions): Promise<void> {
+  const unsure = [...checks.open].filter(({ kind }) => kind === 'refusal under faults');
   if (unsure.length === 0 || !faults.isGivenSchedule) return;
   const { session } = await runTest(
     { ...test, faults: fromSchedule(emptySchedule) },
     { cwd, hasStory: false, keepsGoing: true },
   );
   for (const check of unsure)
-    check.isTested = !session.failedAssertions.some(
+    check.isTested = !session.checks.failed.some(
       (other) => other.kind === 'refusal' && isOnSameLine(other, check),
     );
 }
 
 /** Tells a timeout of `lab wait` from a wrong argument. */
-function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
+function isTimedOutWait({ words }: CommandError, { checks, swarm }: Session): boolean {
   if (words[0] !== 'lab' || words[1] !== 'wait') return false;
-  return [...openChecks].some(({ kind, at }) => kind === 'wait' && at === swarm.world.now);
+  return [...checks.open].some(({ kind, at }) => kind === 'wait' && at === swarm.world.now);
 }
 
 function hasStoppingEngine({ swarm }: Session): boolean {
@@ -258,7 +254,7 @@ function workloadFailureOf(
   const { now } = session.swarm.world;
   if (error !== undefined) return failureOfError(error, now);
   const violated = { verdict: 'violated', at: workloadEnd, subject: 'last' } as const;
-  const [assertion] = session.failedAssertions;
+  const [assertion] = session.checks.failed;
   if (assertion !== undefined) return failureOfAssertion(assertion);
   if (failure === undefined) {
     const { problem } = session.faults;

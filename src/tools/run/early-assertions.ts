@@ -13,7 +13,7 @@ export const earlyAssertionsHint =
 /** Takes a run without faults. */
 export function hasEarlyAssertions({ session, addedProperties }: TestRun): boolean {
   const statesProperty = session.properties.results.some(({ text }) => !addedProperties.includes(text));
-  return session.assertedAt !== undefined && !session.faults.isDuringWorkload && !statesProperty;
+  return session.checks.assertedAt !== undefined && !session.faults.isDuringWorkload && !statesProperty;
 }
 
 /**
@@ -26,7 +26,7 @@ export function missedAssertions(session: Session): readonly Assertion[] {
   if (first === undefined) return [];
   const read = checkedRead(session);
   const early = read === undefined ? properties.assertions.early : [read];
-  const assertedAt = read?.at ?? session.assertedAt ?? 0;
+  const assertedAt = read?.at ?? session.checks.assertedAt ?? 0;
   if (faults.isGivenSchedule && first.start > 0 && first.start < assertedAt) return early;
   const stated = properties.results.filter(({ operator }) => operator !== 'sometimes');
   const watched = new Set(stated.flatMap(({ condition }) => topicsOfProperty(condition)));
@@ -37,9 +37,9 @@ export function missedAssertions(session: Session): readonly Assertion[] {
  * The assertions of a test runner cannot be seen. In a scenario without others, a query after its last change stands
  * for one, because its result has no other use.
  */
-function checkedRead({ assertedAt, faults, properties, swarm }: Session): Read | undefined {
+function checkedRead({ checks, faults, properties, swarm }: Session): Read | undefined {
   const { lastRead } = properties.assertions;
-  if (lastRead === undefined || assertedAt !== undefined || faults.isRequested) return undefined;
+  if (lastRead === undefined || checks.assertedAt !== undefined || faults.isRequested) return undefined;
   const injected = new Set(faults.ownChanges.injectedPositions);
   const isUsed = swarm.world.journal.some(({ at, input }, position) => {
     if (position < lastRead.position || at > (faults.beganAt ?? at) || injected.has(position)) return false;

@@ -15,7 +15,7 @@ import type { WorkloadFailure } from './workload.ts';
 
 /** Adds the refusal that has failed the run as `unrecorded`. Without one, it returns the same plan. */
 export function withRefusal(plan: Plan, { session, failure, location }: TestRun): Plan {
-  const check = session.failedAssertions.find(({ kind }) => kind !== 'assertion');
+  const check = session.checks.failed.find(({ kind }) => kind !== 'assertion');
   if (check !== undefined) return { ...plan, unrecorded: checkText(check) };
   if (failure === undefined || location === undefined || !isRefusal(failure)) return plan;
   return { ...plan, unrecorded: `${location}: ${failure.message}` };

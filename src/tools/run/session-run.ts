@@ -4,6 +4,7 @@ import type { Outcome } from '../../lab/api/scenario.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { type Check, checkText, handledFailures } from '../../lab/session/checks.ts';
+import { InvariantWatch } from '../../lab/session/invariant-watch.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { TestRun } from './test.ts';
@@ -30,7 +31,7 @@ export function stopText({ session, failure, error }: TestRun): string | undefin
 /** The reasons for a failure that the workload has not printed itself. */
 export function problemLines(run: TestRun): readonly string[] {
   const { session, location = `at ${formatTime(session.swarm.world.now)}` } = run;
-  const { properties, failedAssertions, faults } = session;
+  const { properties, checks, faults } = session;
   // A script may hide the error that a fault has caused.
   const stop = stopText(run) ?? (faults.schedule.faults.length > 0 ? run.failure?.message : undefined);
   return [
@@ -39,7 +40,7 @@ export function problemLines(run: TestRun): readonly string[] {
       const line = properties.lines.get(failure);
       return `${line === undefined ? '' : `${line}: `}${propertyFailureText(failure)}`;
     }),
-    ...failedAssertions.map(assertionLine),
+    ...checks.failed.map(assertionLine),
     ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
     ...(run.strictProblem === undefined ? [] : [run.strictProblem]),
     ...(run.failure?.advice ?? []),
@@ -51,7 +52,8 @@ export function assertionLine(check: Check): string {
 }
 
 export function scriptOutcome(run: TestRun): ScriptOutcome {
-  const { beginning, properties, heldCount, unchecked, notSimulated } = run.session;
+  const { beginning, properties, heldCount, notSimulated } = run.session;
+  const { unchecked } = run.session.feature(InvariantWatch);
   const exitCode = run.failure?.exitCode ?? Number(problemLines(run).length > 0);
   const handled = exitCode === 0 ? handledFailures(run.session) : 0;
   return {

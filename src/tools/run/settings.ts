@@ -7,6 +7,7 @@ import { listOf } from '../../lab/base/wording.ts';
 import { checkFlag } from '../../lab/fixes/service-setting.ts';
 import { serviceNames } from '../../lab/observe/views.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { SettingEffects } from '../../lab/session/settings.ts';
 import { layoutOf, type Machine } from '../../lab/setup/layout.ts';
 import {
   type AddedMachine,
@@ -59,7 +60,7 @@ export function withSet(workload: Workload, set: readonly string[] = []): Worklo
       session.variables.add(variablesIn(set));
       const outer = session.amendCluster;
       const record = (text: string, effect: SettingEffect): void =>
-        void session.settingEffects.set(text, effect);
+        void session.feature(SettingEffects).byText.set(text, effect);
       clusterWith(setup.cluster, set, record);
       // `lab seed` starts again with the cluster that has the settings already.
       session.amendCluster = (cluster) =>
@@ -118,7 +119,7 @@ export function checkSettings(
       notes.push(...notesOn(text, read ?? {}), ...(note === undefined ? [] : [note]));
       continue;
     }
-    const effects = sessions.flatMap(({ settingEffects }) => settingEffects.get(text) ?? []);
+    const effects = sessions.flatMap((session) => session.feature(SettingEffects).byText.get(text) ?? []);
     const effect = effects.find(({ hasChanged }) => hasChanged) ?? effects[0];
     // A workload that has failed may have ended before the service. The test itself then reports that failure.
     if (effect === undefined && !isComplete) {
@@ -176,7 +177,9 @@ export function unreadVariable(name: string): UsageError {
 function requireOneName(set: readonly string[], sessions: readonly Session[]): void {
   const names = set.flatMap((text) => {
     const setting = parseSetting(text);
-    const [service] = sessions.flatMap(({ settingEffects }) => settingEffects.get(text)?.services ?? []);
+    const [service] = sessions.flatMap(
+      (session) => session.feature(SettingEffects).byText.get(text)?.services ?? [],
+    );
     return 'service' in setting && service
       ? { given: settingName(text), full: `${service}.${setting.flag}` }
       : [];

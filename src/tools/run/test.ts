@@ -173,7 +173,7 @@ function* stepsOf(
       for (const entry of unusedImages(session)) session.notSimulated.add(entry);
     // Excuse a command or a wait that failed while its own machine was unreachable, unless an assertion failed too.
     // The workload has then ended early, so withdraw the properties about what it has not created.
-    const checks = session.failedAssertions;
+    const checks = session.checks.failed;
     const failedAt = failure
       ? isFailedCommand(failure)
         ? (failure.at ?? workloadEnd)

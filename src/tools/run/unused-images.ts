@@ -1,6 +1,7 @@
 // Finds a description of an image (`lab image`) that had no effect, because the workload spells the name differently.
 
 import { editDistance } from '../../lab/base/validate.ts';
+import { DescribedImages } from '../../lab/operations/described-images.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
@@ -11,12 +12,13 @@ const maxEdits = 2;
 
 /** @param isMeant whether a description may be meant for an image that was used */
 export function unusedImages(
-  { describedImages, swarm }: Session,
+  session: Session,
   isMeant = isSimilar,
 ): readonly (NotSimulatedEntry & { readonly subject: string; readonly remedy: string })[] {
+  const describedImages = session.feature(DescribedImages).names;
   if (describedImages.size === 0) return [];
   const used = new Set(
-    swarm.world.journal
+    session.swarm.world.journal
       .flatMap(({ input }) => (input.kind === 'command' ? (imageOf(input.body) ?? []) : []))
       .flatMap((image) => attempt(ParseFailure, () => imageName(image)) ?? []),
   );

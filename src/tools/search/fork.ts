@@ -1,7 +1,6 @@
 // A fork is a copy of a run at a quiet moment, wrapped as a workload, so that other runs can start from it. A
 // run that continues from a fork is the same, event by event, as a run that starts from scratch.
 
-import { copySession } from '../../lab/operations/clone.ts';
 import { Session } from '../../lab/session/session.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import type { Workload } from '../run/workload.ts';
@@ -25,13 +24,13 @@ export function forkOf(session: Session, faultFibers = 1): Fork | undefined {
   if (monitors === undefined) return undefined;
   const injector = faults.save();
   const original = new Session({ ...empty, seed: '1' });
-  copySession(session, original);
+  original.continueFrom(session);
   const { isDuringWorkload: isAfterWindow, isWorkloadOver } = faults;
   return {
     isAfterWindow,
     setup: empty,
     start: (copy) => {
-      copySession(original, copy);
+      copy.continueFrom(original);
       copy.properties.restore(monitors);
       copy.faults.restore(injector);
       // As in a run from scratch, the fault source is already waiting when the workload ends.

@@ -27,7 +27,7 @@ export async function runAndCheck(
       ...options,
       onSession,
     });
-    const { exemptions } = run.session;
+    const { exemptions } = run.session.checks;
     return {
       plan,
       ...{ broken, time, events, digest, faults },

@@ -1,5 +1,6 @@
 // The caveats of what had no effect on a run: a fault, a forced race, and the description of an image.
 
+import { DescribedImages } from '../../lab/operations/described-images.ts';
 import type { PropertyCaveat } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { raceNames } from '../../simulation/model/races.ts';
@@ -11,13 +12,13 @@ const [unmetRace, lateImage, unusedImage] = ['race-not-met', 'late-image', 'unus
 export const unusedSettingIds: readonly string[] = [unmetRace, lateImage, unusedImage];
 
 /** A run without an assertion or a property states nothing, so no caveat fails it. */
-export function hasChecks({ assertedAt, properties }: Session): boolean {
-  return assertedAt !== undefined || properties.results.length > 0;
+export function hasChecks({ checks, properties }: Session): boolean {
+  return checks.assertedAt !== undefined || properties.results.length > 0;
 }
 
 /** The caveats that assertions and faults have recorded, and the caveats about unused settings. */
 export function sessionCaveats(session: Session): readonly PropertyCaveat[] {
-  const { swarm, metRaces, lateImages, faults, properties } = session;
+  const { swarm, metRaces, faults, properties } = session;
   const isTestWithoutFault = (): boolean => hasChecks(session) && !faults.ownChanges.hasFault;
   const forced = swarm.world.journal.flatMap(({ input }) =>
     input.kind === 'fault' && input.fault.kind === 'race' && input.fault.mode === 'always'
@@ -45,7 +46,7 @@ export function sessionCaveats(session: Session): readonly PropertyCaveat[] {
         text: `the race ${name} was forced, but no run met it`,
         remedy: 'add the commands or faults that lead to it, or try more seeds',
       })),
-    ...[...lateImages.keys()].map((image) => ({
+    ...[...session.feature(DescribedImages).late.keys()].map((image) => ({
       id: lateImage,
       subject: image,
       text: `the image ${image} was described after its containers had started, and none started later`,

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { cloneSession } from '../../../src/lab/operations/clone.ts';
+import { Records } from '../../../src/lab/operations/record.ts';
 import { CommandHarness } from './harness.ts';
 
 test.each([
@@ -14,7 +15,7 @@ test.each([
 ])('takes the number %s', (word, value) => {
   const harness = new CommandHarness(1, 0);
   expect(harness.lab(`record x ${word}`).err).toBe('');
-  expect([...harness.session.records]).toEqual([['x', value]]);
+  expect([...harness.session.feature(Records).byName]).toEqual([['x', value]]);
 });
 
 test.each([
@@ -27,7 +28,7 @@ test.each([
 ])('refuses %s', (words, message) => {
   const harness = new CommandHarness(1, 0);
   expect(harness.lab(`record ${words}`).err).toContain(message);
-  expect(harness.session.records.size).toBe(0);
+  expect(harness.session.feature(Records).byName.size).toBe(0);
 });
 
 test('the method refuses NaN', () => {
@@ -41,6 +42,6 @@ test('the last value counts, also after another world was loaded, and a clone ha
     original.lab(line);
   cloneSession(original.session, clone.session, undefined);
   clone.lab('record b 4');
-  expect(Object.fromEntries(original.session.records)).toEqual({ a: 2, b: 3 });
-  expect(Object.fromEntries(clone.session.records)).toEqual({ a: 2, b: 4 });
+  expect(Object.fromEntries(original.session.feature(Records).byName)).toEqual({ a: 2, b: 3 });
+  expect(Object.fromEntries(clone.session.feature(Records).byName)).toEqual({ a: 2, b: 4 });
 });

@@ -5,6 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
+import { Records } from '../../../src/lab/operations/record.ts';
 import { readingsOf } from '../../../src/tools/run/measuring.ts';
 import { caseCount, inFullRun } from '../../support/tiers.ts';
 import { CommandHarness } from '../commands/harness.ts';
@@ -133,7 +134,7 @@ const stateOf = ({ digest, session }: CommandHarness) => ({
   results: session.properties.results,
   failures: session.properties.failures,
   measurements: readingsOf(session),
-  records: session.records,
+  records: session.feature(Records).byName,
 });
 
 test('methods and commands have the same effects and the same refusals', inFullRun, () => {

@@ -173,7 +173,7 @@ test('a wait in the background fails nothing if the script ends first', async ()
 });
 
 test('the lines of a plan follow the same rule, also after a fault', async () => {
-  const { failedAssertions } = await runLines(
+  const { checks } = await runLines(
     [
       ['5s', 'lab expect managers 2 || true; lab expect managers 3'],
       ['6s', 'echo $?; lab crash worker1'],
@@ -181,8 +181,8 @@ test('the lines of a plan follow the same rule, also after a fault', async () =>
     ],
     { managers: 1, workers: 1 },
   );
-  expect(failedAssertions).toMatchObject([
+  expect(checks.failed).toMatchObject([
     { command: 'lab load', verdict: 'violated', message: expect.stringContaining('at most 0 may fail') },
   ]);
-  expect(failedAssertions[0]?.at).toBeGreaterThan(9_000_000);
+  expect(checks.failed[0]?.at).toBeGreaterThan(9_000_000);
 });

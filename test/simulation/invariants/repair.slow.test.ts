@@ -3,6 +3,7 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
+import { InvariantWatch } from '../../../src/lab/session/invariant-watch.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { assembleSwarm } from '../../../src/simulation/cluster/bootstrap.ts';
 import { clearFaults } from '../../../src/simulation/faults/repair.ts';
@@ -82,17 +83,19 @@ describe.each(Object.entries(faults))('a %s fault', (_name, inject) => {
     const session = start();
     new Lab(session).crash('worker1');
     new Lab(session).restart('worker1');
-    expect(session.unchecked).toBeUndefined();
+    expect(session.feature(InvariantWatch).unchecked).toBeUndefined();
     inject(new Lab(session));
     inject(new Lab(session));
-    expect(session.unchecked).toMatch(/^the invariants of sessions, [^;]* was in effect$/);
+    expect(session.feature(InvariantWatch).unchecked).toMatch(
+      /^the invariants of sessions, [^;]* was in effect$/,
+    );
   });
 });
 
 test('the jump of a clock is reported too', () => {
   const session = start();
   new Lab(session).clock('worker1', { offset: '2h' });
-  expect(session.unchecked).toContain('delays');
+  expect(session.feature(InvariantWatch).unchecked).toContain('delays');
 });
 
 test('the repair of one fault does not switch on what another still disturbs', () => {
@@ -157,7 +160,7 @@ test('a removed node switches off the check of names only while it runs, and say
     lab.wait('30s');
     lab.docker('node rm --force manager2');
     lab.wait('5s');
-    expect(session.unchecked).toContain('while a removed node was still running');
+    expect(session.feature(InvariantWatch).unchecked).toContain('while a removed node was still running');
     if (leaves) lab.crash('manager2');
     lab.wait('130s');
     plant?.(session);

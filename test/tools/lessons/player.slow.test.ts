@@ -66,7 +66,7 @@ test('conditions leave no trace, even those that send requests', async () => {
   expect(player.unmet()?.expected.text).toBe('false');
   expect(player.isOnItsWay()).toBe(false);
   expect(session.save()).toBe(before);
-  expect(session.failedAssertions).toEqual([]);
+  expect(session.checks.failed).toEqual([]);
 });
 
 test("conditions see the setup's functions, and do not depend on the learner's machine", async () => {

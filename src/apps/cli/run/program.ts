@@ -1,6 +1,7 @@
 // One run of `swarmlab run`, with everything that its flags say about the run itself.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { Records } from '../../../lab/operations/record.ts';
 import { type PropertyFailure, propertyFailureText } from '../../../lab/properties/failure.ts';
 import { fromSchedule } from '../../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../../lab/session/faults/schedule.ts';
@@ -153,7 +154,7 @@ export async function runProgram(
       result: { ...result, failure },
       problems,
       readings: readingsOf(session),
-      records: [...session.records],
+      records: [...session.feature(Records).byName],
     },
   };
 }

@@ -56,7 +56,7 @@ export function settledProbe(
   saved?: SettledState,
 ): Probe {
   const { swarm } = host;
-  if (withExemptions) host.exemptions ??= new Set();
+  if (withExemptions) host.checks.exemptions ??= new Set();
   const state: SettledState = saved ?? {
     kind: 'settled',
     checkedAt: Number.NEGATIVE_INFINITY,
@@ -78,7 +78,7 @@ export function settledProbe(
     const { exempt } = state.settlement;
     if (exempt.size > 0) state.exemptAt = Math.min(state.exemptAt, now);
     if (withExemptions && now >= state.exemptAt + exemptionDelay && exempt.size > 0) {
-      for (const { name } of exempt.keys()) host.exemptions?.add(name);
+      for (const { name } of exempt.keys()) host.checks.exemptions?.add(name);
       state.settlement = { exempt: new Map() };
     }
     return state.settlement;

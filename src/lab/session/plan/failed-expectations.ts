@@ -13,11 +13,11 @@ export class FailedExpectations {
 
   /** Makes a call of the lab object. */
   watch<R>(call: () => R): R {
-    const [earlier, at] = [this.#session.unmetExpectation, this.#session.swarm.world.now];
+    const [earlier, at] = [this.#session.checks.unmetExpectation, this.#session.swarm.world.now];
     try {
       return call();
     } catch (error) {
-      const unmet = this.#session.unmetExpectation;
+      const unmet = this.#session.checks.unmetExpectation;
       if (unmet !== undefined && unmet !== earlier) {
         const words = ['lab', 'expect', ...(unmet.isNegated ? ['--not'] : []), ...unmet.words];
         this.#latest = { error, at, line: words.map(quoted).join(' ') };

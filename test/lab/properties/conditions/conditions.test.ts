@@ -55,9 +55,9 @@ describe('lab wait and lab expect', () => {
 docker service create -d --name db --mount source=data,target=/data example/db`;
 
   async function failedAssertions(script: string) {
-    return (
-      await runLines([['5s', `${setup}\n${script}`]], { managers: 1, workers: 1 })
-    ).failedAssertions.map(({ message }) => message);
+    return (await runLines([['5s', `${setup}\n${script}`]], { managers: 1, workers: 1 })).checks.failed.map(
+      ({ message }) => message,
+    );
   }
 
   test.each([

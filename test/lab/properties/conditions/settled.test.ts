@@ -10,8 +10,8 @@ const slow = `lab image web:1 --pull 60s; ${web} web:1; sleep 5`;
 
 /** What `lab expect all settled` says after these commands. */
 async function expectation(commands: string) {
-  const { failedAssertions } = await runLines([['5s', `${commands}; lab expect all settled`]], small);
-  return failedAssertions.map(({ verdict, message }) => `${verdict}: ${message}`).join() || 'held';
+  const { checks } = await runLines([['5s', `${commands}; lab expect all settled`]], small);
+  return checks.failed.map(({ verdict, message }) => `${verdict}: ${message}`).join() || 'held';
 }
 
 test.each([
@@ -74,7 +74,7 @@ test('nor does it satisfy --not, a wait or a property', async () => {
     [['5s', `${lost}; lab expect --not all settled; lab wait all settled`]],
     small,
   );
-  expect([...session.openChecks].map(({ message }) => message)).toEqual([
+  expect([...session.checks.open].map(({ message }) => message)).toEqual([
     expect.stringMatching(/expected not all settled, but it was not tested/),
     expect.stringMatching(/timed out .* it was not tested/),
   ]);

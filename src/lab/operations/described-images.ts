@@ -1,0 +1,58 @@
+// The images that `lab image` has described, and the descriptions that came too late. A container keeps the behaviour that
+// it was created with.
+
+import type { Container } from '../../simulation/agent/container.ts';
+import { type ImageBehaviour, imageName } from '../../simulation/model/images/image-behaviour.ts';
+import type { Feature } from '../session/features.ts';
+import type { Session } from '../session/session.ts';
+
+export class DescribedImages implements Feature {
+  /** The images that were described since the world was created or loaded. */
+  readonly names = new Set<string>();
+  /** The images that were described after their containers had started, and not used since, each with that virtual time. */
+  readonly late = new Map<string, number>();
+  readonly #session: Session;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  onWorldReplaced(): void {
+    this.names.clear();
+    this.late.clear();
+  }
+
+  /** A description of only the pull of an image, or of its one-off commands, is never late. */
+  add(image: string, behaviour: ImageBehaviour): void {
+    const { swarm } = this.#session;
+    this.names.add(image);
+    if (Object.keys(behaviour).every((key) => key === 'pull' || key === 'oneOffExit')) return;
+    const hasContainer = swarm.machines.some(({ name }) =>
+      [...(swarm.memoryOf(name)?.daemon.containers.values() ?? [])].some((each) => imageOf(each) === image),
+    );
+    if (hasContainer) this.#addLate(image, swarm.world.now);
+  }
+
+  continueFrom(original: DescribedImages): void {
+    for (const image of original.names) this.names.add(image);
+    for (const [image, describedAt] of original.late) this.#addLate(image, describedAt);
+  }
+
+  /** The image counts as late until a container of it starts that was created after its description. */
+  #addLate(image: string, describedAt: number): void {
+    const { swarm } = this.#session;
+    this.late.set(image, describedAt);
+    swarm.watch({
+      handled: ({ to, body }) => {
+        if (body.kind !== 'agent.container' || this.late.get(image) !== describedAt) return;
+        const container = swarm.memoryOf(to)?.daemon.containers.get(body.taskId);
+        if (container && container.createdAt >= describedAt && imageOf(container) === image)
+          this.late.delete(image);
+      },
+    });
+  }
+}
+
+function imageOf({ config }: Container): string {
+  return imageName(config.image);
+}
