@@ -1,5 +1,6 @@
 // Writes the type declarations of the package to `dist`. The compiler emits one for every source file; only those
-// that the declarations of the entry points import, directly or not, are shipped.
+// that the declarations of the entry points import, directly or not, are shipped. A shipped declaration cannot import
+// a bundled library, so a declaration that does is marked `@internal`.
 
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';

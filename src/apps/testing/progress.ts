@@ -1,5 +1,6 @@
 // The pause between two runs of a `swarmlab/testing` test: lets timers fire, stops the test if its signal is
 // aborted, and prints violations and the progress of a long test on stderr.
+// It also ends a report before Vitest's timeout, which is the only way in which a report depends on real time.
 
 import { eventBudget, type MayContinue } from '../../tools/campaign/counterexample.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';

@@ -1,4 +1,5 @@
 // Executes lists, pipelines, loops and functions. Commands are fibers, so other jobs run while one waits.
+// The package just-bash cannot do this: it runs one command at a time, buffers output, and misreads `x={a,b}`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { RegexTooComplex } from '../../simulation/text/matcher/compile.ts';

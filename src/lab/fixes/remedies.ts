@@ -1,6 +1,8 @@
 // The table of remedies for a service. A row has the precondition of a remedy, its values and its drawback. Reports, the
 // stack check and `lab explain` choose rows and test them in their own ways. Whether a remedy does harm is for the
 // judge to find (explain/future/harm.ts).
+// Remedies that need the record of a run are in explain/future/, and those that need the text of a stack file are in
+// stack-check/remedies/.
 
 import type { CountedFailure } from '../../simulation/cluster/waits.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';

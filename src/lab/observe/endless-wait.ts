@@ -3,6 +3,8 @@
 // There are three proofs. A slot is blocked: no node may take its task, or it is not restarted. Its tasks fail in a loop,
 // for a reason that the next task will meet too (failure-loops.ts). Or no task and no container has a timer that could
 // change anything. Without a proof the command waits on, as for a program that fails only at times.
+// A new timer of a task, or a new source of chance in a container, needs a line here or in failure-loops.ts, and a
+// case in test/lab/observe/long-waits.ts.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { isServing } from '../../simulation/agent/container.ts';

@@ -1,6 +1,7 @@
 // Predicts from the nodes' routing tables how a probe (a request that measures a service) would end, without
 // sending it. Only simple cases are predicted. If the outcome depends on chance or on a change in progress,
 // the forecast is undefined, and the probe has to be sent.
+// A new kind of request failure needs a line here, and a case in test/lab/properties/polling-cases.ts.
 
 import { servesPort } from '../../simulation/agent/commands/listening.ts';
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';

@@ -1,5 +1,6 @@
 // What the components of a swarm say about a task: what it waits for, and why it was stopped. Observers ask here, so
 // that they need not guess from specs and states. What a leader knows is lost with its leadership.
+// The components keep these answers as state and not as notes, so that a clone and a loaded session have them too.
 
 import { type AgentWait, waitOfTask } from '../agent/waits.ts';
 import { instanceOf, type RestartRefusal } from '../manager/orchestrator/history.ts';

@@ -3,6 +3,8 @@
 //
 // For example, worker2 crashes while it runs the last old task of shop. With another seed that task is on worker1,
 // so worker1 crashes. With a third it is on the leader, whose loss is another fault, so that seed has no such machine.
+// A short run without the fault shows where the tasks will be. A copy of the world would not, because it lacks the
+// workload's next command.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings } from '../../lab/base/wording.ts';

@@ -2,6 +2,7 @@
 // it can, so a counterexample shows neither how long the outage lasts nor what takes most of that time. This file
 // makes the same run again without the limit, and with the faults left in force. If one of their repairs would have
 // come during the outage, it also follows the run as it was, because that is the run which a report describes.
+// A copy of the world would not do, because a workload or a condition in TypeScript cannot continue in it.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeKeyOf, isLasting, longestCause, type Reading } from '../../lab/observe/cause/outage-causes.ts';

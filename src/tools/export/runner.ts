@@ -1,4 +1,5 @@
 // The part that all exported scripts share. It is written in bash, and the build copies its files.
+// It uses no Linux namespaces, so that it needs only bash, docker and GNU coreutils.
 
 import { readFileSync } from 'node:fs';
 

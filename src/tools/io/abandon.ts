@@ -1,5 +1,6 @@
 // Abandons the runs of this process, as Ctrl-C asks. An abandoned run throws, so it is neither a pass nor a failure.
 // The error comes from a watcher of the world, and therefore `finally` blocks run and no write is left half done.
+// Code that turns an error into a verdict must let this error pass.
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 

@@ -2,6 +2,7 @@
 //
 // A process creates a claim, an empty file with a unique name, and then lists the folder. If it sees no other claim, it
 // holds the lock: a process that claims later will see this one. Otherwise it withdraws its claim, and tries again.
+// The package proper-lockfile adds listeners for signals, with which Ctrl-C would not end the process at once.
 
 import { randomUUID } from 'node:crypto';
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';

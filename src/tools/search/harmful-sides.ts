@@ -1,6 +1,7 @@
 // A run that has taken the harmless side of a race (simulation/model/races.ts) may have passed by luck, so a
 // search repeats it with the harmful side. It forces one race at a time, because one harmful side can hide
 // another: a rollback that comes early cancels the extra slot.
+// In a campaign, the repeats are part of the same run, so shards need no coordination.
 
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import type { FaultSchedule, ScheduledRace } from '../../lab/session/faults/schedule.ts';

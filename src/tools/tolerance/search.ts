@@ -3,7 +3,7 @@
 //
 // 1. Every set of machines fails, smallest first. A set ignores the properties that one of its subsets
 //    breaks, and is skipped if none is left. For example, if the loss of worker1 breaks the only property, no
-//    pair with worker1 is run.
+//    pair with worker1 is run. Equivalent sets are all run, because the report names each.
 // 2. A run that met a race is repeated with its harmful side (race-repeats.ts).
 // 3. A near miss, a run whose recovery came close to the time limit, is repeated with the plan's
 //    `closerSeeds`, in the passes that `nearMissPasses` returns (search/near-misses.ts). Each block of sets

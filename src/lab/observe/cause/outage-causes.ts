@@ -1,5 +1,6 @@
 // Chooses the cause of an outage from the causes that it had at regular times. No single moment will do: when a
 // limit ends, a service that has waited for its machine for a minute may just be starting.
+// Every run reads these causes, so that a sweep can group its failures.
 
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';

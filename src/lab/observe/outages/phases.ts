@@ -6,6 +6,8 @@
 //
 // A wait that a command or a repair ends, or that never ends, would absorb any time that was saved before it. So the
 // phases before such a wait name no setting.
+//
+// Only a measurement and a report's second run log the waits as they go. Other callers get the log from a replay.
 
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { FailureLimit } from '../../../simulation/cluster/waits.ts';
