@@ -62,7 +62,10 @@ export interface OpenCheck {
   fail(verdict: FailedVerdict, message: string, isMalformed?: boolean): void;
 }
 
-/** Records a check as it begins, so that one that is killed, or still runs when the run ends, does not pass. */
+/**
+ * Records a check as it begins, so that one that is killed, or still runs when the run ends, does not pass.
+ * @internal
+ */
 export function openCheck(name: string, session: Session, { place, followStatus }: Terminal): OpenCheck {
   const check: Check = {
     kind: name === 'wait' ? 'wait' : 'assertion',

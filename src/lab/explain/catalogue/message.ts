@@ -1,27 +1,12 @@
-// Messages: an ID from the catalogue with its arguments. They are plain data, so they can be sent between
-// threads and rendered in any language later.
+// Creates the messages of explanations, and renders the messages of any catalogue.
 
+import type { Arguments, CatalogueMessage } from '../../base/catalogue-message.ts';
 import type { Catalogue } from './english.ts';
 
-/** `Id` is the IDs of its catalogue: by default, that of explanations. */
-export interface Message<Id extends string = keyof Catalogue> {
-  readonly id: Id;
-  readonly args: readonly unknown[];
-}
+export type Message = CatalogueMessage<keyof Catalogue>;
 
 /** A message, or a string that is the same in every language, such as a name or an error from Docker. */
-export type Text<Id extends string = keyof Catalogue> = Message<Id> | string;
-
-/** Where a catalogue entry takes any string, the caller may pass a message, which is rendered first. */
-type Argument<Parameter, Id extends string> = string extends Parameter
-  ? Text<Id>
-  : readonly string[] extends Parameter
-    ? readonly Text<Id>[]
-    : Parameter;
-
-export type Arguments<List extends readonly unknown[], Id extends string> = {
-  [Index in keyof List]: Argument<List[Index], Id>;
-};
+export type Text = Message | string;
 
 /** Creates a message. The arguments are checked against the catalogue entry. */
 export function msg<Id extends keyof Catalogue>(
@@ -32,7 +17,7 @@ export function msg<Id extends keyof Catalogue>(
 }
 
 export function render<Id extends string>(
-  text: Text<Id>,
+  text: CatalogueMessage<Id> | string,
   catalogue: Readonly<Record<NoInfer<Id>, (...args: never) => string>>,
 ): string {
   if (typeof text === 'string') return text;
@@ -57,6 +42,6 @@ export function mentions({ id, args }: Message, ...ids: readonly (keyof Catalogu
   );
 }
 
-function isMessage<Id extends string>(value: unknown): value is Message<Id> {
+function isMessage<Id extends string>(value: unknown): value is CatalogueMessage<Id> {
   return typeof value === 'object' && value !== null && 'id' in value && 'args' in value;
 }

@@ -1,13 +1,10 @@
 // Messages about a project. The stack check's catalogue includes them.
 
-import {
-  type Message as AnyMessage,
-  type Arguments,
-  render,
-} from '../../../lab/explain/catalogue/message.ts';
+import type { Arguments, CatalogueMessage } from '../../../lab/base/catalogue-message.ts';
+import { render } from '../../../lab/explain/catalogue/message.ts';
 import { type Catalogue, english } from './english.ts';
 
-export type Message = AnyMessage<keyof Catalogue>;
+export type Message = CatalogueMessage<keyof Catalogue>;
 export type Text = Message | string;
 
 export function msg<Id extends keyof Catalogue>(

@@ -1,16 +1,13 @@
 // The messages of the stack check. A result has each text in English, and beside it the message for other languages.
 
-import {
-  type Message as AnyMessage,
-  type Arguments,
-  render,
-} from '../../../lab/explain/catalogue/message.ts';
+import type { Arguments, CatalogueMessage } from '../../../lab/base/catalogue-message.ts';
+import { render } from '../../../lab/explain/catalogue/message.ts';
 import { type Catalogue, english } from './english.ts';
 
 /** `column` gives two lines, so it is no message. */
 type Id = Exclude<keyof Catalogue, 'column'>;
 
-export type Message = AnyMessage<Id>;
+export type Message = CatalogueMessage<Id>;
 
 /** A message, or a string that is the same in every language, such as an error from Docker. */
 export type Text = Message | string;

@@ -1,0 +1,19 @@
+// The form of a message of any catalogue: an ID with its arguments. Messages are plain data, so they can be sent between
+// threads and rendered in any language later.
+
+/** `Id` is the IDs of its catalogue. */
+export interface CatalogueMessage<Id extends string> {
+  readonly id: Id;
+  readonly args: readonly unknown[];
+}
+
+/** Where a catalogue entry takes any string, the caller may pass a message, which is rendered first. */
+type Argument<Parameter, Id extends string> = string extends Parameter
+  ? CatalogueMessage<Id> | string
+  : readonly string[] extends Parameter
+    ? readonly (CatalogueMessage<Id> | string)[]
+    : Parameter;
+
+export type Arguments<List extends readonly unknown[], Id extends string> = {
+  [Index in keyof List]: Argument<List[Index], Id>;
+};
