@@ -66,9 +66,9 @@ export function missesSocket(
   memory: NodeMemory,
   body: SwarmTypes['body'],
 ): boolean {
-  const port = dialledPort(body);
-  if (port === undefined || delivery.from === delivery.host) return false;
-  return !listensAt(delivery.addresses, delivery.host, membershipOf(memory), port);
+  const { from, host } = delivery;
+  const port = from === host ? undefined : dialledPort(body);
+  return port !== undefined && !listensAt(delivery.addresses, host, membershipOf(memory), port);
 }
 
 /** The port on which a machine's manager listens for other managers, agents and joining nodes. */

@@ -200,21 +200,22 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     this.#current = undefined;
   }
 
-  get #site(): HostEntry<T> {
+  // This and `#host` are methods, because V8 calls a private getter through its slow runtime.
+  #site(): HostEntry<T> {
     assert(this.#current !== undefined, 'a context is used only while an event is handled');
     return this.#current;
   }
 
-  get #host(): Host<T> {
-    return this.#site.host;
+  #host(): Host<T> {
+    return this.#site().host;
   }
 
   get host(): string {
-    return this.#host.name;
+    return this.#host().name;
   }
 
   get config(): T['config'] {
-    return this.#host.config;
+    return this.#host().config;
   }
 
   get shared(): SharedStorage {
@@ -238,19 +239,19 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   }
 
   hasDevice(name: string): boolean {
-    return this.#host.devices?.has(name) === true;
+    return this.#host().devices?.has(name) === true;
   }
 
   now(): number {
-    return readClock(this.#host.clock, this.#now);
+    return readClock(this.#host().clock, this.#now);
   }
 
   send(to: string, body: T['body']): void {
-    this.#world.send(this.#site, to, this.#cause, body);
+    this.#world.send(this.#site(), to, this.#cause, body);
   }
 
   later(delay: number, body: T['body']): number {
-    return this.#world.later(this.#host, delay, this.#cause, body);
+    return this.#world.later(this.#host(), delay, this.#cause, body);
   }
 
   cancel(timerId: number): void {
@@ -270,31 +271,31 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   }
 
   append(file: string, record: T['record']): void {
-    this.#host.disk.unsynced.push({ kind: 'append', file, record });
+    this.#host().disk.unsynced.push({ kind: 'append', file, record });
   }
 
   replace(file: string, records: readonly T['record'][]): void {
-    this.#host.disk.unsynced.push({ kind: 'replace', file, records: [...records] });
+    this.#host().disk.unsynced.push({ kind: 'replace', file, records: [...records] });
   }
 
   sync(body: T['body']): void {
-    this.#world.sync(this.#host, this.#cause, body);
+    this.#world.sync(this.#host(), this.#cause, body);
   }
 
   read(file: string): DiskFile<T['record']> {
-    return readFile(this.#host.disk, file);
+    return readFile(this.#host().disk, file);
   }
 
   files(): readonly string[] {
-    return fileNames(this.#host.disk);
+    return fileNames(this.#host().disk);
   }
 
   exit(exit: Exit): void {
-    this.#world.exit(this.#host.name, exit);
+    this.#world.exit(this.#host().name, exit);
   }
 
   note(note: T['note']): void {
-    this.#world.note(this.#host.name, note, this.#cause);
+    this.#world.note(this.#host().name, note, this.#cause);
   }
 
   mix(value: number): void {

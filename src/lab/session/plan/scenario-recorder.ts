@@ -118,6 +118,7 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   event({ kind, to, body }: SimEvent<SwarmTypes>): void {
+    if (kind === 'message' || kind === 'timer') return;
     if (this.#isInCommand || this.#session.faults.isActing || !this.#options.isActive()) return;
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
