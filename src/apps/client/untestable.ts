@@ -1,4 +1,5 @@
-// What ends a whole search at once, because no run of the client would test anything, and another might do harm.
+// Errors that end the search of a client at once, because the client does not use the simulated swarm. Further runs
+// would test nothing, and might send commands to a real engine.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
@@ -11,7 +12,7 @@ export function noRequest(): UntestableClient {
   );
 }
 
-/** @throws UntestableClient if that has ended the run */
+/** @throws UntestableClient if the run ended with that error */
 export function requireTestable(checked: CheckedRun): CheckedRun {
   if (checked.run.error instanceof UntestableClient) throw checked.run.error;
   return checked;

@@ -8,7 +8,7 @@ import { caveatCount, notableCaveats, withoutSubject } from '../../tools/sweep/c
 import type { Caveat } from '../../tools/sweep/caveats.ts';
 import { openCaveats, type Review } from '../../tools/sweep/review.ts';
 
-/** @param remedy follows the problems */
+/** @param remedy text to append to the problem messages */
 export function problemsText({ problems, caveats, warnings }: Review, remedy = ''): string {
   const messages = problems.map(({ message }) => (message.includes('\n') ? message : `${message}.`));
   return maskedOutput(() => [messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n'));
@@ -27,7 +27,7 @@ export function printCaveats(title: string, review: Review): void {
 
 const printedCaveats = new Set<string>();
 
-/** For a loop over many labs, whose caveats differ only in times and machines. It prints each caveat once. */
+/** Prints only the caveats not yet printed. In a loop over many labs, they differ only in times and machines. */
 export function printNewCaveats(title: string, review: Review): void {
   const keyOf = (caveat: Caveat): string => {
     const { id, subject, properties, remedy, text } = caveat;

@@ -96,7 +96,7 @@ const checkOptions = options<ScenarioOptions>({
   invariants: boolean,
 });
 
-/** With the option `measure`, it resolves to the outages of each condition with all seeds. */
+/** With the option `measure`, the call resolves to the outages of each condition across all seeds. */
 export function assertScenario<Result = void>(
   target: TestTarget<Result>,
   given: ScenarioOptions & Required<Pick<ScenarioOptions, 'measure'>>,
@@ -169,11 +169,11 @@ async function assertSeeds<Result>(
     const checked = await run({});
     const { session } = checked.run;
     // A plan or a script may set its own seed.
-    const ownSeed = chosenSeed(plainSeed(session.beginning.seed), seed);
+    const runSeed = chosenSeed(plainSeed(session.beginning.seed), seed);
     const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
     const failure = violation ?? checked.broken;
     if (failure !== undefined) {
-      progress.announce(outcomeOf(seed, checked), ownSeed, scheduleText(session.faults.schedule));
+      progress.announce(outcomeOf(seed, checked), runSeed, scheduleText(session.faults.schedule));
       const subject = { ...test, ...settings, ...stepOptionsOf(given) };
       const diagnosed = await diagnose(subject, checked, failure, {
         ...givenRuns(subject, runs, schedule, caveatOptions),
@@ -181,9 +181,9 @@ async function assertSeeds<Result>(
       });
       throw errorOf(
         name,
-        ownSeed,
+        runSeed,
         checked,
-        await withPage(progress.withTimeoutNote(diagnosed), `${name} with seed ${ownSeed}`, run),
+        await withPage(progress.withTimeoutNote(diagnosed), `${name} with seed ${runSeed}`, run),
         verdictError,
         guesses,
       );
@@ -197,7 +197,7 @@ async function assertSeeds<Result>(
         'The faults came after the script, and nothing was checked then: state a property, or call lab.faults.begin() before the assertions.',
       );
     outcomes.push(outcomeOf(seed, checked));
-    if (!measuredRuns.some((each) => each.seed === ownSeed)) measuredRuns.push({ seed: ownSeed, readings });
+    if (!measuredRuns.some((each) => each.seed === runSeed)) measuredRuns.push({ seed: runSeed, readings });
   }
   const judgement = judge({ runs, isUnderFaults }, outcomes);
   const result = reviewed(judgement, caveatsOf(judgement, guesses), caveatOptions);
@@ -208,7 +208,7 @@ async function assertSeeds<Result>(
   return given.measure === undefined ? undefined : summariesOf(measuredRuns);
 }
 
-/** Adds the report to the thrown error if it is writable and nothing was violated, else to `verdictError`. */
+/** Adds the report to the script's error if that is writable and no property was violated, else to `verdictError`. */
 function errorOf(
   title: string,
   seed: string,

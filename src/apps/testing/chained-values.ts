@@ -56,10 +56,10 @@ export function fromPlanStream(plans: Arbitrary<TestPlan>): Arbitrary<TestPlan> 
   });
 }
 
-/** By a plan's `chainedValues`, which its copies share. */
+/** The choices that led to each plan. The key is the plan's `chainedValues` array, which copies of a plan share. */
 const choices = new WeakMap<object, readonly unknown[]>();
 
-/** The user's arbitrary, and all that it has chosen on the way to a plan. Undefined without chained values. */
+/** Returns the user's arbitrary and the choices that led to a plan, or undefined if it has no chained values. */
 export function choicesOf({ chainedValues }: TestPlan): readonly unknown[] | undefined {
   return chainedValues && choices.get(chainedValues);
 }
@@ -115,14 +115,14 @@ function valuesIn(context: unknown): readonly unknown[] {
   return [...(isPlan(value) ? valuesIn(originalContext) : [value]), ...valuesIn(chainedContext)];
 }
 
-/** As `valuesIn`, with the branches of `oneof` and the inputs of `map`. An unknown context equals no other. */
+/** Like `valuesIn`, plus the branches of `oneof` and the inputs of `map`. An unknown context gives a unique symbol. */
 function choicesIn(context: unknown): readonly unknown[] {
   if (isRecord(context) && planContexts.has(context)) return [];
   if (!isRecord(context) || !('originalContext' in context)) return [Symbol()];
   const { originalValue: value, originalContext, chainedContext, selectedIndex } = context;
-  const own =
+  const outerChoices =
     'originalValue' in context && !isPlan(value) ? [value] : [selectedIndex, ...choicesIn(originalContext)];
-  return 'chainedArbitrary' in context ? [...own, ...choicesIn(chainedContext)] : own;
+  return 'chainedArbitrary' in context ? [...outerChoices, ...choicesIn(chainedContext)] : outerChoices;
 }
 
 function isPlan(value: unknown): boolean {

@@ -17,9 +17,9 @@ import { withDocker } from './plan-setup.ts';
 import { planOfReplay } from './replay.ts';
 import { roundsOf } from './rounds.ts';
 
-/** Swarms of several sizes. `managers` and `workers` may be one number. */
+/** Generates swarms of several sizes. `managers` and `workers` may each be a single number. */
 export function clusters(given: WithOneSize<ClusterOptions>): Arbitrary<ClusterRequest>;
-/** Swarms of several sizes, or the one swarm that `cluster` describes. */
+/** Generates swarms of several sizes, or the one swarm that `cluster` describes. */
 export function clusters(given?: ClusterOptions): Arbitrary<ClusterRequest>;
 export function clusters(options: WithOneSize<ClusterOptions> = {}): Arbitrary<ClusterRequest> {
   // The options of `plans` are valid here too.
@@ -44,10 +44,7 @@ function validated(cluster: ClusterRequest): ClusterRequest {
   return cluster;
 }
 
-/**
- * Command lines that create a service of this name, with random replicas, health check, update order and
- * published port.
- */
+/** Generates command lines that create the named service, with random replicas, health check, update order and port. */
 export function services(name: string): Arbitrary<string> {
   text('services: name', name);
   return fc
@@ -66,10 +63,7 @@ export function services(name: string): Arbitrary<string> {
     });
 }
 
-/**
- * Command lines that inject at least one fault into a swarm. Each round is two lines: its faults, then their
- * repair.
- */
+/** Generates command lines that inject at least one fault. Each round is two lines: its faults, then their repair. */
 export function faults(cluster: ClusterRequest, given: FaultOptions = {}): Arbitrary<readonly string[]> {
   const { machines } = clusterShape(cluster);
   checkFaultOptions('faults', given);

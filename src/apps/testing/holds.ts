@@ -70,10 +70,7 @@ import { propertyTest } from './user-test.ts';
  */
 export interface PlanPredicate {
   (plan: TestPlan): Promise<void>;
-  /**
-   * The faults that were injected in all plans run so far, including those that fast-check ran to shrink a
-   * failure.
-   */
+  /** The faults that were injected in all plans run so far, including those that fast-check ran to shrink a failure. */
   readonly faults: FaultCounts;
   /** How many plans have run. */
   readonly runs: number;
@@ -81,7 +78,7 @@ export interface PlanPredicate {
   readonly verdict: Verdict;
   /** A readable summary: the injected faults, each property's exposure and outages, and the caveats. */
   readonly summary: string;
-  /** What the verdict depends on although no run has shown it, such as guesses and untried faults. */
+  /** Unverified assumptions behind the verdict, such as guessed settings and faults that were not tried. */
   readonly caveats: readonly Caveat[];
   /**
    * Runs `fc.assert` with this predicate, and then runs chosen faults on each swarm and setup among the
@@ -128,7 +125,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const merged: HoldsOptions & StepOptions = Object.assign({}, ...settings);
   const tests = new PlanTests({ ...expectations, ...stepOptionsOf(merged) }, merged);
-  const one = (plan: TestPlan): Promise<void> => awaitedRun(one, () => tests.assertOne(plan));
+  const runPlan = (plan: TestPlan): Promise<void> => awaitedRun(runPlan, () => tests.assertOne(plan));
   const assert: PlanTests['assert'] = (...args) =>
     awaitedTest(assert, 'holds(...).assert', () => tests.assert(...args), args[1]?.signal);
   const assertEveryRequest: PlanTests['assertEveryRequest'] = (...args) =>
@@ -138,7 +135,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       () => tests.assertEveryRequest(...args),
       args[1]?.signal,
     );
-  const predicate = Object.assign(one, { assert, assertEveryRequest });
+  const predicate = Object.assign(runPlan, { assert, assertEveryRequest });
   const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
   return Object.defineProperties(Object.assign(predicate, initial), {
     runs: { get: () => tests.runs },
@@ -155,7 +152,7 @@ type Properties = Pick<Expectations, 'lines' | 'custom' | 'invariants'> & StepOp
 class PlanTests {
   /** How many plans have run. The cases of a system search do not count. */
   runs = 0;
-  /** What the latest call of `assertEveryRequest` has not tested. */
+  /** The problems and notes of the latest `assertEveryRequest`, which say what it could not test. */
   leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
   readonly warnings = new Set<string>();
   /** The machines that an injected crash has hit. */
@@ -174,7 +171,7 @@ class PlanTests {
   /** The search results for direct calls. A failure is cached too, so it recurs while fast-check shrinks. */
   readonly #searches = new Map<System, readonly RunOutcome[] | Error>();
   readonly search = new SystemSearch();
-  /** Stops further searches: fast-check is shrinking the failed plan, and a failed case would mislead it. */
+  /** Stops further searches, because a failed case would mislead fast-check while it shrinks the failed plan. */
   #hasPlanFailed = false;
   /**
    * Failure reports, by setup and property. A report already has the smallest counterexample, so it is reused
@@ -183,9 +180,9 @@ class PlanTests {
   readonly #reports = new Map<string, Error>();
   /** The setups whose saved counterexamples have passed. */
   readonly #replayed = new Set<string>();
-  /** Saved counterexamples whose faults no longer touch their property, and plans left out at the time limit. */
+  /** Gaps for saved counterexamples whose faults no longer affect their property, and for plans skipped for time. */
   readonly #gaps: Gap[] = [];
-  /** What was assumed about each project, by its options. Cached, because finding out takes a deployment. */
+  /** The assumptions about each project, keyed by its options. They are cached because each needs a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
   constructor(properties: Properties, userOptions: CaveatOptions) {
@@ -230,7 +227,7 @@ class PlanTests {
     this.#noteSparedManagers();
   }
 
-  /** A pass is otherwise silent about what its search leaves out. This is printed, because one failure is enough. */
+  /** Warns that a pass has not tested the loss of quorum, if a single failed machine is enough to cause it. */
   #noteSparedManagers(): void {
     const { quorum } = this.search;
     const isAccepted = this.#caveatOptions.accept?.some(({ caveat }) => caveat === 'only-manager');

@@ -1,4 +1,4 @@
-// Opens what a test of `swarmlab/testing` runs: a file or a workload, with its project and its machines.
+// Opens the target of a `swarmlab/testing` test: a file or a workload, together with its project and its machines.
 
 import type { Script, TestScenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -26,7 +26,7 @@ import { runTest } from '../../tools/run/test.ts';
 import type { Execution, Workload } from '../../tools/run/workload.ts';
 import { workloadOf } from '../../tools/run/workload-file.ts';
 
-/** What changes a test without an edit of its code. */
+/** Options that change a test without editing its code. */
 export interface ChangeOptions {
   /** Settings as `--set` takes them, such as `['workers=5', 'web.replicas=3', 'PAUSE=30']`. */
   readonly set?: readonly string[] | undefined;
@@ -45,7 +45,7 @@ export const changeChecks: Shape<ChangeOptions> = {
 
 /**
  * Prints where the settings add machines, and which of them the workload overrides.
- * @throws ScenarioFailure as `checkSettings`
+ * @throws ScenarioFailure if `checkSettings` rejects a setting
  * @internal
  */
 export async function announceSettings(
@@ -110,8 +110,8 @@ export function openSystem(
 ): OpenSystem {
   const { source, spec } = open(target, given);
   const subject: Source['subject'] = (properties) => {
-    const own = source.subject(properties);
-    return { ...own, workload: abortable(own.workload, given.signal) };
+    const tested = source.subject(properties);
+    return { ...tested, workload: abortable(tested.workload, given.signal) };
   };
   return { source: { ...source, subject }, spec };
 }
@@ -154,7 +154,7 @@ function inCluster(workload: Workload, cluster: ClusterRequest): Workload {
   });
 }
 
-/** Whether a run has these machines, apart from what settings or a fix change. */
+/** Whether a run has the requested machines, ignoring the changes that settings or a fix have made. */
 export function hasMachines(
   { beginning: { cluster }, amendCluster }: Session,
   machines: Partial<ClusterRequest>,

@@ -52,8 +52,8 @@ class FailedPlan extends Error {
 }
 
 /**
- * Rejects as `fc.assert` does, with the report as the cause.
- * @returns what the time limit has left out of the random plans
+ * Runs the random plans, and then searches their systems. Rejects as `fc.assert` does, with the report as the cause.
+ * @returns a gap if the time limit skipped some of the random plans
  * @internal
  */
 export async function searchPlans(
@@ -127,7 +127,7 @@ export async function searchPlans(
 }
 
 /**
- * The plans that `searchPlans` runs if none fails. Without a seed they differ each time, and seed 1 stands for them.
+ * Returns the plans that `searchPlans` runs if none fails. Without a seed those are random, so seed 1 is used.
  * @internal
  */
 export async function allPlans(
@@ -147,7 +147,7 @@ export async function allPlans(
 const pluginWarning =
   "the plugins of fast-check cover only the random plans, not the chosen faults after them: for a time limit on both, pass timeLimit: '30s' to assert";
 
-/** A global plugin cannot be read. It shows only if it has ended the random plans early. */
+/** Whether fast-check has plugins. Global plugins cannot be read, so they are inferred from an early end. */
 function hasPlugins(parameters: object, planCount: number): boolean {
   const plugins = settingOf(parameters, 'plugins');
   if (Array.isArray(plugins) && plugins.length > 0) return true;
@@ -176,7 +176,7 @@ const timeUp = {
   remedy: 'raise the time limit, or lower numRuns',
 };
 
-/** A parameter of fast-check, which its installed version need not declare. */
+/** Reads a local or global parameter of fast-check, even if the installed version does not declare it. */
 function settingOf(parameters: object, name: string): unknown {
   return new Map(Object.entries({ ...fc.readConfigureGlobal(), ...parameters })).get(name);
 }

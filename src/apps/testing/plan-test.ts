@@ -70,7 +70,7 @@ async function checkSettingsOnce({ set, seed }: TestPlan, { workload }: PlanSubj
   checkedSettings.add(set);
 }
 
-/** As `tryHarmfulSides`, for a plan without a schedule. Its report repeats only lines, so a line sets the race. */
+/** Like `tryHarmfulSides`, for a plan without a schedule. Its replay has only lines, so a line forces the race. */
 async function tryHarmfulLines(
   plan: TestPlan,
   subject: PlanSubject,

@@ -29,9 +29,9 @@ import { isDeployedFirst } from './plan-subject.ts';
 import { type LinesReplay, planOfReplay, type Replay } from './replay.ts';
 import { roundsOf } from './rounds.ts';
 
-/** Whole plans: a swarm, its setup, and at least one fault. `managers` and `workers` may be one number. */
+/** Generates plans: a swarm, its setup, and at least one fault. `managers` and `workers` may each be one number. */
 export function plans<Result = void>(given: WithOneSize<PlanOptions<Result>>): Arbitrary<TestPlan>;
-/** Whole plans: a swarm, its setup, and at least one fault. */
+/** Generates plans: a swarm, its setup, and at least one fault. */
 export function plans<Result = void>(given?: PlanOptions<Result>): Arbitrary<TestPlan>;
 export function plans(options: WithOneSize<PlanOptions> = {}): Arbitrary<TestPlan> {
   const given = readPlanOptions('plans', options);
@@ -89,7 +89,7 @@ function dependOnRun({ targets, spare, by, kinds = [] }: FaultOptions): boolean 
   return kinds.includes('kill') || (targets ?? spare ?? by) !== undefined;
 }
 
-/** The size of the largest swarm for which rounds are needed. */
+/** The number of machines in the largest swarm that the options allow. */
 function mostMachines(given: PlanOptions, { file, project }: Setup, options: FaultOptions): number {
   const { managers, workers } = sizesOf(given);
   const sizeOf = (cluster: ClusterRequest): number => clusterShape(cluster).machines.length;
@@ -139,7 +139,7 @@ function chosenMachines(
   return Object.keys(chosen).length === 0 ? undefined : chosen;
 }
 
-/** With `cluster` or `nodes`, the project runs on exactly that swarm. Otherwise it gets at most a size. */
+/** With `cluster` or `nodes`, the project runs on exactly that swarm. Otherwise only its size may be chosen. */
 function projectSwarmOf(
   given: ClusterOptions,
   cluster: ClusterRequest,
@@ -170,7 +170,8 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
   const needsSize = given.cluster === undefined && !isDeployedFirst(setup);
   if (needsSize && (managers === undefined || workers === undefined))
     throw new ScenarioFailure('plans.replay needs `managers` and `workers`: copy the line from the report');
-  // Shrinking never goes below the smallest size of an option. A larger one is a fix that the user has made since.
+  // Use at least the smallest size that the option allows. Shrinking never goes below that size, so a replay with a
+  // smaller one means that the user has since enlarged the swarm as a fix.
   const sizeOf = (replayed: number, stated: readonly number[] = [0]) => [
     Math.max(replayed, Math.min(...stated)),
   ];

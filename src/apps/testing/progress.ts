@@ -1,6 +1,6 @@
-// The pause between two runs of a `swarmlab/testing` test: lets timers fire, stops the test if its signal is
-// aborted, and prints violations and the progress of a long test on stderr.
-// It also ends a report before Vitest's timeout, which is the only way in which a report depends on real time.
+// Paces a `swarmlab/testing` test between its runs: lets timers fire, stops the test if its signal is aborted, and
+// prints violations and the progress of a long test on stderr. It also cuts a report short before Vitest's timeout,
+// which is the only way in which a report depends on real time.
 
 import { eventBudget, type MayContinue } from '../../tools/campaign/counterexample.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
@@ -16,8 +16,8 @@ import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Sweep } from '../../tools/sweep/sweep.ts';
 
 /**
- * In milliseconds. Progress is printed as lines, not as a bar: test runners forward only whole lines. Each further line
- * comes when the test has run `lineSpacing` times as long, so that a long test prints only a few.
+ * Milliseconds until the first progress line. Test runners forward only whole lines, so there is no progress bar. Each
+ * further line comes when the test has run `lineSpacing` times as long, so that a long test prints only a few.
  */
 const firstLineAfter = 5_000;
 const lineSpacing = 4;
@@ -54,7 +54,7 @@ export class TestProgress {
     if (line !== undefined) printError(line);
   }
 
-  /** Prints the title, the faults and the outage of a failure, because its fix can take much longer. */
+  /** Prints the title, the faults and the outage of a failure now, because finding a fix can take much longer. */
   beginReport(found: RunFailure): void {
     const entry: Entry = { ...openingEntry(found, []), tag: { text: 'swarmlab:', tone: 'bad' } };
     printErrorOnce(firstEntryText(entry, { columns: columnsOf() }));
@@ -67,7 +67,7 @@ export class TestProgress {
     return !isNear;
   }
 
-  /** As `step`, before a run that only improves a report. False means that the run must be left out. */
+  /** Calls `step` before a run that only improves a report. Returns false if there is no time for that run. */
   async mayRefine(activity: string): Promise<boolean> {
     await this.step(activity);
     return this.hasTimeToRefine();
@@ -98,12 +98,12 @@ const timeoutNote =
 /** The part of a timeout that is kept for writing the report: a quarter, within these bounds in milliseconds. */
 const reserve = { share: 0.25, min: 2_000, max: 10_000 };
 
-/** False if the timeout is unknown. Only Vitest reveals it. */
+/** Whether the test is about to time out. Only Vitest reveals its timeout, so this is false in other runners. */
 function isTimeoutNear(): boolean {
   const test = vitestTimeout();
   if (test === undefined) return false;
   const { startTime, timeout } = test;
-  // Tests often replace `Date`.
+  // Avoid `Date.now()`, because tests often fake `Date`.
   const left = startTime + timeout - (performance.timeOrigin + performance.now());
   return left < Math.min(reserve.max, Math.max(reserve.min, timeout * reserve.share));
 }

@@ -159,7 +159,7 @@ function printCaveatsOf({ file, caveats: all }: FileTolerance): void {
     printErrorOnce([withCaveatCount(`swarmlab: ${file}: searched`, caveats), ...lines].join('\n'));
 }
 
-/** @param isSkipped the search has bailed in an earlier target */
+/** @param isSkipped true if `bail` has stopped the search in an earlier target */
 async function search(
   { name, file, workload }: NamedTarget,
   { properties = [], replay, bail, ...rest }: ToleranceOptions & StepOptions,
@@ -177,7 +177,7 @@ async function search(
   const { runner } = planned;
   if (replay !== undefined) await repeat(runner, replay);
 
-  // No command can repeat such a run, so the report offers the option `replay` instead.
+  // No command line can repeat a run that needs TypeScript, so its report offers the option `replay` instead.
   const needsTypeScript = workload !== undefined || customProperties.length > 0 || rest.cluster !== undefined;
   const plan = {
     ...planned.plan,

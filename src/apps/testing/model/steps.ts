@@ -52,7 +52,7 @@ export function scale(name: string, replicas: number): SwarmCommand {
   );
 }
 
-/** @param image default: the tasks are replaced with the same image */
+/** Updates a service. Without an `image`, it replaces the tasks with `--force`. */
 export function update(name: string, image: string | undefined): SwarmCommand {
   const options = image === undefined ? { force: true } : { image };
   return step(
@@ -89,7 +89,7 @@ export function setAvailability(name: string, availability: 'drain' | 'active'):
   );
 }
 
-/** @param value undefined removes the label */
+/** Sets a node label, or removes it if `value` is undefined. */
 export function label(name: string, key: string, value: string | undefined): SwarmCommand {
   const options = value === undefined ? { removeLabels: [key] } : { addLabels: { [key]: value } };
   return step(
