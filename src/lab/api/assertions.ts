@@ -17,7 +17,8 @@ import { LabListeners } from './listeners.ts';
 
 export class LabAssertions extends LabListeners {
   /**
-   * Asserts a built-in condition: `lab.expect('web responds')`. One about requests takes the time to send them.
+   * Asserts a built-in condition: `lab.expect('web responds')`. A condition about requests advances virtual time while
+   * it sends them.
    * @throws ScenarioFailure if it is false
    */
   expect(condition: string): void;
@@ -145,7 +146,7 @@ export class LabAssertions extends LabListeners {
 
   /**
    * Stops checking a property, once an outage that is in progress has ended.
-   * @param property its text or name, or `all` for every one but those with `eventually`
+   * @param property its text or name, or `all` for all properties except those with `eventually`
    */
   endProperty(property: string): void {
     text('the property to end', property);
@@ -174,11 +175,11 @@ export class LabAssertions extends LabListeners {
     this.driver.session.properties.assertions.add({ text: name });
   }
 
-  /** @param check throws, or returns the description of what has held */
+  /** @param check throws if the assertion fails, and otherwise returns its description */
   #assert(name: string, check: () => string): void {
     const { session } = this.driver;
     const { unmet } = session.properties.assertions.state;
-    // It stays there if the script catches the error, until the same assertion holds.
+    // If the script catches the error, the name stays in `unmet` until the same assertion holds.
     unmet.add(name);
     const description = check();
     unmet.delete(name);
@@ -188,7 +189,7 @@ export class LabAssertions extends LabListeners {
   }
 }
 
-/** The getters are the object's own, so that `JSON.stringify` and `toEqual` see their values. */
+/** Wraps a meter in getters that are own properties, so that `JSON.stringify` and `toEqual` see their values. */
 function live(meter: Meter): Measurement {
   return {
     condition: meter.stated.property.text,

@@ -60,11 +60,11 @@ export interface Output {
 
 /** One call of a property's condition. */
 export interface ConditionCall {
-  /** Whether `lab.alive` also gives the containers that are not healthy. */
+  /** Whether `lab.alive` also returns unhealthy containers. */
   readonly countsUnhealthy: boolean;
   /** The name of a service with unhealthy containers, if the condition has called `lab.alive` for one. */
   unhealthyOf?: string;
-  /** The same, if those containers make the service run more containers than it has replicas. */
+  /** Like `unhealthyOf`, but set only if those containers give the service more containers than replicas. */
   surplusOf?: string;
 }
 
@@ -73,7 +73,7 @@ export class DockerClients {
   condition: ConditionCall | undefined;
   readonly #driver: Driver;
   readonly #engines = new Map<string, Endpoint>();
-  /** The client configuration (`~/.docker`), shared by all machines, apart from their logins. */
+  /** The client configuration (`~/.docker`). All machines share it, but each has its own registry logins. */
   config = emptyConfig();
   #isReadOnly = false;
   #isPolling = false;
@@ -143,7 +143,7 @@ export class DockerClients {
    * @throws Rejection with docker's error message if the command fails
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
-    const words = wordsOf(line);
+    const words = dockerArgsOf(line);
     const command = labelCommand(this.#driver.session, words);
     const isChanged = command !== undefined && command.args.length < words.length;
     const output = this.#run(host, isChanged ? command.args : line, this.#withVariables(words, input));
@@ -151,19 +151,19 @@ export class DockerClients {
     return output;
   }
 
-  /** Gives the variables of the settings to a command that reads stack files. */
+  /** Adds the variables from `--set` to the environment of a command that reads stack files. */
   #withVariables(words: readonly string[], input: Input | undefined): Input | undefined {
     const { variables } = this.#driver.session;
     if (!words.some((word) => word === 'stack' || word === 'compose')) return input;
-    const own = Object.entries(input?.env ?? {}).map(
+    const commandEnv = Object.entries(input?.env ?? {}).map(
       ([name, value]) => [name, variables.assigned(name, value, /* isFromFile */ false)] as const,
     );
-    return { ...input, env: Object.fromEntries([...variables.values, ...own]) };
+    return { ...input, env: Object.fromEntries([...variables.values, ...commandEnv]) };
   }
 
   #run(host: string, line: string | readonly string[], input?: Input): string {
     return this.#command(host, line, input, () => {
-      const words = wordsOf(line);
+      const words = dockerArgsOf(line);
       const { exitCode, stdout, stderr } = this.#output(host, words, input);
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
@@ -181,7 +181,7 @@ export class DockerClients {
    */
   stream(host: string, line: readonly string[], input?: Input): string {
     return this.#command(host, line, undefined, () => {
-      const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
+      const { exitCode, stderr, both } = this.#output(host, dockerArgsOf(line), input);
       const brokeAfterStart = /^error from daemon in stream: /m.test(stderr);
       if (exitCode === 1 && !brokeAfterStart) throw new Rejection(trimNewlines(stderr));
       return trimNewlines(both);
@@ -189,7 +189,7 @@ export class DockerClients {
   }
 
   /**
-   * Fetches as data what a command would list. The story shows `line`.
+   * Runs a listing command as an API call that returns data, and shows it as `line` in the story.
    * @throws Rejection with docker's error message
    */
   read<R>(host: string, line: readonly string[], read: (client: ApiClient) => Fiber<R>): R {
@@ -206,7 +206,6 @@ export class DockerClients {
     });
   }
 
-  /** The engine of a machine. */
   engine(host: string): Endpoint {
     if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host);
     let engine = this.#engines.get(host);
@@ -218,14 +217,14 @@ export class DockerClients {
   }
 
   /** Runs `act` as a command, and adds the command and any error to the story. */
-  #command<R>(host: string, given: string | readonly string[], input: Input | undefined, act: () => R): R {
-    const line = textOf(given);
+  #command<R>(host: string, command: string | readonly string[], input: Input | undefined, act: () => R): R {
+    const line = textOf(command);
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
     const { session, context } = this.#driver;
-    this.#reportValues(wordsOf(given), input);
+    this.#reportValues(dockerArgsOf(command), input);
     session.addStoryCommand(host, line);
-    const onResult = session.narrator?.onCommand(host, ['docker', ...wordsOf(given)]);
+    const onResult = session.narrator?.onCommand(host, ['docker', ...dockerArgsOf(command)]);
     context.recorder?.docker(host, line, input?.stdin ?? '', input?.env ?? {});
     this.#driver.runUntil(() => false, clientStartupTime);
     try {
@@ -240,7 +239,7 @@ export class DockerClients {
       this.#onStderr(host, error.message);
       if (!hasDaemon(this.swarm, host))
         error.remedy = `The command ran on ${host}, which is down: run it with lab.atLeader() or lab.at(machine).`;
-      else if (typeof given === 'string' && hasShellSyntax(given))
+      else if (typeof command === 'string' && hasShellSyntax(command))
         error.remedy =
           'lab.docker has no shell, so it has no pipes, redirections or substitutions: run one command, and process its result in your code.';
       throw error;
@@ -369,14 +368,14 @@ export class DockerClients {
 }
 
 /**
- * Treats a task as desired to run. In a listing without the desired state, a task that Swarm has given up
- * looks like any other.
+ * Treats a task as desired to run. In a listing without the desired state, a task that Swarm has shut down looks like
+ * any other.
  */
 function asDesired(task: TaskView): TaskView {
   return { ...task, desired: 'running' };
 }
 
-function wordsOf(line: string | readonly string[]): readonly string[] {
+function dockerArgsOf(line: string | readonly string[]): readonly string[] {
   if (typeof line !== 'string') {
     list(text)('the arguments of docker', line);
     return line;

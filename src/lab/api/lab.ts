@@ -71,7 +71,7 @@ export class Lab extends LabAssertions {
   }
 
   /**
-   * Gives a new lab object what its original holds outside its session.
+   * Copies the state that a lab object keeps outside its session to a clone.
    * @internal
    * @throws ScenarioFailure if the original has traffic or a listener
    */
@@ -259,15 +259,12 @@ export class Lab extends LabAssertions {
     this.driver.call(removeMachine, name);
   }
 
-  /** The seed of the run. In a clone with a seed, it is that seed. */
+  /** The seed of the run. A clone that was given a seed returns that seed. */
   get seed(): string {
     return plainSeed(this.#session.seeds.at(-1) ?? '');
   }
 
-  /**
-   * Returns a random integer from 0 to `bound` - 1, determined by the seed. `purpose` names the random
-   * stream.
-   */
+  /** Returns a random integer from 0 to `bound` - 1, determined by the seed. `purpose` names the random stream. */
   random(purpose: string, bound: number): number {
     number('the bound of lab.random', bound);
     if (!Number.isSafeInteger(bound) || bound < 1) {
@@ -375,7 +372,7 @@ export class Lab extends LabAssertions {
   }
 }
 
-/** A copy of `data` for template literals and `console.log`. JSON and deep equality see only the data. */
+/** Copies `data` so that template literals and `console.log` show `printed`. JSON and deep equality see the data. */
 function printingAs<Data extends object>(printed: string, data: Data): Data {
   const method = { value: () => printed, writable: true, configurable: true };
   return Object.defineProperties(

@@ -49,14 +49,14 @@ export function flattened({ value }: ExpandedAssignment): string {
   return `(${value.map((each) => (each.key === undefined ? each.value : `[${each.key}]=${each.value}`)).join(' ')})`;
 }
 
-/** As `set -x` prints it. */
+/** Formats an assignment as `set -x` prints it. */
 export function tracedText(assignment: ExpandedAssignment): string {
   const { name, append, value } = assignment;
   const text = typeof value === 'string' && value !== '' ? quoteIfNeeded(value) : flattened(assignment);
   return `${name}${append ? '+' : ''}=${text}`;
 }
 
-/** The value that an assignment stores, which the user may have replaced. */
+/** Returns the value that an assignment stores: the script's value, unless the user has overridden the variable. */
 export function assignedValue({ system, frames, place }: Shell, name: string, value: string): string {
   const location = place && `${place.file}: line ${place.line}`;
   return system.givenVariables?.assigned(name, value, frames[0]?.name === 'source', location) ?? value;
@@ -86,8 +86,8 @@ export function* assignTo(
       yield* shell.printError(`${name}: ${element.key ?? element.value}: bad array subscript`);
       continue;
     }
-    const made = combined(shell, target, element.append ? items.get(key) : undefined, element.value);
-    items.set(key, withCaseAttribute(made, target));
+    const newValue = combined(shell, target, element.append ? items.get(key) : undefined, element.value);
+    items.set(key, withCaseAttribute(newValue, target));
     next = Number(key) + 1;
   }
 }

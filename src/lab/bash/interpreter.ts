@@ -71,7 +71,7 @@ function* runStatement(shell: Shell, statement: StatementNode): Fiber<number> {
   return yield* runList(shell, statement);
 }
 
-/** Pipelines with `&&` and `||` between them. */
+/** Runs pipelines that are joined by `&&` and `||`. */
 function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<number> {
   let status = 0;
   for (const [i, pipeline] of pipelines.entries()) {
@@ -120,7 +120,7 @@ function countsFailures(commands: readonly CommandNode[]): boolean {
 }
 
 /**
- * Handles an untested failure.
+ * Reports a failure that no condition tests, and runs the ERR trap.
  * @param hadTrap whether there was an ERR trap when the command started
  * @throws Exit under `set -e`
  */
@@ -162,23 +162,24 @@ function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
 /** Runs the commands of a pipeline concurrently, each in a subshell. */
 function* runStages(shell: Shell, { commands }: PipelineNode): Fiber<number> {
   const stages: Process[] = [];
-  let before: Pipe | undefined;
+  let pipe: Pipe | undefined;
   // With `lastpipe` the last command runs in this shell, so the variables that it sets stay.
-  const own = shell.options.has('lastpipe') && !shell.isInteractive ? commands.at(-1) : undefined;
-  const variables = own === undefined ? 'borrow' : 'copy';
+  const lastStage = shell.options.has('lastpipe') && !shell.isInteractive ? commands.at(-1) : undefined;
+  const variables = lastStage === undefined ? 'borrow' : 'copy';
   const statuses: number[] = [];
   for (const [i, command] of commands.entries()) {
-    if (command === own) break;
+    if (command === lastStage) break;
     const descriptors = shell.descriptors.copy();
-    if (before !== undefined) descriptors.set(0, before.input);
-    before = i === commands.length - 1 ? undefined : new Pipe();
-    if (before !== undefined) descriptors.set(1, before.output);
+    if (pipe !== undefined) descriptors.set(0, pipe.input);
+    pipe = i === commands.length - 1 ? undefined : new Pipe();
+    if (pipe !== undefined) descriptors.set(1, pipe.output);
     moveTo(shell, command);
     if (command.type === 'SimpleCommand' && !shell.isInTrap) shell.command = command;
     stages.push(startShell(shell, (inner) => runCommand(inner, command), { descriptors, variables }));
   }
   try {
-    if (own !== undefined && before !== undefined) statuses.push(yield* runReading(shell, own, before));
+    if (lastStage !== undefined && pipe !== undefined)
+      statuses.push(yield* runReading(shell, lastStage, pipe));
     yield until(() => stages.every(({ status }) => status !== undefined));
   } finally {
     for (const stage of stages) stage.kill('TERM');

@@ -46,7 +46,7 @@ export function isExecutable(shell: Shell, path: string): boolean {
   return ((shell.files.find(shell.path(path))?.mode ?? 0) & 0o111) !== 0;
 }
 
-/** Built-in programs are in `/usr/bin`. A script elsewhere may have the same name as one. */
+/** Returns the built-in program at a path in `/bin` or `/usr/bin`. A script elsewhere may share its name. */
 function programAt(system: System, path: string): ShellProgram | undefined {
   const [, name] = /^\/(?:usr\/)?bin\/([^/]+)$/.exec(path) ?? [];
   return name === undefined ? undefined : system.program(name);

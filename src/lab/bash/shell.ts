@@ -22,9 +22,9 @@ export interface System {
   readonly resolveHost: (host: string) => string;
   /** Microseconds since 1970. */
   readonly now: () => number;
-  /** The same by a machine's own clock, which may be wrong. */
+  /** The time on one machine's clock, which may be wrong, in microseconds since 1970. */
   readonly dateOn: (host: string) => number;
-  /** The name of a machine's process that no shell has started, and that `pkill` therefore signals. */
+  /** Returns the name of the system process with this ID, such as `dockerd`, so that `kill` can pass it to `pkill`. */
   readonly serviceOf?: (host: string, pid: number) => string | undefined;
   /** A seeded random integer in [0, bound). */
   readonly draw: (bound: number) => number;
@@ -34,7 +34,7 @@ export interface System {
   readonly interceptor?: Interceptor;
   /** A message to print in place of `command not found`. */
   readonly whyNotInstalled?: (name: string) => string | undefined;
-  /** Receives what a program or a builtin is asked for and does not simulate, wherever standard error goes. */
+  /** Receives each request for a feature that a program or builtin does not simulate, even if stderr is redirected. */
   readonly onOmission?: (omission: Omission, place: Place | undefined) => void;
   /** Returns and clears the Ctrl-C flag. If it was set, the rest of the line is skipped. */
   readonly takeInterrupt: () => boolean;
@@ -42,10 +42,7 @@ export interface System {
   readonly history: () => readonly string[];
   /** Runs a script in an existing shell, and returns its status. */
   readonly evaluate: (shell: Shell, script: ScriptNode) => Fiber<number>;
-  /**
-   * Set while a condition is evaluated, when programs must be read-only. Called with the reason if one is
-   * rejected.
-   */
+  /** Set while a condition is evaluated, when programs must be read-only. Called with the reason if one is rejected. */
   readonly rejectWrite?: (reason: string) => void;
   /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
@@ -53,7 +50,7 @@ export interface System {
   readonly onError?: ((failure: CommandFailure) => void) | undefined;
   /** Receives each assignment of a text to a variable. */
   readonly onAssign?: (name: string, value: string, isSourced: boolean) => void;
-  /** The variables that the user gives to a script in place of its own values. */
+  /** The variables that the user sets for a script, which override the script's own values. */
   readonly givenVariables?: {
     onRead(name: string, value: unknown): void;
     /** Returns the value to store. */
@@ -76,11 +73,11 @@ export interface CommandFailure {
   readonly words?: readonly string[];
   /** What the command wrote to standard error. */
   readonly message?: string;
-  /** The script has taken that message into a command substitution, as with `out=$(COMMAND 2>&1)`. */
+  /** True if the script captured the message in a command substitution, as with `out=$(COMMAND 2>&1)`. */
   readonly isCaptured?: boolean;
-  /** Absent for a line that was typed. */
+  /** The file and line of the command. Absent for a line that was typed at a prompt. */
   readonly place?: Place | undefined;
-  /** The status causes of its process. A cause that is added here learns whether the script reads the status later. */
+  /** The status causes of the command's process. A cause added here is marked if the script tests the status later. */
   readonly causes?: StatusCauses;
 }
 
@@ -108,7 +105,7 @@ export interface Job {
 export interface Frame {
   readonly name: string;
   readonly source: string;
-  /** The line it was called from. */
+  /** The line of the call. */
   readonly line: number;
 }
 
@@ -142,11 +139,11 @@ export class Shell {
   activeAliases: readonly string[] = [];
   /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
   readonly traps = new Map<string, string>();
-  /** The traps of its parent, which a subshell lists until it sets one. */
+  /** The parent shell's traps. `trap` in a subshell lists them until the subshell sets a trap. */
   parentTraps: ReadonlyMap<string, string> | undefined;
   readonly pendingSignals: Signal[] = [];
   readonly jobs: Job[] = [];
-  /** The jobs of its parent, which a subshell lists, as in `kill $(jobs -p)`. */
+  /** The parent shell's jobs. `jobs` in a subshell lists them, as in `kill $(jobs -p)`. */
   parentJobs: readonly Job[] = [];
   lastJob: Process | undefined;
   status = 0;
@@ -277,7 +274,7 @@ export class Shell {
     if (this.options.has('allexport')) this.variables.findOrCreate(name).exported = true;
   }
 
-  /** Counts a text that it may keep against the limit of memory. @throws LimitExceeded */
+  /** Counts a string that the shell may keep against the memory limit. @throws LimitExceeded */
   produce(text: string): void {
     this.system.processes.memory.produce(this, text);
   }
@@ -288,7 +285,7 @@ export class Shell {
     yield* this.write(2, `${place}: ${message}\n`);
   }
 
-  /** Reports something that a program or a builtin does not simulate. @returns its message, after its name */
+  /** Reports a feature that a program or a builtin does not simulate. @returns the error message for it */
   omit(program: string, given: Omission): string {
     const omission = omissionOf(program, given);
     this.system.onOmission?.(omission, this.place);
@@ -324,7 +321,7 @@ export class Shell {
       this.system.onFailure?.({ ...failure, place: this.place, causes: this.proc.causes });
   }
 
-  /** Reports the error message of a program. A trap runs because of another failure, so its own do not count. */
+  /** Reports a program's error message, except in a trap: a trap runs because of an earlier failure. */
   reportError(failure: CommandFailure): void {
     if (!this.isInTrap) this.system.onError?.({ ...failure, place: this.place });
   }

@@ -40,7 +40,7 @@ export function* runSimple(shell: Shell, command: SimpleCommand): Fiber<number> 
   return yield* runExpanded(shell, command, words, () => runWords(shell, words));
 }
 
-/** The assignments hold only for the command, and neither they nor the redirections see the other. */
+/** Runs a command with its temporary assignments and its redirections. Neither affects the expansion of the other. */
 function* runExpanded(
   shell: Shell,
   { assignments, redirections }: SimpleCommand,
@@ -107,10 +107,7 @@ function aliasOf(shell: Shell, { text = '' }: WordNode): string | undefined {
     : undefined;
 }
 
-/**
- * Parses the command again with the text of its alias. After one that ends with a blank, the next word may be
- * one too.
- */
+/** Parses and runs the command with its alias expanded. If an alias ends in a blank, the next word is expanded too. */
 function* runAlias(shell: Shell, command: SimpleCommand, words: readonly WordNode[]): Fiber<number> {
   const { activeAliases, lineOffset } = shell;
   const count = words.findIndex((word) => !aliasOf(shell, word)?.endsWith(' ')) + 1 || words.length;
@@ -166,7 +163,7 @@ function* callFunction(
   shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
   shell.loops = 0;
   shell.lineOffset = 0;
-  // A function does not inherit these traps, but one that it sets stays.
+  // A function does not inherit the ERR and RETURN traps by default. A trap that the function sets outlives the call.
   const hiddenTraps = [...shell.traps].filter(
     ([trap]) => (trap === 'ERR' || trap === 'RETURN') && !shell.passesOn(trap),
   );

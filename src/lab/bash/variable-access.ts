@@ -20,7 +20,7 @@ export function splitSubscript(name: string): readonly [name: string, subscript:
   return [base, subscript];
 }
 
-/** Whether it is a name, with or without a subscript. */
+/** Whether the text is a variable name, with or without a subscript. */
 export function isAssignable(text: string): boolean {
   return isName(splitSubscript(text)[0]);
 }
@@ -162,21 +162,21 @@ export function* setVariable(
   { append = false, variable }: { readonly append?: boolean; readonly variable?: Variable } = {},
 ): Fiber<void> {
   if (name === 'SECONDS' && !append && shell.variables.find(name) === undefined) {
-    // It keeps counting from the assigned value.
+    // `SECONDS` keeps counting from the assigned value.
     shell.startedAt = shell.system.now() - (Number.parseInt(value, 10) || 0) * second;
     return;
   }
-  // An assignment only seeds it, and the numbers come from the world.
+  // Ignore an assignment to `RANDOM`. In bash it only seeds the generator, and here the world's seed does that.
   if (name === 'RANDOM' && variable === undefined) return;
   if (name === 'OPTIND') shell.optionLetter = 0;
   const [base, subscript] = splitSubscript(variable === undefined ? shell.variables.resolve(name) : name);
   const target = variable ?? shell.variables.findOrCreate(base);
   const key = subscript === undefined ? '0' : yield* keyOf(shell, target.value, subscript);
   if (key === undefined) throw new ShellError(`${name}: bad array subscript`);
-  const made = combined(shell, target, append ? itemsOf(target.value).get(key) : undefined, value);
-  if (subscript === undefined) assign(base, target, made);
-  else setItem(target, base, key, made);
-  shell.system.onAssign?.(base, made, shell.frames[0]?.name === 'source');
+  const newValue = combined(shell, target, append ? itemsOf(target.value).get(key) : undefined, value);
+  if (subscript === undefined) assign(base, target, newValue);
+  else setItem(target, base, key, newValue);
+  shell.system.onAssign?.(base, newValue, shell.frames[0]?.name === 'source');
   if (shell.options.has('allexport')) target.exported = true;
 }
 

@@ -1,4 +1,4 @@
-// The edits of a spec that remedies are made of (remedies.ts). forms.ts derives what the user must type from the changed spec.
+// The spec edits that remedies (remedies.ts) consist of. forms.ts derives the user's commands from the edited spec.
 
 import { defaultUpdateConfig } from '../../simulation/model/defaults.ts';
 import { encodeBase64 } from '../../simulation/model/encoding/base64.ts';
@@ -33,7 +33,7 @@ function placement(change: (old: Placement) => Partial<Placement>): SpecEdit {
   return task((old) => ({ placement: { ...old.placement, ...change(old.placement) } }));
 }
 
-/** Zero and the empty test stand for the values of the image. */
+/** A health check that inherits everything from the image: zero and the empty test mean "not set". */
 const inheritedCheck: HealthCheck = {
   test: [],
   interval: 0,
@@ -78,7 +78,7 @@ export const edits = {
     ...spec,
     rollback: { ...defaultUpdateConfig, ...spec.rollback, ...change },
   }),
-  /** Also for rollbacks, which would otherwise still run two tasks side by side. */
+  /** Sets the order of rollbacks too, which would otherwise still run two tasks side by side. */
   stopFirst: () => (spec) => ({
     ...spec,
     ...(spec.update && { update: { ...spec.update, order: 'stop-first' } }),

@@ -1,5 +1,5 @@
-// Health check commands. A test that cannot run kills every container, so there is one only for images whose
-// programs are known. Most tests open a TCP connection, which is right for any protocol and any URL layout.
+// Proposes health check commands. A test that cannot run kills every container, so a command is proposed only for
+// images whose programs are known. Most tests open a TCP connection, which works for any protocol and URL layout.
 
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { tagOf } from '../../simulation/model/images/image.ts';
@@ -32,10 +32,10 @@ export function healthTestOfImage(image: string, number: number): string | undef
   return tool && tests[tool](number);
 }
 
-/** Stands for a command that the user has to choose. */
+/** The placeholder for a command that the user has to choose. */
 export const unknownTest = 'CHECK';
 
-/** Undefined if the image is known to have no program for a test. Nothing shows which programs any other image has. */
+/** The test to propose: the placeholder for an unknown image, or undefined if a known image has no suitable program. */
 export function proposedTest(image: string, port: number): string | undefined {
   return healthTestOfImage(image, port) ?? (hasKnownPrograms(image) ? undefined : unknownTest);
 }

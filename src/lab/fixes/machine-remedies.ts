@@ -1,5 +1,5 @@
-// The part of the table of remedies (remedies.ts) that changes machines or the swarm, and no service. A report makes
-// such a change in the user's test, and `lab explain` and the stack check print commands.
+// The remedies that change machines or the swarm rather than a service (remedies.ts has those for services). A report
+// applies such a change to the user's test, while `lab explain` and the stack check print commands.
 
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import { graceNormal } from '../../simulation/manager/dispatcher/nodes.ts';
@@ -48,7 +48,7 @@ export function moreManagers(
   return managers > 5 ? undefined : { managers, drawback: 'gives further machines all secrets of the swarm' };
 }
 
-/** Puts the source of a bind mount on each machine that the service may run on. Undefined if all of them have it. */
+/** The remedy that copies a bind mount's source to each machine that may run the service. Undefined if all have it. */
 export function pathCopy(
   { name, task }: ServiceSpec,
   path: string,
@@ -68,7 +68,7 @@ export function pathCopy(
   };
 }
 
-/** Creates a path on a machine, in place of the user's copy. */
+/** The world input that creates a path on a machine, which simulates the user's copying. */
 export function pathInput(host: string, name: string) {
   return {
     kind: 'command',
@@ -110,13 +110,13 @@ export function mayUseNewWorker({ task }: ServiceSpec, nodes: readonly Node[]): 
   );
 }
 
-/** The name of a node in a command: its ID if the machine has joined again, because Docker refuses a name with two entries. */
+/** The host name of a node, or its ID if the machine has joined twice, because Docker rejects an ambiguous name. */
 export function nodeArgument({ id, description }: Node, nodes: readonly Node[]): string {
   const alike = nodes.filter((each) => each.description?.hostname === description?.hostname);
   return alike.length > 1 ? id : (description?.hostname ?? id);
 }
 
-/** Docker cannot change the content of a secret or a config. Undefined for any other error of a deploy. */
+/** Proposes a new name if a deploy failed because Docker cannot change a secret's or config's content. */
 export function renamedFile(
   error: string,
 ): { readonly kind: 'secret' | 'config'; readonly name: string; readonly next: string } | undefined {

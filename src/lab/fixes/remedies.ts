@@ -1,6 +1,5 @@
-// The table of remedies for a service. A row has the precondition of a remedy, its values and its drawback. Reports, the
-// stack check and `lab explain` choose rows and test them in their own ways. Whether a remedy does harm is for the
-// judge to find (explain/future/harm.ts).
+// The table of remedies for a service. Each row has a remedy's precondition, its values and its drawback. Reports, the
+// stack check and `lab explain` each choose and test rows, and explain/future/harm.ts decides whether one does harm.
 // Remedies that need the record of a run are in explain/future/, and those that need the text of a stack file are in
 // stack-check/remedies/.
 
@@ -22,9 +21,9 @@ import { fileChanges } from './forms.ts';
 import { unknownTest } from './health-tests.ts';
 import { mebibyte, type ProgramNeeds, roundUp, startPeriodFor, usualValues } from './values.ts';
 
-/** What a front end knows about a service beyond its spec. The defaults leave each decision to the test. */
+/** What a caller knows about a service beyond its spec. The defaults allow every remedy, so that a test run decides. */
 export interface ServiceFacts extends ProgramNeeds {
-  /** As the user has written it. */
+  /** The service's name as the user wrote it. */
   readonly name: string;
   /** Whether a new container can run beside the old one. */
   readonly canOverlap: boolean;
@@ -45,7 +44,7 @@ export interface RemedyWords {
   readonly name: RemedyName;
   /** An imperative clause, such as `give web 2 replicas`. */
   readonly action: string;
-  /** Completes "..., which" and "The change". */
+  /** The cost of the remedy: a verb phrase that can follow "..., which" or "The change". */
   readonly drawback?: string | undefined;
   /** The name or the command that a translation must contain. */
   readonly detail?: string;
@@ -68,7 +67,7 @@ const table = {
   oneMoreReplica: ({ name, replicas }) =>
     replicas > 0 && { action: `give ${name} ${replicas + 1} replicas`, edit: edits.replicas(replicas + 1) },
   scaleUp: () => ({ action: 'scale the service up', edit: edits.replicas(1) }),
-  /** @param placed how many tasks the swarm has room for. An update needs room for as many again */
+  /** @param placed how many tasks the swarm has room for. The remedy halves that, to leave room for an update */
   scaleDown: (_, placed: number) =>
     placed > 1 && { action: 'scale the service down', edit: edits.replicas(Math.floor(placed / 2)) },
   global: ({ name, replicas }) =>
@@ -100,7 +99,7 @@ const table = {
   /** @param label such as `node.labels.zone` */
   spread: ({ name, replicas }, label: string) =>
     replicas > 1 && { action: `spread ${name} by ${label}`, edit: edits.spread(label) },
-  /** Only new tasks follow a preference. */
+  /** Also forces an update, because only new tasks follow a preference. */
   correctPreference: (_, written: string, meant: string) => ({
     action: 'correct the preference',
     edit: allEdits(edits.correctPreference(written, meant), edits.force()),
@@ -120,10 +119,10 @@ const table = {
   }),
   pin: (subject, machine: string) =>
     equalitiesOn('node.hostname', subject.spec).length === 0 && pin(subject, machine, 'one machine'),
-  /** @param constraint default: the name of the machine */
+  /** @param constraint default: a constraint on the machine's host name */
   pinToData: (subject, machine: string, constraint?: string) =>
     pin(subject, machine, 'the machine with its data', constraint),
-  // A global service would no longer cover all machines.
+  // These two skip global services, which would no longer cover all machines.
   onManagers: ({ name, replicas }) =>
     replicas > 0 && {
       action: `keep ${name} on the managers`,
@@ -149,7 +148,7 @@ const table = {
       drawback: 'leaves a task pending when no machine has room',
       detail: name,
     },
-  /** Never below what the program uses. */
+  /** Never lowers the memory reservation below what the program uses. */
   lowerReservation: ({ name, spec, memoryBytes }, fitting: Resources | undefined) =>
     fitting !== undefined &&
     fitting.memoryBytes >= Math.min(memoryBytes, spec.task.reservations.memoryBytes) && {
@@ -188,7 +187,7 @@ const table = {
     }
     return { action: 'publish another port', edit: edits.ports((port) => moved.get(portKey(port)) ?? port) };
   },
-  /** A proxy may need a label to use a virtual IP that the service has already. */
+  /** Offered even if the service has a virtual IP already, because a proxy may need a label to use it. */
   virtualIp: ({ name }) => ({
     action: `give ${name} a virtual IP`,
     edit: edits.virtualIp(),
@@ -301,7 +300,7 @@ const table = {
     action: rollout === 'update' ? `update ${name} without a delay` : `roll ${name} back without a delay`,
     edit: edits[rollout]({ delay: 0 }),
   }),
-  /** @param monitor the least monitor period. Default: the present one */
+  /** @param monitor the minimum monitor period. Default: keep the current period */
   autoRollback({ name, spec }, monitor: number = 0) {
     const isLonger = monitor > (spec.update?.monitor ?? 0);
     return {
@@ -316,7 +315,7 @@ const table = {
     edit: edits[rollout]({ monitor }),
     drawback: 'overlooks later failures',
   }),
-  /** Tolerates one failed task more. A ratio of 1 would never stop an update. */
+  /** Tolerates one more failed task. Not offered if the ratio would be 1, which never stops an update. */
   higherFailureRatio: ({ name }, { failedTasks, slots }: CountedFailure) =>
     failedTasks < slots && {
       action: `raise the failure ratio of ${name}`,
@@ -335,7 +334,7 @@ function equalitiesOn(wanted: string, { task }: ServiceSpec): readonly string[] 
   );
 }
 
-/** On one machine, a start-first update would give the files of the service a second writer. */
+/** Pins a service to a machine. If it needs its own files, it also gets stop-first, to prevent a second writer. */
 function pin(
   { name, spec, replicas, needsOwnFiles }: Subject,
   machine: string,
@@ -380,7 +379,7 @@ export type Values = {
 const rows: { readonly [Name in RemedyName]: (subject: Subject, ...values: Values[Name]) => Row | false } =
   table;
 
-/** Looks up a row for one service. False if its precondition is not met, or if it would change nothing. */
+/** Returns a remedy for one service, or false if its precondition is not met or it would change nothing. */
 export type Offer = <Name extends RemedyName>(name: Name, ...values: Values[Name]) => Remedy | false;
 
 export function remediesFor(spec: ServiceSpec, facts: Partial<ServiceFacts> = {}): Offer {

@@ -1,5 +1,5 @@
-// Applies a setting such as `web.replicas=3` to the spec of a service. The code of `docker service update` reads the value
-// and changes the spec, so a setting takes what that flag takes.
+// Applies a setting such as `web.replicas=3` to the spec of a service. It runs the code of `docker service update` to
+// parse the value and change the spec, so a setting accepts the same values as that command's flag.
 
 import { answerLookUp, isDeclared } from '../../simulation/agent/registry.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
@@ -32,7 +32,7 @@ import { scriptFolder } from '../base/script-folder.ts';
 import { nearestWord } from '../base/validate.ts';
 
 export interface ServiceSetting {
-  /** With or without the name of its stack. */
+  /** The service's name, with or without the prefix of its stack. */
   readonly service: string;
   /** A flag of `docker service update`, without its dashes. */
   readonly flag: string;
@@ -90,7 +90,7 @@ export function differInSetting(
   setting: ServiceSetting,
   swarm: Swarm,
 ): boolean {
-  // The digest of an image depends on the registry, and this label has the image as the file names it.
+  // Compare images by this label, which has the name from the stack file. The spec's digest depends on the registry.
   const [image, laterImage] = specs.map(({ labels }) => lookupLabel(labels, imageLabel));
   if (setting.flag === 'image' && image && laterImage) return image !== laterImage;
   const changed = specs.map((spec) => withSetting(spec, setting, swarm));
@@ -98,8 +98,8 @@ export function differInSetting(
     const remaining = differences(changed.map(view));
     return [...differences(specs.map(view))].flatMap(([field, path]) => (remaining.has(field) ? [] : path));
   };
-  // A definition that adds a section, such as `update_config`, also gets values for the keys that it omits. Each of
-  // those is either empty or the default.
+  // A definition that adds a section, such as `update_config`, also gets empty or default values for the keys that it
+  // omits. So a difference counts only if it vanishes both with and without the defaults.
   const asWritten = vanishing(toServiceSpec);
   return vanishing((spec) => withDefaults(toServiceSpec(spec))).some((path) => asWritten.includes(path));
 }
@@ -112,7 +112,7 @@ function differences(pair: readonly unknown[]): ReadonlyMap<string, string> {
   );
 }
 
-/** Leaves out empty values, and the positions of the items of a list. */
+/** Flattens data into `path=value` fields. It leaves out empty values and the positions of list items. */
 function fieldsOf(data: unknown, path: string): readonly (readonly [field: string, path: string])[] {
   if (Array.isArray(data)) return data.flatMap((item) => fieldsOf(item, path));
   if (isRecord(data))

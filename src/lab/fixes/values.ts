@@ -1,4 +1,4 @@
-// The values that remedies propose. Times are in microseconds, and shorter ones would do more harm than good.
+// The values that remedies propose. Times are in microseconds. Shorter times would do more harm than good.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { statedBytes } from '../../simulation/agent/memory.ts';
@@ -21,15 +21,15 @@ export const usualValues = {
   stopGracePeriod: defaultStopGracePeriod,
   heartbeat: defaultClusterSpec.dispatcherHeartbeat,
   balancerInterval: 2 * second,
-  /** Also in the start period. A ready container waits that long for its probe. */
+  /** Applies in the start period too, so a container that is ready may wait this long for its next check. */
   healthInterval: 5 * second,
   /** What an update delay allows beyond the startup time of a task. */
   delayMargin: 10 * second,
-  /** For an update that takes too long. */
+  /** The monitor period that speeds up a slow update. */
   shortMonitor: defaultUpdateMonitor,
-  /** So that a task which fails soon after its start still causes a rollback. */
+  /** A monitor period in which a task that fails soon after its start still causes a rollback. */
   monitor: 15 * second,
-  /** For a release that fails only after a while. */
+  /** The monitor period for a release that fails only after a while. */
   longMonitor: 2 * minute,
 } as const;
 
@@ -44,7 +44,7 @@ export function startPeriodFor(startup: number): number {
   return Math.max(3 * minute, roundUp(2 * startup, minute));
 }
 
-/** What the program of a service needs. Zero stands for an unknown value. */
+/** What the program of a service needs. Zero means that a value is unknown. */
 export interface ProgramNeeds {
   /** The time from the start of a container until it is ready. */
   readonly startup: number;
@@ -66,19 +66,20 @@ export function startupOf({ health, serves }: Container['behaviour']): number {
   return health.kind === 'never' ? 0 : health.after;
 }
 
-/** A lowered reservation is a multiple of these: 64 MiB, and a twentieth of a CPU. */
+/** A lowered reservation is a multiple of 64 MiB of memory, and of a twentieth of a CPU. */
 const steps = { memoryBytes: 64 * mebibyte, nanoCpus: 5e7 };
 
-/** The highest reservations with which an available node has room for one more task. Undefined if none has any room. */
+/** The highest reservations that let an available node fit one more task. Undefined if no node has any room. */
 export function fittingReservations({ swarm, state, service }: ServiceScope): Resources | undefined {
   const { reservations } = service.spec.task;
   const tasks = state.tasksOfService(service.id).filter(shouldRun);
   const fits = eligibleNodesOf(state, service).flatMap(({ id }) => {
     const free = swarm.leadership()?.reactors?.scheduler.nodes.get(id);
     if (free === undefined) return [];
-    const own = tasks.filter(({ nodeId }) => nodeId === id);
+    const placed = tasks.filter(({ nodeId }) => nodeId === id);
     const highest = (key: keyof typeof steps): number => {
-      const share = own.reduce((sum, { spec }) => sum + spec.reservations[key], free[key]) / (own.length + 1);
+      const share =
+        placed.reduce((sum, { spec }) => sum + spec.reservations[key], free[key]) / (placed.length + 1);
       return share >= reservations[key] ? reservations[key] : Math.floor(share / steps[key]) * steps[key];
     };
     const generic = reservations.generic.filter((wanted) =>

@@ -1,4 +1,4 @@
-// The hosts that a condition depends on. A fault on one of them exposes its property.
+// Finds the hosts that a condition depends on. A property counts as tested (*exposed*) once a fault hits one of them.
 
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -18,8 +18,8 @@ export interface Dependency {
 }
 
 /**
- * It may be called while an event is handled.
- * @param condition undefined for one that is written in TypeScript
+ * Returns the hosts that a condition depends on now. It is safe to call while the world handles an event.
+ * @param condition undefined for a condition in TypeScript, which depends on every host
  * @param waitedFor a task without a node counts only if it has waited this long, in microseconds
  * @returns undefined while the condition's service does not exist
  */
@@ -33,12 +33,12 @@ export function dependenciesOf(
   const services = condition && servicesBehind(condition, swarm);
   if (condition === undefined || services === undefined) return [{ hosts: swarm.world.hostNames() }];
   const client = 'from' in condition && condition.from !== undefined ? [condition.from] : [];
-  const found = [...new Set([...services, ...client])].flatMap((service) => {
+  const dependencies = [...new Set([...services, ...client])].flatMap((service) => {
     const hosts = hostsOfService(service, swarm, waitedFor);
     return hosts === undefined ? [] : { service, hosts };
   });
-  return found.some(({ service }) => service === services[0])
-    ? [...found, { hosts: [registryHost] }]
+  return dependencies.some(({ service }) => service === services[0])
+    ? [...dependencies, { hosts: [registryHost] }]
     : undefined;
 }
 
@@ -46,21 +46,21 @@ export function isAboutManagers(condition: Condition | undefined): boolean {
   return condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers';
 }
 
-/** One for each service of the swarm. */
+/** Returns the hosts of each service of the swarm. */
 export function serviceDependencies(swarm: Swarm): readonly Dependency[] {
   return serviceNames(swarm)
     .sort(compareNames)
     .map((service) => ({ service, hosts: hostsOfService(service, swarm, 0) ?? [] }));
 }
 
-/** For requests, all on their route. Undefined for a condition that is not about services. */
+/** The service that a condition names, or all services on the route of its requests. Undefined if it names none. */
 export function servicesBehind(condition: Condition, swarm: Swarm): readonly string[] | undefined {
   if (isAboutRequests(condition)) return servicesOnPath(condition, swarm);
   const service = serviceOf(condition);
   return service === undefined ? undefined : [service];
 }
 
-/** The managers that run, and the members of their Raft groups that do not. */
+/** The hosts of all Raft members that a running manager knows, including members that are down. */
 export function managersOf(swarm: Swarm): ReadonlySet<string> {
   return new Set(
     swarm.managers().flatMap(([, { members }]) => Array.from(members.values(), ({ host }) => host)),
@@ -68,8 +68,8 @@ export function managersOf(swarm: Swarm): ReadonlySet<string> {
 }
 
 /**
- * The machines that run one of its tasks, or should: that of a task that has none is any that its constraints
- * allow.
+ * The machines on which a service's tasks run or are assigned. While a task has no node, it adds every machine that the
+ * service's constraints allow. Undefined if the service does not exist.
  */
 function hostsOfService(name: string, swarm: Swarm, waitedFor: number): readonly string[] | undefined {
   const { world } = swarm;
@@ -83,9 +83,9 @@ function hostsOfService(name: string, swarm: Swarm, waitedFor: number): readonly
   if (state === undefined) return running;
   const service = state.findByName('service', name);
   if (service === undefined) return undefined;
-  const all = state.tasksOfService(service.id);
-  const tasks = all.filter(shouldRun);
-  const isWaiting = (all.length === 0 ? [service] : tasks.filter(({ nodeId }) => nodeId === '')).some(
+  const allTasks = state.tasksOfService(service.id);
+  const tasks = allTasks.filter(shouldRun);
+  const isWaiting = (allTasks.length === 0 ? [service] : tasks.filter(({ nodeId }) => nodeId === '')).some(
     ({ meta }) => waitedFor === 0 || meta.createdAt <= world.now - waitedFor,
   );
   const assigned = new Set(tasks.map(({ nodeId }) => nodeId));

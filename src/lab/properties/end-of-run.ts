@@ -35,12 +35,12 @@ export type Steps<R = void> = Generator<undefined, R, void>;
 export class EndOfRun {
   readonly #stated: readonly StatedProperty[];
   readonly #host: PropertyHost;
-  /** A container that was up well before the end, and exits later, is no effect of the last command. */
+  /** A time shortly before the end. The last command has not caused the exit of a container that started earlier. */
   readonly #recently: number;
   #effects: Quiescence;
   /** When all properties that had been started were first met. */
   #allMetAt: RunPosition | undefined;
-  /** What only confirmed the verdicts before the repair. */
+  /** The time and events spent only on confirming verdicts before the repair. The reported end leaves them out. */
   #uncounted = { time: 0, events: 0 };
 
   constructor(stated: readonly StatedProperty[], host: PropertyHost) {
@@ -51,9 +51,8 @@ export class EndOfRun {
   }
 
   /**
-   * Simulates until all properties are decided or one fails. The monitors report the failures, except that of
-   * a property without evidence.
-   *
+   * Simulates until all properties are decided or one fails. Monitors report the failures, except a failure for lack of
+   * evidence, which the caller reports.
    * @returns the first moment at which all properties were met
    */
   *run(skipsRepair: boolean): Steps<RunPosition | undefined> {
@@ -94,7 +93,7 @@ export class EndOfRun {
     });
   }
 
-  /** The repair would miss an engine that is still stopping, which would then stay down. */
+  /** Waits for engines that are stopping. The repair would miss such an engine, which would then stay down. */
   #awaitStops(): Steps {
     const { swarm } = this.#host;
     return this.#simulateUntilEach(
@@ -103,7 +102,7 @@ export class EndOfRun {
     );
   }
 
-  /** Clears all faults. An `always` property that only the repair could make true has not held under any fault. */
+  /** Clears all faults. If there were any, it fails each `always` property that has never been true under them. */
   #repair(): void {
     const { swarm } = this.#host;
     const neverTrue = this.#active('always').flatMap((monitor) =>
@@ -177,9 +176,9 @@ function isFollowedEnough(monitor: Monitor, effects: Quiescence): boolean {
 }
 
 /**
- * Call it after the last command, and then call the returned function once per virtual second. It stops each
- * measurement when the command has taken effect, and its outage is over or given up. That moment depends on no other
- * measurement or property.
+ * Returns a function that stops each measurement once the last command has taken effect, and its outage has ended or
+ * lasted too long. Other measurements and properties do not affect that moment. Create the function after the last
+ * command, and call it once per virtual second.
  */
 export function measurementEnder(monitors: readonly Monitor[], host: PropertyHost): () => void {
   const effects = new Quiescence(host.swarm, host.swarm.world.now - quietPeriod);
@@ -202,7 +201,7 @@ function repairCaveat(property: string): PropertyCaveat {
   };
 }
 
-/** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
+/** Ends a property that is met if the workload has finally removed its service, which counts as a teardown. */
 export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): void {
   const { operator, service } = monitor.result;
   if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
@@ -220,12 +219,12 @@ export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): voi
   monitor.stop();
 }
 
-/** A `sometimes` property may be left to another run. */
+/** A `sometimes` property always counts as met here, because another run may satisfy it. */
 function isMet({ isActive, metSince, result }: Monitor): boolean {
   return !isActive || metSince !== undefined || result.operator === 'sometimes';
 }
 
-/** Whether a property is met, or has never been and has had its time. An outage is followed to its end. */
+/** Whether a property is reliably met, or was never met within its limit. During an outage it is undecided. */
 export function isDecided(monitor: Monitor): boolean {
   if (monitor.metSince === undefined) return monitor.isOverdue;
   return !monitor.mayRelapse && monitor.probe.measurement?.incomplete() === undefined;

@@ -1,4 +1,4 @@
-// What conditions and properties need of the session in which they are evaluated.
+// The part of a session that conditions and properties need for their evaluation.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Fibers } from '../base/fibers.ts';

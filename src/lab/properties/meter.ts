@@ -1,5 +1,5 @@
-// A measurement is an `always` property without a limit, and without the rules of a verdict: it counts exactly the
-// time in which its condition is false. No search looks for faults that break it.
+// Records the outages of a condition for `lab.measure`. A measurement is like an `always` property without a limit or a
+// verdict: it counts exactly the time in which its condition is false, and no search tries to violate it.
 
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -19,22 +19,22 @@ import type { CustomProperty, SavedMonitor, StatedProperty } from './stated-prop
 export interface MeasuredOutage {
   /** Virtual time in seconds, as `lab.seconds` gives it. */
   readonly start: number;
-  /** Its length. Unless it is over, that is only the time for which it has been observed. */
+  /** The length of the outage. If it is not over, this is only the time for which it has been observed. */
   readonly seconds: number;
   readonly isOver: boolean;
   /** Set if a violated property has stopped the run during the outage, so that its end is unknown. */
   readonly isCutShort?: true;
-  /** Only for `responds`: how many requests failed, of those from its first failure to its last. */
+  /** Only for `responds`: how many of the requests between the outage's first and last failure have failed. */
   readonly requests?: RequestCounts;
-  /** What its time was spent on. Only the longest outage of a measurement has them. */
+  /** What the outage's time was spent on. Only the longest outage of a measurement has phases. */
   readonly phases?: readonly Phase[];
 }
 
 /** The outages of a condition. */
 export interface Measurement {
-  /** Its text, or the name of its function. */
+  /** The condition's text, or the name of its function. */
   readonly condition: string;
-  /** Oldest first. */
+  /** The outages, oldest first. */
   readonly outages: readonly MeasuredOutage[];
   /** The length of the longest outage in seconds; 0 if there was none. */
   readonly longest: number;
@@ -43,8 +43,8 @@ export interface Measurement {
   /** Whether the condition has ever been true. */
   readonly wasTrue: boolean;
   /**
-   * Set if the measurement began before its service existed: the seconds until the condition was first true. That start
-   * is an outage only as long as it lasts.
+   * The seconds until the condition was first true, if the measurement began before its service existed. This start-up
+   * is listed as an outage only while it is in progress.
    */
   readonly firstTrueAfter?: number | undefined;
 }
@@ -54,7 +54,7 @@ export class Meter {
   readonly #host: PropertyHost;
   /** Why the condition is unusable, such as a function that throws. */
   #failure: string | undefined;
-  /** Its monitor in the current world. */
+  /** The measurement's monitor in the current world. */
   stated: StatedProperty;
 
   constructor(host: PropertyHost, property: Property | CustomProperty, saved?: SavedMonitor) {
@@ -88,7 +88,7 @@ export class Meter {
     return { property, monitor, statedAt, isPersistent: true, unknownSubject };
   }
 
-  /** Logs the waits while the condition is false, and keeps the phases of the longest outage that has ended. */
+  /** Logs what the swarm waits for while the condition is false, and keeps the phases of the longest ended outage. */
   #logWaits(monitor: Monitor, statedAt: number): void {
     const { swarm } = this.#host;
     const { state, result } = monitor;
@@ -119,7 +119,7 @@ export class Meter {
     };
   }
 
-  /** Continues in the world that has replaced its own. */
+  /** Continues the measurement after the world has been replaced. */
   carryOver(): void {
     const { property, monitor, statedAt } = this.stated;
     const { result, state } = monitor;
@@ -133,7 +133,7 @@ export class Meter {
     this.record();
   }
 
-  /** Adds its command line to the plan of the current world. */
+  /** Adds the `lab measure` line to the plan of the current world. */
   record(): void {
     const { history, swarm } = this.#host;
     const { property } = this.stated;
@@ -145,7 +145,7 @@ export class Meter {
       );
   }
 
-  /** An outage that is in progress will not count as over, because the rest of it cannot be observed. */
+  /** Cuts off an outage that is in progress. It never counts as over, because its rest cannot be observed. */
   cutOutage(): void {
     const { monitor } = this.stated;
     monitor.endRecoveredOutage();
@@ -155,7 +155,7 @@ export class Meter {
     outage.phases = this.#phasesSoFar(outage);
   }
 
-  /** The time up to which it has observed the run. */
+  /** The virtual time up to which the measurement has observed the run. */
   get #observedUntil(): number {
     const { state, now } = this.stated.monitor;
     return state.stoppedAt ?? now;
@@ -166,13 +166,13 @@ export class Meter {
     return phasesOf(waits, outage.from, observedEnd(outage, this.#observedUntil), false);
   }
 
-  /** Why it has no values, such as a service that has never existed. */
+  /** Why the measurement has no values, such as a service that has never existed. */
   get problem(): string | undefined {
     const { monitor, unknownSubject } = this.stated;
     return this.#failure ?? unknownSubject() ?? monitor.probe.untested?.();
   }
 
-  /** @throws ScenarioFailure if it has a `problem`, because no values could be mistaken for no outage */
+  /** @throws ScenarioFailure if there is a `problem`, because an empty result would look like a run without outages */
   read(): Measurement {
     const { problem, stated } = this;
     const { result, state, isActive } = stated.monitor;
@@ -184,7 +184,7 @@ export class Meter {
     const lengths = new OutageRecorder(all).lengths(now);
     const isOver = ({ to, cutAt }: Outage): boolean => cutAt === undefined && to !== undefined;
     const longest = lengths.reduce((most, length) => Math.max(most, length), 0);
-    // In the result of a run, an outage that did not end is the longest.
+    // Only one outage gets phases: one that has not ended, which counts as the longest, or else the longest.
     const main = all.findLast((outage) => !isOver(outage)) ?? all[lengths.indexOf(longest)];
     const isStopped = isActive && this.#host.properties.endsRun;
     return {

@@ -40,7 +40,7 @@ export interface MonitorState {
   stoppedAt?: number;
   /** When the property last became met; undefined while it is not. */
   metSince?: number | undefined;
-  /** The current or latest outage. It is one of the result's. */
+  /** The current or latest outage. The same object is in the result's `outages`. */
   outage?: Outage;
   wasMet: boolean;
   isStartupOver: boolean;
@@ -55,7 +55,7 @@ export interface MonitorState {
   /** The limit of the latest outage, once it has been extended. */
   extendedLimit?: number | undefined;
   hiddenOutages?: HiddenOutages;
-  /** Only in a measurement, while its condition is false. */
+  /** What the swarm waits for. Only a measurement has this log, and only while its condition is false. */
   waits?: WaitLog | undefined;
   /** Whether the condition could ever be evaluated. It cannot, for example, before its service exists. */
   wasEvaluated: boolean;
@@ -81,7 +81,7 @@ export class Monitor {
   #seenFaultCount = -1;
   /** The time of the first fault that was injected before the property was ever met. */
   #firstFaultAt: number | undefined;
-  /** Kept up to date, because it is read after every event. */
+  /** Cached, because `deadline` is read after every event. */
   #deadline = Number.POSITIVE_INFINITY;
   /** Called when the monitor starts or stops, the property becomes met or unmet, or the deadline moves. */
   onChange: () => void = () => {};
@@ -177,14 +177,14 @@ export class Monitor {
   }
 
   /**
-   * Records a fault during start-up, for the `late-start` caveat. It is for conditions in TypeScript, whose
-   * start-up a fault cannot end, because they may refer to something that is created later.
+   * Records a fault during start-up, for the `late-start` caveat. A fault cannot end the start-up of a condition in
+   * TypeScript, because the condition may refer to something that is created later.
    */
   noteFaultInStartup(): void {
     if (this.isActive && !this.state.wasMet) this.#firstFaultAt ??= this.#world.now;
   }
 
-  /** Records whether a condition that has never been true still has the excuse that its services are starting. */
+  /** Records since when a condition that has never been true is false although its services have converged. */
   noteConvergence(): void {
     const { state } = this;
     if (
@@ -200,7 +200,7 @@ export class Monitor {
     state.falseAfterConvergence = this.#history.haveConverged() ? { from: this.now, services } : undefined;
   }
 
-  /** Adds a caveat if the start-up has excused more than the start of the services. */
+  /** Adds a caveat if the start-up, in which no limit applies, has hidden more than the start of the services. */
   #noteLateStart(): void {
     const { operator, text, within } = this.result;
     if (operator !== 'always') return;
@@ -338,11 +338,11 @@ export class Monitor {
     }
   }
 
-  /** @param value that of the condition, with the stopping containers */
+  /** Tracks the outages that containers hide while they stop. @param value the condition's value with them counted */
   #followHiddenOutages(isAvailable: boolean, value: boolean): void {
     const { state, result } = this;
     const isInStartup = !state.wasMet && state.outage === undefined;
-    // A `sometimes` property stops at its first true value, so nothing shows whether a later one would do.
+    // A `sometimes` property stops at its first true value, so it has no outages to track.
     if (state.startedAt === undefined || isInStartup || result.operator === 'sometimes') return;
     const without = (isAvailable ? this.probe.holdsWithoutStopping?.() : undefined) ?? value;
     const isMet = without !== (result.operator === 'never');
@@ -351,7 +351,7 @@ export class Monitor {
     followHiddenOutages(state.hiddenOutages, isMet, this.now, state.startedAt, result);
   }
 
-  /** Adds a caveat if the property would have exceeded its limit without stopping containers. Call it at its end. */
+  /** When the property ends, adds a caveat if it kept its limit only because stopping containers were counted. */
   noteHiddenOutages(): void {
     const { hiddenOutages, startedAt } = this.state;
     if (hiddenOutages === undefined || startedAt === undefined) return;
@@ -378,7 +378,7 @@ export class Monitor {
     this.#updateDeadline();
   }
 
-  /** @param at when an outage has begun. A request is known to have failed only at its end */
+  /** @param at the start of the outage, which may be in the past: a request is known to have failed only at its end */
   #setMet(isMet: boolean, at = this.now): void {
     const metSince = this.state.metSince;
     if (isMet === (metSince !== undefined)) return; // No change.
@@ -457,7 +457,7 @@ export class Monitor {
     });
   }
 
-  /** Returns a function that fails the property for lack of evidence, with the reason of this moment. */
+  /** Returns a function that fails the property for lack of evidence, with the reason that applies now. */
   prepareNoEvidence(): () => void {
     const reason = whyFalse(this.probe);
     const verdict = this.state.wasEvaluated ? 'violated' : 'not tested';

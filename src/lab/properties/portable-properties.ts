@@ -30,8 +30,8 @@ export class PortableProperties extends Properties {
   }
 
   /**
-   * Leaves out the measurements of functions.
-   * @returns undefined after a failure, and for a property whose state is not plain data
+   * Copies the state of the properties, except for measurements of functions.
+   * @returns undefined after a failure, with listeners, or if a property's state is not plain data
    */
   save(): SavedProperties | undefined {
     const isPlain = ({ property }: StatedProperty): boolean =>
@@ -40,7 +40,7 @@ export class PortableProperties extends Properties {
     return this.hasListeners ? undefined : copyPlain(this.#state);
   }
 
-  /** It is no copy, and leaves out the properties whose condition is a function. */
+  /** The live state, not a copy. It leaves out the properties whose condition is a function. */
   get #state(): SavedProperties {
     return {
       results: [...this.allResults],

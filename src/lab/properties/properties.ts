@@ -72,7 +72,7 @@ export class Properties {
   /** Decides when the monitors are evaluated. Undefined until a property is stated in the current world. */
   protected wakeups: Wakeups | undefined;
   #defaultResult: PropertyResult | undefined;
-  /** Properties that are stated together choose their swarm together. */
+  /** When the first property was stated. All properties that are stated at that time choose the swarm under test. */
   #firstStatedAt = 0;
   /** Properties that were undecided when their world was replaced, by text. */
   protected readonly abandoned = new Map<string, PropertyFailure>();
@@ -87,8 +87,8 @@ export class Properties {
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /**
-   * For how long an outage of a property may exceed its limit, in microseconds. Only for a run that follows outages
-   * and gives no verdict.
+   * How long an outage of a property may exceed its limit, in microseconds. It is set only for a run that measures
+   * outages and gives no verdict.
    */
   graceOf: (text: string) => number = () => 0;
   /** Chooses properties by their text, for a run that asks only about some of them. Default: all. */
@@ -99,7 +99,7 @@ export class Properties {
   thrown: unknown;
   /** Returns the line of the user's script that is running, if one is. */
   currentLine: () => string | undefined = () => undefined;
-  /** The line during which each violation happened. It is no part of the failure, whose replay may have no script. */
+  /** The script line that was running at each violation. It is kept apart, because a replay may have no script. */
   readonly lines = new Map<PropertyFailure, string | undefined>();
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
@@ -149,7 +149,7 @@ export class Properties {
     return this.#meters.length === 0 && this.stated.every(({ monitor }) => monitor.hasFailed);
   }
 
-  /** The measurements, in the order of their start. No other member of this class counts them as properties. */
+  /** The measurements, in the order of their start. They do not count as properties anywhere in this class. */
   get meters(): readonly Meter[] {
     return this.#meters;
   }
@@ -197,7 +197,7 @@ export class Properties {
     this.#defaultResult = this.stated.at(-1)?.monitor.result;
   }
 
-  /** The property of `addDefault` stays from now on, whatever else is stated. */
+  /** Keeps the property of `addDefault`, even if other properties are stated later. */
   keepDefault(): void {
     this.#defaultResult = undefined;
   }
@@ -243,7 +243,7 @@ export class Properties {
     return meter;
   }
 
-  /** Withdraws the properties about something that the workload has not created, because it ended early. */
+  /** Withdraws the properties whose subject the workload has not created because it ended early. */
   withdrawUnknown(): void {
     const isUnknown = ({ monitor, unknownSubject }: StatedProperty): boolean =>
       unknownSubject() !== undefined || (monitor.isActive && !monitor.state.wasEvaluated);
@@ -302,7 +302,7 @@ export class Properties {
     this.wake(monitor);
   }
 
-  /** Moves the test to the swarm that has the services of its properties, and of one that is being added. */
+  /** Makes the swarm that has the services of the properties, including the `added` ones, the swarm under test. */
   #follow(...added: readonly (Property | CustomProperty)[]): void {
     const properties = [...[...this.stated, ...this.measured].map(({ property }) => property), ...added];
     const conditions = properties.flatMap((property) => conditionOf(property) ?? []);
@@ -378,7 +378,7 @@ export class Properties {
     else this.held.push(text);
   }
 
-  /** Ends the properties and measurements of the services that the workload has removed as its last act. */
+  /** Ends the properties and measurements of the services that the workload has removed as a teardown. */
   endTornDown(): void {
     for (const { monitor } of [...this.stated, ...this.measured]) endIfTornDown(monitor, this.host);
   }
@@ -444,7 +444,7 @@ export class Properties {
           ? probe.unconfirmed?.()
           : undefined;
       if (whyUnconfirmed !== undefined) each.monitor.fail('violated', whyUnconfirmed);
-      // Without a manager, a condition may be unreadable. It then counts as false, and a `never` property as not tested.
+      // Without a manager, a condition may be unreadable, which counts as false. That is no evidence for `never`.
       const isUnreadable = each.property.operator === 'never' && this.host.swarm.state() === undefined;
       const reason = isUnreadable ? probe.unavailable?.() : undefined;
       if (reason !== undefined) each.monitor.fail('not tested', reason);
@@ -456,7 +456,7 @@ export class Properties {
     for (const text of this.held) this.host.addStoryLine('kept', '', text);
   }
 
-  /** For a caller that has received the violations of one world, and continues in another. */
+  /** Drops the violations, for a caller that has handled them and continues in another world. */
   forgetViolations(): void {
     const untested = this.#failures.filter(({ verdict }) => verdict === 'not tested');
     this.#failures.splice(0, this.#failures.length, ...untested);

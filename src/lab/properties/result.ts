@@ -1,4 +1,4 @@
-// What was observed of a property during a run, as plain data. Campaigns sum these up.
+// The result of one property in one run, as plain data: its outages, its caveats, and the faults that it still needs.
 
 import { formatDuration, millisecond, second } from '../../simulation/model/duration.ts';
 import type { Outage } from '../observe/outages/recorder.ts';
@@ -11,32 +11,32 @@ import type { Condition, Operator } from './conditions/condition.ts';
 export type Exposure = 'exposed' | 'missed' | 'out of reach';
 
 /**
- * Something that must be tried (obligation-table.ts). Without `kind`, `zone` and `restarts`, one of its machines has to
- * be off for longer than the allowance, while the property depends on it.
+ * A fault that must be tried before a property counts as tested (obligation-table.ts). Without `kind`, `zone` and
+ * `restarts`, one of `machines` must be off for longer than `allowanceOf` while the property depends on it.
  */
 export interface Obligation {
   /**
    * `together`: all its machines are off at once. `isolation`: a machine is cut off while the service runs there.
-   * `update`: the service has a start-first update. `attempts`: its tasks fail until Swarm gives them up.
+   * `update`: the service has a start-first update. `attempts`: its tasks fail until Swarm stops restarting them.
    * `move`: a task goes to one of its machines, which differ from the others in a way that the scheduler does not see.
    */
   readonly kind?: 'together' | 'isolation' | 'update' | 'attempts' | 'move';
-  /** The service that runs there. Absent if the property depends on the machine itself. */
+  /** The service that runs on the machines. Absent if the property depends on the machines themselves. */
   readonly service?: string;
-  /** Machines that Swarm cannot tell apart. Empty if it is about the service, wherever that runs. */
+  /** Machines that Swarm cannot tell apart. Empty if the obligation concerns the service, wherever it runs. */
   readonly machines: readonly string[];
-  /** They are one of one or two managers, which default faults spare. */
+  /** True for managers of a swarm with only one or two. Losing one costs the quorum, so default faults spare them. */
   readonly costsQuorum: boolean;
-  /** Set if the machines are a zone or rack, and have to be off together: its label, such as `zone=a`. */
+  /** The label of the zone or rack, such as `zone=a`, if all of its machines have to be off together. */
   readonly zone?: string;
-  /** Set if it is met by orderly restarts of an engine instead: how many there have been. */
+  /** The number of orderly engine restarts so far, if the obligation asks for those instead of a loss. */
   restarts?: number;
-  /** How many faults it takes, if it takes several. */
+  /** The number of faults that the obligation needs, if it needs several. */
   readonly needed?: number;
   isMet: boolean;
-  /** Set once its machines were lost at a time when the service had no task on any of them. */
+  /** Set once the machines were lost while the service had no task on any of them. */
   wasVacant?: true;
-  /** Set while it was met only in updates of its service, which replace a lost task whatever the restart policy. */
+  /** Set if the obligation was met only during updates, which replace a lost task whatever the restart policy. */
   isMetInUpdate?: true;
 }
 
@@ -48,32 +48,32 @@ export function kindOfObligation({ kind, zone, restarts }: Obligation): Obligati
   return kind ?? 'loss';
 }
 
-/** A task that is restarted only on failure comes through about one engine restart of five, by chance (R-N24). */
+/** One restart is too few: a task with `on-failure` survives about one engine restart in five by chance (R-N24). */
 export const restartsNeeded = 4;
 
-/** Whether a further fault would show more. */
+/** Whether the obligation still needs a fault. */
 export function needsFault({ isMet, isMetInUpdate }: Obligation): boolean {
   return !isMet || isMetInUpdate === true;
 }
 
-/** What tells it from the other obligations of its property. */
+/** A key that is unique among the obligations of one property. */
 export function obligationKey(obligation: Obligation): string {
   const { service, machines, zone } = obligation;
   return JSON.stringify([kindOfObligation(obligation), service, machines, zone]);
 }
 
-/** Something that a verdict leaves out. If the property holds, every report has it as a caveat. */
+/** Something that a verdict does not cover. If the property holds, every report lists this as a caveat. */
 export interface PropertyCaveat {
-  /** Users write it under `accept:`, so it never changes. */
+  /** Users write the ID under `accept:`, so it must never change. */
   readonly id: string;
   /** Default: the property. */
   readonly subject?: string;
   /** One sentence without a full stop. */
   readonly text: string;
   readonly remedy: string;
-  /** The time that the text gives, in microseconds. Of several runs, a report shows only the longest. */
+  /** The duration that the text names, in microseconds. Across several runs, a report shows only the longest. */
   readonly duration?: number;
-  /** The run has not tested what it states. A test fails if all of its runs say so. */
+  /** Set if the run has not really tested the property. A test fails if all of its runs have this caveat. */
   readonly fails?: boolean;
 }
 
@@ -82,7 +82,7 @@ export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void 
   if (result.caveats.every(({ text }) => text !== caveat.text)) result.caveats.push(caveat);
 }
 
-/** For an assertion or a property that has held because its condition was true only in part. */
+/** The caveat for an assertion or a property that held although its negated condition was partly true. */
 export function partlyTrueCaveat(text: string, part: string): PropertyCaveat {
   return {
     id: 'partly-true',
@@ -92,7 +92,7 @@ export function partlyTrueCaveat(text: string, part: string): PropertyCaveat {
   };
 }
 
-/** Call it when the world is replaced. @param outage the latest one in the old world */
+/** Adds a caveat if the world is replaced during an outage. @param outage the latest outage in the old world */
 export function noteOpenOutage(result: PropertyResult, outage: Outage | undefined): void {
   if (!limitsOutages(result) || outage === undefined || outage.to !== undefined) return;
   addCaveat(result, {
@@ -103,14 +103,14 @@ export function noteOpenOutage(result: PropertyResult, outage: Outage | undefine
 }
 
 export interface PropertyResult {
-  /** As the user wrote it. */
+  /** The property as the user wrote it. */
   readonly text: string;
   readonly operator: Operator;
   /** Absent for a condition in TypeScript. */
   readonly condition?: Condition;
   /** The given or default limit, in microseconds. */
   readonly within: number;
-  /** The limit of an outage that has lasted for `within`, if nothing but time then keeps it from ending. */
+  /** The higher limit that applies once an outage has lasted for `within`, if it needs only time to end. */
   readonly extendsTo?: number;
   /** Only for `success`: for how long all requests may fail before its condition is false, in microseconds. */
   readonly errorBudget?: number;
@@ -119,14 +119,14 @@ export interface PropertyResult {
   wasTrue: boolean;
   /** Only in a measurement that began before its subject existed: the microseconds until it was first true. */
   firstTrueAfter?: number;
-  /** Set once it has been followed to its end. A run that stops at another property leaves it without a verdict. */
+  /** Set once the property was monitored to its end. Absent if another property's failure stopped the run. */
   isJudged?: true;
   /** Absent if no fault has come while the property applied. */
   exposure?: Exposure;
-  /** From what it depended on at each fault. Absent if none came. */
+  /** The faults that the property needs, derived from its dependencies at each fault. Absent without faults. */
   obligations?: Obligation[];
   caveats?: PropertyCaveat[];
-  /** What its verdict takes for granted. */
+  /** An assumption on which the verdict depends. */
   assumes?: string;
   /** An outage has lasted through a reboot whose length is assumed. */
   assumesBoot?: true;
@@ -139,7 +139,7 @@ export interface PropertyResult {
 
 const maxOutages = 100;
 
-/** If the list is full, it drops the shortest outage. A measurement keeps all, for their sum. */
+/** Drops the shortest outage if the list is full. A measurement keeps all outages, because it reports their sum. */
 export function makeRoomForOutage({ outages, within }: PropertyResult): void {
   if (outages.length < maxOutages || !Number.isFinite(within)) return;
   const lengths = outages.map(({ from, to = Number.POSITIVE_INFINITY }) => to - from);
@@ -154,13 +154,13 @@ export function limitsOutages({ operator }: Pick<PropertyResult, 'operator'>): b
 /** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
 export const reactionTime = 30 * second;
 
-/** For how long a property may survive a loss that Swarm does not make good, in microseconds. */
+/** The longest that a property can hold after a loss from which Swarm never recovers, in microseconds. */
 export function allowanceOf(result: Pick<PropertyResult, 'operator' | 'within' | 'errorBudget'>): number {
   const { within, errorBudget = 0 } = result;
   return Math.max(reactionTime, limitsOutages(result) ? within + errorBudget : 0);
 }
 
-/** For an `always` property whose allowance for a start has covered `duration` microseconds after that start. */
+/** The caveat for an `always` property that stayed false for `duration` microseconds after its services converged. */
 export function falseAtStartCaveat(text: string, duration: number): PropertyCaveat {
   const time = formatRoundedUp(duration);
   return {

@@ -1,4 +1,5 @@
-// What has happened to the services behind a property, which the value of its condition does not show.
+// Inspects the services behind a property for facts that its condition does not show: whether they are still starting,
+// are in a crash loop, or have never run. The monitor uses these facts for its start-up rule and its caveats.
 
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -22,7 +23,7 @@ import { addCaveat, limitsOutages, type PropertyCaveat, type PropertyResult } fr
 
 /** The managers learn of the end of a container within this time. */
 const reportTime = 2 * second;
-/** This many crashes of one spec are a loop. */
+/** This many crashes of one spec count as a crash loop. */
 export const loopLength = 2;
 
 /** A container that has exited or turned unhealthy by itself. Times are in microseconds. */
@@ -57,7 +58,7 @@ export class ServiceHistory {
     const hasRun = (service: Service): boolean =>
       startedTasks(service).length > 0 || hasFirstTask(swarm, service.id);
     if (services.length === 0 || !services.every(hasRun)) return false;
-    // While all that has started still runs, the other replicas or the program itself are in their first start.
+    // If every task that has started is still healthy, the other replicas or the program itself are still starting.
     const isIntact = (tasks: readonly Task[]): boolean =>
       tasks.length > 0 && tasks.every((task) => isHealthy(swarm, task));
     return isDisturbed(swarm) || !services.map(startedTasks).every(isIntact);
@@ -92,7 +93,7 @@ export class ServiceHistory {
     return this.#services().find((service) => this.#crashesOf(service).some(isFresh))?.spec.name;
   }
 
-  /** For each service in a crash loop that is too slow to violate the property, or that other replicas hide. */
+  /** Returns a caveat for each crash loop that is too slow to violate the property, or that other replicas hide. */
   caveats(): readonly PropertyCaveat[] {
     if (!limitsOutages(this.#result)) return [];
     const state = this.#swarm.state();
@@ -112,11 +113,11 @@ export class ServiceHistory {
     });
   }
 
-  /** A condition that cannot be read is not true, which is no evidence for `never`. */
+  /** Adds a caveat to a `never` property whose condition is unreadable, because that only counts as false. */
   noteUnreadable(reason: string): void {
     const { operator, condition, text } = this.#result;
     if (operator !== 'never') return;
-    // While a manager runs, a built-in condition lacks only a service that the workload has removed.
+    // While a manager runs, a built-in condition is unreadable only if the workload has removed its service.
     if (condition !== undefined && this.#swarm.state() !== undefined) return;
     addCaveat(this.#result, {
       id: 'unreadable-condition',
@@ -125,7 +126,7 @@ export class ServiceHistory {
     });
   }
 
-  /** A global service without an eligible node has all of its zero tasks. */
+  /** Adds a caveat for each global service that counts as converged only because no node is eligible for it. */
   noteEmptyServices(): void {
     const kind = this.#result.condition?.kind;
     if (kind !== 'converged' && kind !== 'all converged') return;
@@ -143,7 +144,7 @@ export class ServiceHistory {
     }
   }
 
-  /** A paused update is no longer in progress, although some tasks may still have the old spec. */
+  /** Adds a caveat for each service that counts as converged although its paused update may have left old tasks. */
   notePausedUpdates(): void {
     const { condition, operator } = this.#result;
     if (operator === 'never' || (condition?.kind !== 'converged' && condition?.kind !== 'all converged'))
@@ -159,7 +160,7 @@ export class ServiceHistory {
     }
   }
 
-  /** A service that the workload has scaled down to zero is meant to be empty. Call it when the property ends. */
+  /** When the property ends, adds a caveat if its service has 0 replicas and, unlike one scaled down, has never run. */
   noteZeroReplicas(): void {
     const { condition } = this.#result;
     const state = this.#swarm.state();
@@ -179,8 +180,8 @@ export class ServiceHistory {
   }
 
   /**
-   * A service whose tasks have never found a node cannot fail or send a request, and `all converged` skips a
-   * one-off program.
+   * Adds a caveat for each service whose tasks have never found a node, if the property holds trivially then: such a
+   * service cannot fail or send a request, and `all converged` skips a one-off program.
    */
   noteUnplacedServices(): void {
     const state = this.#swarm.state();
@@ -202,7 +203,7 @@ export class ServiceHistory {
     }
   }
 
-  /** Call it when the workload ends the property, which does not wait for earlier commands to take effect. */
+  /** Adds a caveat if the workload ends the property while a service is still changing after an earlier command. */
   noteEarlyEnd(): void {
     const swarm = this.#swarm;
     const state = swarm.state();
@@ -220,7 +221,7 @@ export class ServiceHistory {
     }
   }
 
-  /** All of them for a condition that names none. Jobs are meant to end. */
+  /** The services behind the condition, or all services if it names none. Jobs are left out, because they end. */
   #services(): readonly Service[] {
     const { condition } = this.#result;
     const names = condition && servicesBehind(condition, this.#swarm);
@@ -245,7 +246,7 @@ export class ServiceHistory {
   }
 }
 
-/** Whether a property is about a service, and may hold although that never runs. */
+/** Whether a property concerns a service, and may hold even if that service never runs. */
 function holdsWithout({ operator, condition }: PropertyResult, service: string): boolean {
   if (condition === undefined) return false;
   if (operator === 'eventually') return condition.kind === 'all converged';
@@ -264,7 +265,7 @@ function isDisturbed(swarm: Swarm): boolean {
   return hasFaults(swarm) || swarm.machines.some(({ name }) => isRestarting(swarm, name));
 }
 
-/** Whether the task has run, or an earlier one of its slot that the managers may have forgotten. */
+/** Whether the task or an earlier task of its slot has run. The managers may have deleted the earlier task. */
 function hasSlotRun(swarm: Swarm, task: Task): boolean {
   const { state, container } = task.status;
   if (state === TaskState.Running || (state > TaskState.Running && container !== undefined)) return true;
@@ -278,6 +279,6 @@ function isHealthy(swarm: Swarm, { id, serviceAnnotations }: Task): boolean {
 
 function hasCrashed({ phase, health, stopped, signals, startedAt }: Container): boolean {
   if (health.status === 'unhealthy') return health.hungAt === undefined;
-  // A container that the daemon has found after a crash of its machine has no time of start.
+  // A container that the daemon finds after a crash of its machine has no start time, and has not crashed itself.
   return phase === 'exited' && startedAt > 0 && !stopped && signals.length === 0;
 }

@@ -14,9 +14,9 @@ import { committedState } from '../observe/raft/committed-state.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import type { PropertyHost } from './host.ts';
 
-/** The swarm whose managers have one of the services; the one under test if several have. */
+/** The swarm whose managers have one of the services. If several swarms do, it prefers the swarm under test. */
 function swarmWith({ swarm, subjects }: PropertyHost, services: readonly string[]): string | undefined {
-  // For the properties of a swarm, its removed service stays missing, even if another swarm has one of that name.
+  // Properties stay with the swarm whose service was removed, even if another swarm has a service of that name.
   const wasRemoved = services.some((name) => subjects.state.removed.has(name));
   if (wasRemoved && swarm.hasProperties && committedState(swarm) !== undefined) return swarm.world.focus;
   return findSwarm(swarm.world, () =>
@@ -36,7 +36,7 @@ export function followServices(host: PropertyHost, services: readonly string[]):
 }
 
 /**
- * Call it before a property joins others that are already being judged, because they must stay with their swarm.
+ * Checks that a new property's service is in the swarm under test, which the earlier properties cannot leave.
  * @throws ScenarioFailure if the service is in another swarm
  */
 export function requireTestedSwarm(host: PropertyHost, service: string): void {
@@ -52,7 +52,7 @@ function inOtherSwarm(world: SwarmWorld, service: string, swarmId: string): Scen
   );
 }
 
-/** Call it when a manager has created a service. A test that deploys its services again elsewhere has rebuilt its swarm. */
+/** Moves the test to another swarm that has just created one of its services, if the old swarm has no manager left. */
 export function followRedeploy(swarm: Swarm, host: string, service: string): void {
   if (!isInOtherSwarm(swarm.world, host) || swarm.managers().length > 0) return;
   if (committedState(swarm)?.findByName('service', service) !== undefined)
@@ -61,7 +61,7 @@ export function followRedeploy(swarm: Swarm, host: string, service: string): voi
 
 /**
  * Makes the swarm that has a service the one under test, for the duration of a wait or an assertion.
- * @returns a function that ends this
+ * @returns a function that restores the previous swarm
  * @throws ScenarioFailure if the properties are about another swarm
  */
 export function visitSwarmOf(host: PropertyHost, service: string | undefined): () => void {

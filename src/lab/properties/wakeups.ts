@@ -44,7 +44,7 @@ export class Wakeups {
     if (group === undefined) this.#groups.push({ source, monitors: [monitor], seenVersion: -1 });
     else group.monitors.push(monitor);
     monitor.onChange = () => {
-      // A measurement has no limit, and must not change when the properties get their verdicts.
+      // Do not count the changes of a measurement, which has no limit, so that it cannot shift the time of a verdict.
       if (Number.isFinite(monitor.result.within)) this.#changes += 1;
       this.#setAlarm(monitor);
       // A monitor that has just started has yet to read its probe, which may then ask for an earlier alarm.
@@ -74,11 +74,11 @@ export class Wakeups {
     }
   }
 
-  /** Wakes up no later than the monitor's deadline, or than its probe asks for. */
+  /** Lowers `sleepsUntil` to the monitor's deadline, or to the time that its probe asks for. */
   #setAlarm({ isActive, deadline, probe }: Monitor): void {
     if (!isActive) return;
-    // A probe that cannot be read, as while no manager runs, has not renewed its alarm. An outage of requests stays open
-    // after its deadline, until the next requests decide it. So a time that has passed is ignored.
+    // Ignore times that have passed. A probe that cannot be read, as while no manager runs, has not renewed its alarm,
+    // and an outage of requests stays open after its deadline until the next requests decide it.
     const { now } = this.#world;
     const alarm = probe.inputs?.sleepsUntil ?? deadline;
     if (deadline >= now) this.#sleepsUntil = Math.min(this.#sleepsUntil, deadline);
@@ -99,7 +99,7 @@ export class TickWait {
     return false;
   }
 
-  /** Deadlines move with every event. */
+  /** A getter, because any event can move the deadlines. */
   get deadline(): number {
     return Math.min(this.tick, this.#wakeups.sleepsUntil + 1);
   }

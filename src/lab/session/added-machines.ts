@@ -1,5 +1,5 @@
-// Gives the machines that a setting has added, as with `workers=5`, the labels and links that the workload's commands give
-// to all its own machines of that role. The workload's author would have written one more command for each added machine.
+// Labels and links the machines that a setting such as `workers=5` has added. If the workload gives a label or a link
+// setting to all its original machines of a role, the added machines get it too, as the author would have intended.
 
 import { isZoneKey } from '../../simulation/model/labels.ts';
 import { groupsOf } from '../base/groups.ts';
@@ -13,11 +13,11 @@ type LabelsByMachine = ReadonlyMap<string, NodeLabels>;
 
 /** The machines of one role. */
 interface Peers {
-  readonly own: Names;
+  readonly original: Names;
   readonly added: Names;
 }
 
-/** Only the roles that have added machines. */
+/** The original and added machines of each role that has both. */
 function peersIn(session: Session): readonly Peers[] {
   const { beginning } = session;
   const added = new Set(
@@ -29,10 +29,10 @@ function peersIn(session: Session): readonly Peers[] {
   return groupsOf(namesOf(beginning.cluster), ({ role }) => role)
     .map((machines) => machines.map(({ name }) => name))
     .map((names) => ({
-      own: names.filter((name) => !added.has(name)),
+      original: names.filter((name) => !added.has(name)),
       added: names.filter((name) => added.has(name)),
     }))
-    .filter((peers) => peers.own.length > 0 && peers.added.length > 0);
+    .filter((peers) => peers.original.length > 0 && peers.added.length > 0);
 }
 
 function labelsIn({ swarm }: Session): LabelsByMachine {
@@ -43,13 +43,13 @@ function labelsIn({ swarm }: Session): LabelsByMachine {
 export interface LabelCommand {
   /** The arguments to run in place of the workload's. */
   readonly args: Names;
-  /** Call it once the command has succeeded. Returns the arguments of the docker commands that must follow it. */
+  /** Returns the arguments of the docker commands that label the added machines. Call it after the command succeeds. */
   followers(): readonly Names[];
 }
 
 /**
- * Call it before a docker command runs.
- * @returns undefined unless the command changes the labels of a node, in a swarm with added machines
+ * Extends a `docker node update` that changes labels to the added machines. Call it before the command runs.
+ * @returns undefined for any other command, or if the swarm has no added machines
  */
 export function labelCommand(session: Session, args: Names): LabelCommand | undefined {
   const start = args.findIndex((word, i) => word === 'node' && args[i + 1] === 'update');
@@ -65,7 +65,7 @@ export function labelCommand(session: Session, args: Names): LabelCommand | unde
   return { args: withoutRepeatedRemovals(session, args, roles), followers };
 }
 
-/** A loop over all nodes also reaches the added ones, and Docker rejects the removal of a label that is gone already. */
+/** Drops `--label-rm` for a label that an added machine has lost already. Docker would reject a loop over all nodes. */
 function withoutRepeatedRemovals({ swarm }: Session, args: Names, roles: readonly Peers[]): Names {
   const added = roles.flatMap((peers) => peers.added);
   const node = swarm
@@ -85,20 +85,22 @@ function withoutRepeatedRemovals({ swarm }: Session, args: Names, roles: readonl
   );
 }
 
-/** For each added machine that has to follow a change of the others: the flags of `docker node update`, and its name. */
+/** Returns the arguments of `docker node update` for each added machine whose labels must follow the original ones. */
 function labelFlags(
-  { own, added }: Peers,
+  { original, added }: Peers,
   before: LabelsByMachine,
   after: LabelsByMachine,
 ): readonly Names[] {
   const labelsOf = (name: string): NodeLabels => after.get(name) ?? new Map();
-  const models = own.filter((name) => after.has(name));
+  const models = original.filter((name) => after.has(name));
   const changed = models.flatMap((name) => {
     const [old = new Map<string, string>(), current] = [before.get(name), labelsOf(name)];
     return [...current.keys(), ...old.keys()].filter((key) => old.get(key) !== current.get(key));
   });
   const members = new Map(
-    [...own, ...added].flatMap((name) => (after.has(name) ? [[name, new Map(labelsOf(name))] as const] : [])),
+    [...original, ...added].flatMap((name) =>
+      after.has(name) ? [[name, new Map(labelsOf(name))] as const] : [],
+    ),
   );
   return added.flatMap((name) => {
     const labels = members.get(name);
@@ -117,7 +119,7 @@ function labelFlags(
   });
 }
 
-/** The value of `key` that the fewest machines have, among those that fit the other zones of a machine, such as its region. */
+/** The least used value of `key`, among the machines that match the other zone labels in `labels`, such as a region. */
 function emptiestZone(key: string, labels: NodeLabels, members: readonly NodeLabels[]): string | undefined {
   const zones = [...labels].filter(([other]) => isZoneKey(other));
   const values = members
@@ -127,8 +129,8 @@ function emptiestZone(key: string, labels: NodeLabels, members: readonly NodeLab
 }
 
 /**
- * The links of added machines that need the settings of a `lab link`, because all the other machines of their role will
- * have them. Call it before the command changes a link.
+ * Returns the links of added machines that a `lab link` must also change, because all original machines of their role
+ * will have its settings. Call it before the command changes a link.
  * @param isSet whether a link has those settings already
  */
 export function addedLinks(
@@ -141,14 +143,14 @@ export function addedLinks(
     (one.includes(a) && other.includes(b)) || (one.includes(b) && other.includes(a));
   const linksOf = (from: Names, to: Names) =>
     from.flatMap((a) => to.flatMap((b) => (a === b ? [] : { a, b })));
-  return roles.flatMap(({ own, added }, i) => {
+  return roles.flatMap(({ original, added }, i) => {
     const hosts = session.swarm.world
       .hostNames()
       .filter((host) => roles.every((each) => !each.added.includes(host)));
-    // The other end is one machine, or the added machines of a role, for which the other machines of that role stand.
-    const ends = [...hosts.map((host) => ({ own: [host], added: [host] })), ...roles.slice(i)];
+    // The other end is one original machine, or a role, whose added machines follow its original ones.
+    const ends = [...hosts.map((host) => ({ original: [host], added: [host] })), ...roles.slice(i)];
     const to = ends.flatMap((end) => {
-      const models = linksOf(own, end.own);
+      const models = linksOf(original, end.original);
       const isGiven =
         models.some(({ a, b }) => isNamed(a, b)) && models.every(({ a, b }) => isNamed(a, b) || isSet(a, b));
       return isGiven && linksOf(added, end.added).some(({ a, b }) => !isNamed(a, b)) ? end.added : [];

@@ -1,5 +1,5 @@
-// The assertions and waits of a session that have not succeeded, and the `lab` commands of a script that were refused.
-// Such a check counts unless the script tests its exit status, which it may do much later, as in `wait $pid || ...`.
+// Tracks a session's checks: assertions and waits that have not succeeded, and refused `lab` commands of a script. Such
+// a check fails the run unless the script tests its exit status, possibly much later, as in `wait $pid || ...`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
@@ -14,7 +14,7 @@ export interface Check extends StatusCause {
    * So that kind counts as handled, until a run without faults has the same refusal.
    */
   readonly kind: 'assertion' | 'wait' | 'refusal' | 'refusal under faults';
-  /** Such as `lab expect`. For a refusal, the whole command in quotes. */
+  /** The command's name, such as `lab expect`. For a refusal, the whole command in quotes. */
   readonly command: string;
   /** Absent for a line that was typed. */
   readonly place: Place | undefined;
@@ -24,8 +24,8 @@ export interface Check extends StatusCause {
   at: number;
   message: string;
   /**
-   * Set for the refusal of a condition that a script has taken for false. Returns false once its unknown name has
-   * appeared, and the refusal then does not count.
+   * Set if a condition was refused for an unknown name, and the script has treated it as false. Returns false once that
+   * name exists, and the refusal then does not count.
    */
   isUnreadable?: () => boolean;
 }
@@ -58,12 +58,12 @@ export type BeforeExpect = (words: readonly string[], isNegated: boolean) => Fib
 
 export interface OpenCheck {
   succeed(): void;
-  /** @param isMalformed the check has a wrong flag or an unknown name, so it has asked nothing */
+  /** @param isMalformed the check has a wrong flag or an unknown name, so it has tested nothing */
   fail(verdict: FailedVerdict, message: string, isMalformed?: boolean): void;
 }
 
 /**
- * Records a check as it begins, so that one that is killed, or still runs when the run ends, does not pass.
+ * Records a check as it begins, so that it does not pass if it is killed or is still running when the run ends.
  * @internal
  */
 export function openCheck(name: string, session: Session, { place, followStatus }: Terminal): OpenCheck {
@@ -82,7 +82,7 @@ export function openCheck(name: string, session: Session, { place, followStatus 
   return {
     succeed: () => {
       session.checks.open.delete(check);
-      // The earlier tries of a polling loop are no failures.
+      // Forget the earlier, failed attempts of a polling loop.
       for (const other of session.checks.open)
         if (other.isTested && other.kind === check.kind && isOnSameLine(other, check))
           session.checks.open.delete(other);
@@ -97,7 +97,7 @@ export function openCheck(name: string, session: Session, { place, followStatus 
   };
 }
 
-/** Records a `lab` command of a script that has not done what it says. */
+/** Records that a script's `lab` command was refused. */
 export function addRefusal(
   { command, place }: Pick<Check, 'command' | 'place'>,
   reason: string,
@@ -125,7 +125,7 @@ export function isOnSameLine(
   return one?.file === other?.file && one?.line === other?.line;
 }
 
-/** How many assertions and waits have failed without failing the run, because a script or a `catch` has handled them. */
+/** Counts the failed assertions and waits that a script or a `catch` has handled, and that do not fail the run. */
 export function handledFailures({ checks, properties }: Session): number {
   const handled = [...checks.open].filter(
     ({ kind, isTested }) => (kind === 'assertion' || kind === 'wait') && isTested,

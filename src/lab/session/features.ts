@@ -21,8 +21,8 @@ export class Features<Owner> {
 
   /** The instance of a feature. It is created at its first use. */
   get<T extends Feature>(featureClass: FeatureClass<Owner, T>): T {
-    const known = this.#byClass.get(featureClass);
-    if (known instanceof featureClass) return known;
+    const existing = this.#byClass.get(featureClass);
+    if (existing instanceof featureClass) return existing;
     const created = new featureClass(this.#owner);
     this.#byClass.set(featureClass, created);
     return created;

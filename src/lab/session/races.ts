@@ -25,7 +25,7 @@ export interface RaceSetting {
 
 export interface MetRace extends RaceMeeting {
   readonly name: RaceName;
-  /** The race has only changed the course of the run. No harm was possible, so there is no other side to try. */
+  /** Set if the race only changed the course of the run. No harm was possible, so there is no other side to try. */
   readonly isIncidental?: true;
 }
 
@@ -39,10 +39,10 @@ export class EarlierRaces implements Feature {
 }
 
 /** @throws ScenarioFailure for an unknown name or mode */
-export function parseRace(name: unknown, given: unknown, what = 'a race'): RaceSetting {
+export function parseRace(name: unknown, modeWord: unknown, what = 'a race'): RaceSetting {
   if (!isRaceName(name)) throw invalidChoice(what, raceNames, name);
-  const mode = raceModes.find((each) => each === given);
-  if (mode === undefined) throw invalidChoice(`the word after ${name}`, raceModes, given);
+  const mode = raceModes.find((each) => each === modeWord);
+  if (mode === undefined) throw invalidChoice(`the word after ${name}`, raceModes, modeWord);
   return { name, mode };
 }
 
@@ -71,7 +71,7 @@ export function harmText(met: MetRace): string {
   ].join(' ');
 }
 
-/** The settings with which the seed decides only these saved races, and the others are harmless. */
+/** The settings that force each saved race to its harmless side, except that the seed decides those in `random`. */
 export function harmlessExcept(random: readonly SavedRace[] = savedRaces): readonly RaceSetting[] {
   return savedRaces.filter((name) => !random.includes(name)).map((name) => ({ name, mode: 'never' }));
 }
@@ -87,7 +87,7 @@ export function setupOfPlan({ seed, cluster, fresh = false, races, set }: Plan):
   };
 }
 
-/** The member with which a plan repeats the races of a world. */
+/** The `races` member of a plan that repeats this world. */
 export function racesMember({
   seed,
   races = savedRaces,

@@ -70,7 +70,7 @@ export interface SessionOptions {
   readonly amendService?: ServiceAmendment | undefined;
 }
 
-/** `definition`: the workload creates the service, or deploys it from a stack file. */
+/** Why a service is amended. `definition` means that the workload creates it, or deploys it from a stack file. */
 export type ServiceOccasion = 'saved swarm' | 'definition' | 'update';
 
 export type ServiceAmendment = (spec: ServiceSpec, occasion: ServiceOccasion) => ServiceSpec;
@@ -95,9 +95,9 @@ export class Session implements PropertyHost {
   valueWatcher: ValueWatcher | undefined;
   /** Set while the run is recorded as chapters. */
   narrator: Narrator | undefined;
-  /** Called when a wait of the workload is met. The story has no line for that, because it is saved and printed as JSON. */
+  /** Called when a wait of the workload succeeds. Waits stay out of the story, which is saved and printed as JSON. */
   onWaitMet: ((what: string) => void) | undefined;
-  /** The fact of the latest error of a `lab` command, if it has one. */
+  /** The latest error of a `lab` command as structured data, if the error provides that. */
   errorFact: ErrorFact | undefined;
   /**
    * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
@@ -257,13 +257,13 @@ export class Session implements PropertyHost {
     throw new ScenarioFailure('no manager is the leader now: wait for an election, or name a machine');
   }
 
-  /** As `host`, for each name. As in a fault schedule, `managers`, `workers` or a label as KEY=VALUE names several. */
+  /** Like `host`, for several names. `managers`, `workers` or a label as KEY=VALUE each select several machines. */
   hosts(names: readonly string[]): readonly string[] {
-    const known = this.#swarm.world.hostNames();
-    return names.flatMap((given) => {
-      text('the name of a machine', given);
-      const name = this.targetName(given);
-      if (known.includes(name) || !isSelector(name)) return requireMachine(known, name);
+    const hostNames = this.#swarm.world.hostNames();
+    return names.flatMap((target) => {
+      text('the name of a machine', target);
+      const name = this.targetName(target);
+      if (hostNames.includes(name) || !isSelector(name)) return requireMachine(hostNames, name);
       return selectMachines(layoutOf(this.#swarm), name).map((machine) => machine.name);
     });
   }
@@ -301,8 +301,8 @@ export class Session implements PropertyHost {
     return this.saveAt(this.#swarm);
   }
 
-  /** Like `save`, for an earlier state of the swarm, or with the playground's own members. */
-  saveAt(swarm: Swarm, own: Pick<SessionContent, 'lines' | 'playground'> = {}): string {
+  /** Like `save`, for an earlier state of the swarm, or with members that the playground adds. */
+  saveAt(swarm: Swarm, extra: Pick<SessionContent, 'lines' | 'playground'> = {}): string {
     const story = this.#story.lines.filter(({ at }) => at <= swarm.world.now);
     const lines = this.#history?.until(swarm.world.now);
     return sessionText({
@@ -311,7 +311,7 @@ export class Session implements PropertyHost {
       swarm: swarm.save(),
       ...(lines && { lines }),
       ...this.notSimulated.member,
-      ...own,
+      ...extra,
     });
   }
 
@@ -344,8 +344,8 @@ export class Session implements PropertyHost {
   }
 
   /**
-   * Like `copy`, with all that the other session has observed of the run so far. A clone and a fork of a search both start
-   * so. The caller copies properties and faults.
+   * Like `copy`, but also copies all that the other session has observed of the run so far. Clones and the forks of a
+   * search start this way. The caller copies the properties and the faults.
    */
   continueFrom(other: Session): void {
     this.#copyWorld(other, other.swarm, 'session');
@@ -426,7 +426,6 @@ export class Session implements PropertyHost {
     return this.#story.heldCount;
   }
 
-  /** The story so far. */
   get story(): readonly StoryLine[] {
     return this.#story.lines;
   }
@@ -454,15 +453,15 @@ export class Session implements PropertyHost {
     this.#story.writer.addCommand(this.#swarm.world.now, host, command);
   }
 
-  /** @param continued the swarm of which this one is a copy, if the observers take over what they know of its past */
+  /** @param continued the swarm that `swarm` was copied from, if the observers must keep what they know of its past */
   #watch(swarm: Swarm, notSimulated?: NotSimulatedList, continued?: Swarm): void {
     this.notSimulated.watch(swarm, notSimulated);
-    swarm.amendService = (given, isNew) => {
+    swarm.amendService = (requested, isNew) => {
       const isForming = swarm !== this.#swarm;
-      if (isNew && !isForming) this.subjects.state.attempted.add(given.name);
+      if (isNew && !isForming) this.subjects.state.attempted.add(requested.name);
       const isDeploy = this.commands.current?.words.includes('stack') === true;
       const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
-      const [spec, actualOccasion] = withSettingsOf(this, swarm, given, occasion);
+      const [spec, actualOccasion] = withSettingsOf(this, swarm, requested, occasion);
       return this.amendService?.(spec, actualOccasion) ?? spec;
     };
     watchFirstTasks(swarm, continued);

@@ -1,4 +1,4 @@
-// Gives the services of a session the settings of its world, as they are defined, and records what each setting has done.
+// Applies settings such as `web.replicas=3` to each service as it is defined, and records each setting's effect.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
@@ -22,49 +22,51 @@ export class SettingEffects implements Feature {
 }
 
 /**
- * A later update by the workload wins over a setting, and so does a later definition that changes the same value. A
- * setting that Docker rejects leaves the service as it is.
- * @returns the occasion `update` for such a definition
+ * Applies the matching settings to a service's spec. A later update by the workload overrides a setting, and so does a
+ * later definition that changes the same value. A setting that Docker rejects leaves the spec unchanged.
+ * @returns the new spec and the occasion, which becomes `update` for a definition that overrides a setting
  */
 export function withSettingsOf(
   session: Session,
   swarm: Swarm,
-  given: ServiceSpec,
+  input: ServiceSpec,
   occasion: ServiceOccasion,
 ): readonly [ServiceSpec, ServiceOccasion] {
   const { commands } = session;
   const { set = [] } = session.beginning;
   const settingEffects = session.feature(SettingEffects).byText;
   const overriddenBy = commands.current?.location ?? 'a later command';
-  const own = set.flatMap((text) => {
+  const matching = set.flatMap((text) => {
     const setting = parseSetting(text);
-    const stack = lookupLabel(given.labels, namespaceLabel);
-    return 'service' in setting && isCalled(setting.service, given.name, stack) ? { text, ...setting } : [];
+    const stack = lookupLabel(input.labels, namespaceLabel);
+    return 'service' in setting && isCalled(setting.service, input.name, stack) ? { text, ...setting } : [];
   });
   if (occasion === 'update') {
     // Of two values for one flag, the later one is in force.
-    for (const setting of own.filter((each) => own.findLast(({ flag }) => flag === each.flag) === each)) {
+    for (const setting of matching.filter(
+      (each) => matching.findLast(({ flag }) => flag === each.flag) === each,
+    )) {
       const effect = settingEffects.get(setting.text);
-      const restored = attempt(ScenarioFailure, () => withSetting(given, setting, swarm)) ?? given;
-      if (effect && restored !== given) settingEffects.set(setting.text, { overriddenBy, ...effect });
+      const restored = attempt(ScenarioFailure, () => withSetting(input, setting, swarm)) ?? input;
+      if (effect && restored !== input) settingEffects.set(setting.text, { overriddenBy, ...effect });
     }
-    return [given, occasion];
+    return [input, occasion];
   }
   let isOverridden = false;
-  const result = own.reduce((spec, setting) => {
-    const known = settingEffects.get(setting.text);
-    const services = [...new Set([...(known?.services ?? []), spec.name])];
+  const result = matching.reduce((spec, setting) => {
+    const earlier = settingEffects.get(setting.text);
+    const services = [...new Set([...(earlier?.services ?? []), spec.name])];
     const effect = {
       hasChanged: false,
       ...(occasion === 'definition' && { first: spec }),
-      ...known,
+      ...earlier,
       services,
     };
     try {
       const changed = withSetting(spec, setting, swarm);
       // A saved swarm is scaled step by step while it forms, up to the replicas that its cluster has.
       if (occasion === 'saved swarm' && setting.flag === 'replicas') return spec;
-      const { first } = known ?? {};
+      const { first } = earlier ?? {};
       if (changed !== spec && first?.name === spec.name && differInSetting([first, spec], setting, swarm)) {
         settingEffects.set(setting.text, { overriddenBy, ...effect, isRedefined: true });
         isOverridden = true;
@@ -78,6 +80,6 @@ export function withSettingsOf(
       if (!effect.hasChanged) settingEffects.set(setting.text, { ...effect, problem: error.message });
       return spec;
     }
-  }, given);
+  }, input);
   return [result, isOverridden ? 'update' : occasion];
 }

@@ -2,7 +2,7 @@
 
 import { Story, type StoryLine } from '../observe/story/story.ts';
 
-/** For the lines of sessions without `hasStory`: how many events had come before, at most. Copies share the lines. */
+/** Without `hasStory`: the most events that can have come before each line. Copied sessions share their lines. */
 export const storyPositions = new WeakMap<StoryLine, number>();
 
 /** The maximum number of story lines kept in memory. */
@@ -32,7 +32,7 @@ export class StoryLog {
     this.writer = new Story((line) => this.#add(line));
   }
 
-  /** The lines of a loaded or copied world came before all of its later events. */
+  /** Gives the lines of a loaded or copied world the current position, since they precede all later events. */
   placeEarlierLines(): void {
     if (this.#position === undefined) return;
     for (const line of this.lines) if (!storyPositions.has(line)) storyPositions.set(line, this.#position());

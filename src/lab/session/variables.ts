@@ -30,7 +30,7 @@ export class VariableSettings implements Feature {
     return new Map(Array.from(this.given, ([name, { value }]) => [name, value]));
   }
 
-  /** @param value what the workload has found. A shell on another machine, for example, lacks the setting */
+  /** Records a read. @param value the value found, which may not be the setting's, as in a shell on another machine */
   onRead(name: string, value: unknown): void {
     if (this.given.size === 0) return;
     this.readNames.add(name);
@@ -46,10 +46,10 @@ export class VariableSettings implements Feature {
   }
 
   /**
-   * The value that an assignment of the workload stores. A setting replaces the value with which the workload starts: the
-   * one that it assigns before its first read, or takes from an env file. A later change wins, so in
-   * `TAG=1; deploy; TAG=2; deploy` the setting `TAG=0` replaces only the 1.
-   * @param location that of the assignment
+   * The value that an assignment of the workload stores. A setting replaces the value with which the workload starts:
+   * the one that it assigns before its first read, or takes from an env file. A later change wins, so in `TAG=1;
+   * deploy; TAG=2; deploy` the setting `TAG=0` replaces only the 1.
+   * @param location the file and line of the assignment
    */
   assigned(name: string, value: string, isFromFile: boolean, location = 'a later command'): string {
     const variable = this.given.get(name);
@@ -63,7 +63,7 @@ export class VariableSettings implements Feature {
     return value;
   }
 
-  /** The environment of a program. What the program looks up in it counts as read. */
+  /** Wraps the environment of a program, so that each variable that the program looks up counts as read. */
   watched(env: Map<string, string>): Map<string, string> {
     if (this.given.size === 0) return env;
     const get = (name: string): string | undefined => {

@@ -14,7 +14,7 @@ export interface Machine {
   readonly role: NodeRole;
   /** Node labels and engine labels. */
   readonly labels: Labels;
-  /** On, and not frozen. */
+  /** Whether the machine is on and not frozen. */
   readonly isAlive: boolean;
 }
 
@@ -107,8 +107,7 @@ export function matchingMachines({ machines, leader }: Layout, selector: string)
 }
 
 /**
- * As `matchingMachines`.
- * @returns no machine for `leader` while there is none
+ * Like `matchingMachines`, but the selector must match. Only `leader` may select nothing, while there is no leader.
  * @throws ScenarioFailure if it selects nothing
  */
 export function selectMachines(layout: Layout, selector: string): readonly Machine[] {
@@ -122,11 +121,11 @@ export function selectMachines(layout: Layout, selector: string): readonly Machi
   );
 }
 
-/** The options of a test that decide which machines its faults hit. `targets` and `spare` have selectors. */
+/** The options of a test that decide which machines its faults hit. `targets` and `spare` are lists of selectors. */
 export interface FaultScope {
   readonly targets?: readonly string[] | undefined;
   readonly spare?: readonly string[] | undefined;
-  /** A label, such as `zone`, whose values fail as a whole. */
+  /** A label, such as `zone`. All machines with the same value fail together. */
   readonly by?: string | undefined;
 }
 

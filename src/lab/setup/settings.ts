@@ -1,5 +1,5 @@
-// Settings: changes to a test that its author could have made, written as `workers=5`, `web.replicas=3` or
-// `PAUSE=30`. Users give them with `--set`, and the search for a fix tries them. This file parses them, and applies them to the cluster.
+// Settings: changes to a test that its author could have made, such as `workers=5`, `web.replicas=3` or `PAUSE=30`.
+// Users give them with `--set`, and the search for a fix tries them. This file parses them and changes the cluster.
 
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -46,13 +46,13 @@ export interface SettingEffect {
   readonly problem?: string | undefined;
   /** The first later command of the workload that has undone the setting. */
   readonly overriddenBy?: string;
-  /** Whether a later definition of the service has done so, and not only an update. */
+  /** Set if a later definition of the service has undone the setting, and not only an update. */
   readonly isRedefined?: true;
 }
 
 export interface AddedMachine {
   readonly name: string;
-  /** Such as `zone=b`. Empty in a swarm without zones. */
+  /** The machine's zone labels, such as `zone=b`. Empty in a swarm without zones. */
   readonly zone: string;
   /** The machine that it was copied from, if that machine differs from the default in more than its zone. */
   readonly like?: string;
@@ -100,7 +100,7 @@ export function variablesIn(set: readonly string[] = []): ReadonlyMap<string, st
   );
 }
 
-/** The `set` member of a plan. It has only settings of services, because its cluster and its lines include the others. */
+/** The `set` member of a plan. It has only service settings, because the plan's cluster and lines include the rest. */
 export function setMember({ set: all = [] }: Pick<WorldSetup, 'set'>): Pick<WorldSetup, 'set'> {
   const set = all.filter((text) => 'service' in parseSetting(text));
   return set.length === 0 ? {} : { set };
@@ -175,7 +175,7 @@ function inZone(machine: MachineRequest, other: MachineRequest): MachineRequest 
   return { ...rest, ...moved('labels'), ...moved('engineLabels') };
 }
 
-/** The tasks of a saved swarm stay on their machines, and the scheduler places only the new ones. */
+/** Applies a `replicas` setting to a saved swarm. Its tasks stay where they are, and only new ones are scheduled. */
 function withSavedReplicas(
   cluster: ClusterRequest,
   { service, flag, value }: ServiceSetting,
@@ -193,7 +193,7 @@ function withSavedReplicas(
   return { ...cluster, content: { ...cluster.content, services } };
 }
 
-/** Whether the name in a setting stands for a service. */
-export function isCalled(given: string, name: string, stack: unknown): boolean {
-  return name === given || (typeof stack === 'string' && name === `${stack}_${given}`);
+/** Whether the service name in a setting matches a service, with or without the prefix of its stack. */
+export function isCalled(shortName: string, name: string, stack: unknown): boolean {
+  return name === shortName || (typeof stack === 'string' && name === `${stack}_${shortName}`);
 }

@@ -1,5 +1,5 @@
-// The source of a bind mount. Containers keep its files on the machine's simulated disk, and the shell keeps
-// them in its own tree. Changes of the shell enter the world as inputs, so a replay does not need the shell.
+// Synchronizes the source of a bind mount, whose files containers keep on the machine's simulated disk and the shell
+// keeps in its own tree. The shell's changes enter the world as inputs, so a replay does not need the shell.
 
 import { folderMark } from '../../simulation/agent/mounts.ts';
 import { join, volumeEntries } from '../../simulation/cluster/daemon/volume-files.ts';

@@ -152,7 +152,7 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   return { status, headers: new Map([['content-type', type]]), body: bodyOf(ending) };
 }
 
-/** A name that no machine has does not resolve. An address needs no lookup, and gets no reply. */
+/** Fails a request to an unknown host: a name does not resolve, and a request to an address times out. */
 function* missHost(
   { url: { hostname }, timeout }: Options,
   session: Session,

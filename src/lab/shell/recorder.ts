@@ -35,7 +35,7 @@ interface Started {
   /** Virtual time, in microseconds. */
   readonly at: number;
   readonly input: RecordingInput;
-  /** The files that its arguments name, as they were at its start. */
+  /** The content of the files that the arguments name, as it was when the program started. */
   readonly files: ReadonlyMap<string, string>;
   readonly hasActed: () => boolean;
 }
@@ -94,7 +94,7 @@ export class Recorder {
     }
   }
 
-  /** The plan repeats the commands of a backup and does not embed it, because it depends on the seed. */
+  /** Records the commands that make or move a backup. The plan cannot embed the backup, which depends on the seed. */
   #fileProgram(name: string, program: ShellProgram): ShellProgram {
     return (call) => {
       const { args, shell } = call;
@@ -175,7 +175,7 @@ export class Recorder {
   }
 }
 
-/** Besides changes, a replay has the script's properties, logins and scheduled shutdowns, and shows its errors. */
+/** Whether a call belongs in the plan: it made a change, stated a property, logged in, ran `shutdown`, or failed. */
 function matters(started: Started, end: End): boolean {
   const { name, call, hasActed } = started;
   // An assertion changes nothing, even if something else changes the swarm meanwhile.

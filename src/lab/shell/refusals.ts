@@ -1,4 +1,4 @@
-// A script whose `lab` command is refused has lost a fault, a wait or a setting, so it must not pass.
+// Records the refused `lab` commands of a script. The script has lost a fault, wait or setting, so it must not pass.
 
 import { MalformedCondition, NegativeAnswer, type ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
@@ -11,10 +11,10 @@ import { addRefusal, type Check, isOnSameLine } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import type { ProgramContext } from './program-context.ts';
 
-/** The highest status of a refusal. Higher ones come from signals. */
+/** The highest exit status of a refusal. Higher statuses come from signals. */
 const usageError = 2;
 
-/** Call it before a `lab` command starts, and the returned function if the command fails. */
+/** Call this before a `lab` command starts. If the command fails, call the returned function to record the refusal. */
 export function watchForRefusal(
   { session, checksRefusals = false }: ProgramContext,
   shell: Shell,
@@ -22,14 +22,14 @@ export function watchForRefusal(
   const { causes } = shell.proc;
   const [mark, violations] = [causes.mark, session.properties.failures.length];
   return ({ status, words = [], message = '' }, error) => {
-    // `lab step` only looks for the next message, so its timeout says that there is none.
+    // `lab step` only looks for the next message, so its timeout is an answer: there is no such message.
     const isAnswer = error instanceof NegativeAnswer || (error instanceof WaitFailure && words[1] === 'step');
     if (isAnswer || session.properties.failures.length > violations) return;
     const { place } = shell;
     const command = `"${words.map(quoted).join(' ')}"`;
     // An assertion and a wait that has timed out have recorded their own verdicts.
     const hasVerdict = causes.mark > mark;
-    // A condition may look only at the output of a question, as in `until lab explain web | grep -q runs`.
+    // A condition may use only the output of a read-only command, as in `until lab explain web | grep -q runs`.
     const isQuestion = shell.handledDepth > 0 && readOnlyCommands.some(({ name }) => name === words[1]);
     const isInWait = shell.system.rejectWrite !== undefined;
     const isUnreadable = isUnreadableCondition(error);
@@ -47,14 +47,14 @@ export function watchForRefusal(
   };
 }
 
-/** A script may well ask about an address in order to show that no proxy has a route to it. */
+/** An unknown address does not count, because a script may check that no proxy has a route to it. */
 function isUnreadableCondition(error: unknown): error is MalformedCondition | UnknownSubject {
   if (error instanceof UnknownSubject) return addressIn(error.condition) === undefined;
   return error instanceof MalformedCondition;
 }
 
 /**
- * Records that a script has taken an unreadable condition for a false one. No handler excuses that.
+ * Records that a script has treated an unreadable condition as false. This fails the run even if it is handled.
  * @throws LimitExceeded if a script repeats a malformed condition, because its loop could never succeed
  */
 function refuseCondition(

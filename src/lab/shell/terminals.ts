@@ -148,7 +148,7 @@ export class Terminals {
     }
   }
 
-  /** As `advance`, but it also stops at an asynchronous program. Returns why it has stopped. */
+  /** Like `advance`, but it also stops at an asynchronous program. Returns the reason why it stopped. */
   advanceSync(limit: number, mayContinue: () => boolean): 'limit' | 'caller' | 'async program' {
     while (mayContinue()) {
       const { swarm, fibers } = this.#session;
@@ -164,13 +164,13 @@ export class Terminals {
     return 'caller';
   }
 
-  /** For a caller that advances time itself, once every terminal is at its prompt. */
+  /** The background jobs, for a caller that advances time itself once every terminal is at its prompt. */
   get jobs(): BackgroundJobs {
     const logins = (): number => [...this.#terminals.values()].filter(({ isOpen }) => isOpen).length;
     return { areRunning: () => this.#system.processes.size > logins(), advance: () => this.#runReady() };
   }
 
-  /** @returns whether a command was ready */
+  /** Lets the next command that is ready continue. @returns whether there was one */
   #runReady(): boolean {
     if (this.#system.processes.advance()) this.#stopLoops();
     else if (this.#tools.isWaiting) this.#tools.runNext();

@@ -21,12 +21,12 @@ export type Condition =
   | ({
       readonly kind: 'success';
       readonly comparison: Comparison;
-      /** Millionths. */
+      /** The share of successful requests, in millionths. */
       readonly share: number;
-      /** Microseconds. */
+      /** The length of the window, in microseconds. */
       readonly window: number;
     } & RequestPath)
-  /** `isRetroactive`: a default property, which is added at the end of the workload and covers all of it. */
+  /** `isRetroactive` marks a default property, which is added when the workload ends but covers the whole workload. */
   | { readonly kind: 'keeps its data'; readonly service: string; readonly isRetroactive?: true }
   | { readonly kind: 'has quorum' }
   | { readonly kind: 'converged'; readonly service?: string }
@@ -48,17 +48,17 @@ export type Operator = 'always' | 'never' | 'eventually' | 'sometimes';
 
 /** A condition with a temporal operator, such as `always web.running >= 1 within 30s`. */
 export interface Property {
-  /** As the user wrote it. */
+  /** The property as the user wrote it. */
   readonly text: string;
   /** Only for a measurement in a project: the text with the full names of services, which a plan needs. */
   readonly fullText?: string;
   readonly operator: Operator;
   readonly condition: Condition;
-  /** Microseconds; undefined selects the default of the condition and operator. */
+  /** The time limit in microseconds. Undefined selects the default for the condition and operator. */
   readonly within: number | undefined;
 }
 
-/** Undefined for a property whose condition is a function. */
+/** Returns a property's built-in condition, or undefined if the condition is a function. */
 export function conditionOf(
   property: Omit<Property, 'condition'> & { readonly condition?: Condition },
 ): Condition | undefined {
@@ -81,7 +81,7 @@ export function nodeOf(condition: Condition): string | undefined {
   return 'node' in condition ? condition.node : undefined;
 }
 
-/** For how long within its window all requests may fail, in microseconds. */
+/** How many microseconds of a window may have only failed requests before the condition is false. */
 export function errorBudgetOf({ window, share }: ConditionOf<'success'>): number {
   return Math.round(window * (1 - share / allRequests));
 }

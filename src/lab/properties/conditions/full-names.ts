@@ -1,4 +1,4 @@
-// The services of a project are named STACK_SERVICE, and a condition may leave out the stack.
+// Expands short service names in conditions: a project's services are named STACK_SERVICE, but users may omit STACK.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { stackOf } from '../../../simulation/model/images/service-profile.ts';
@@ -14,8 +14,8 @@ export function withServicesRenamed(condition: Condition, rename: (service: stri
 }
 
 /**
- * Completes each name that no service has, and that belongs to exactly one service of a project.
- * Those services are recognized by their programs, because a plan of the run states the programs too.
+ * Replaces each unknown service name with the full name of the one project service that it matches. The candidates are
+ * the services that have a `lab program`, because a replayed plan defines those programs too.
  */
 export function withFullNames(condition: Condition, swarm: Swarm): Condition {
   const programs = servicePrograms(swarm.world);

@@ -1,4 +1,4 @@
-// Conditions as `lab wait` and `lab expect` use them.
+// Parses the condition of `lab wait` or `lab expect`, and creates its probe.
 
 import { asMalformedCondition, ScenarioFailure } from '../../base/failure.ts';
 import type { PropertyHost } from '../host.ts';
@@ -30,7 +30,7 @@ export function conditionIn(words: readonly string[], { swarm }: Pick<PropertyHo
 }
 
 /**
- * The caller stops the probe's measurement.
+ * Creates the probe of a command's condition. The caller must stop the probe's measurement.
  * @throws ScenarioFailure if the condition is malformed, or names a service or machine that has never existed
  */
 export function commandProbe(args: readonly string[], host: PropertyHost): Probe {

@@ -1,4 +1,5 @@
-// The probe of `SERVICE keeps its data`. The observer of data says whether a task has started without it.
+// The probe of `SERVICE keeps its data`. `DataObserver` records where each task slot has written its data (the data's
+// *home*), and reports a *lack* when a later task starts without that data.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ServiceMode } from '../../../simulation/model/spec.ts';
@@ -22,14 +23,14 @@ export interface DataState {
   readonly mode: ServiceMode | undefined;
 }
 
-/** A container that runs without the data of `home`, or has ended with it. */
+/** A container that runs without the data of `home`, or whose end has destroyed that data. */
 type Lack = Pick<DataLack, 'home' | 'task' | 'machine'>;
 
 export interface DataProbe extends Probe {
   readonly losses: () => readonly Lack[];
 }
 
-/** For `lab wait` and `lab expect`, which look back on the whole run. */
+/** The probe for `lab wait` and `lab expect`, which covers the whole run so far. */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   const { losses, found, unavailable } = dataProbe(service, swarm, DataObserver.of(swarm.world));
   const probe = serviceProbe(service, swarm, { holds: () => losses().length === 0, found });
@@ -39,13 +40,13 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   return { ...probe, unavailable: () => probe.unavailable?.() ?? absence() };
 }
 
-/** For a property, which is about the data that the service has from now on. */
+/** The probe for a property, which covers the data that the service has from now on. */
 export function dataPropertyProbe(service: string, swarm: Swarm, saved?: DataState): Probe {
   const observer = DataObserver.of(swarm.world);
   return dataProbe(service, swarm, observer, observer.homesFromNow(service, saved?.history), saved);
 }
 
-/** For a property that counts as stated before the first command. Data that has come back was still lost. */
+/** The probe for a property that counts as stated before the first command. A loss counts even if the data returned. */
 export function retroactiveDataProbe(service: string, swarm: Swarm, saved?: DataState): Probe {
   const observer = DataObserver.of(swarm.world);
   const earlier = observer.history.losses.filter(({ home }) => home.service === service);
@@ -58,7 +59,7 @@ export function dataProbe(
   service: string,
   swarm: Swarm,
   observer: DataObserver,
-  known: Homes = observer.homes,
+  tracked: Homes = observer.homes,
   saved: Partial<DataState> = {},
   earlier: readonly DataLack[] = [],
 ): DataProbe {
@@ -74,7 +75,7 @@ export function dataProbe(
   let version = -1;
   let current: readonly Lack[] = [];
   const isDescribed = (): boolean => describedData(world, service).length > 0;
-  const homes = (): readonly DataAccess[] => known.of(service);
+  const homes = (): readonly DataAccess[] => tracked.of(service);
 
   /** If a service has essential data, ignore its other files that are in no volume, such as a cache. */
   const matters = ({ home }: Lack): boolean =>
@@ -121,19 +122,19 @@ export function dataProbe(
     if (version === changes.version + world.struck) return current;
     version = changes.version + world.struck;
     mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
-    const lacks = known.mayLack ? tracker.list(service).flatMap(({ task }) => known.lacksOf(task)) : [];
+    const lacks = tracked.mayLack ? tracker.list(service).flatMap(({ task }) => tracked.lacksOf(task)) : [];
     const all = [...earlier, ...lacks];
     current = isDescribed() ? describedLosses(all) : all.filter(matters);
     return current;
   };
 
-  /** The last task of each slot that has ended and is not replaced, although the service needs its data. */
+  /** The data of each slot whose last task has ended and was not replaced, although the service needs that data. */
   const unread = (): readonly DataAccess[] => {
     const state = swarm.state();
     const wanted = state === undefined ? mode : state.findByName('service', service)?.spec.mode;
     const running = new Set(tracker.list(service).map(({ task }) => task.id));
     return homes().flatMap((home) => {
-      const { task, machine } = known.lastOf(home.slot) ?? home;
+      const { task, machine } = tracked.lastOf(home.slot) ?? home;
       if (running.has(task.id) || !matters({ home, task, machine })) return [];
       const isAway = !world.isUp(machine) || world.isPaused(machine);
       if (!isAway && state?.get('task', task.id)?.status.state === TaskState.Complete) return [];
@@ -148,7 +149,7 @@ export function dataProbe(
   losses();
   return {
     get state(): DataState {
-      return { kind: 'data', history: known.history, holders, mode };
+      return { kind: 'data', history: tracked.history, holders, mode };
     },
     inputs: inputsOf(changes),
     losses,
@@ -178,7 +179,7 @@ export function dataProbe(
     },
   };
 
-  /** The simulation does not hold the data of volume plugins. */
+  /** Whether a loss of this data can be detected. The data of volume plugins is not simulated. */
   function isTestable({ mount }: DataAccess): boolean {
     return isDescribed() || (mount?.type !== 'cluster' && ['', 'local'].includes(mount?.driver ?? ''));
   }

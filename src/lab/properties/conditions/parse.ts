@@ -172,7 +172,7 @@ export function checkProperty(place: string, text: string): void {
   }
 }
 
-/** @returns microseconds */
+/** Parses a time limit, and returns it in microseconds. */
 export function parseWithin(place: string, text: unknown): number {
   const within = duration(place, text);
   if (within < 0) throw new ScenarioFailure(`${place}: a duration cannot be negative`);
@@ -308,7 +308,7 @@ function parseQuantity(text: string): Condition | undefined {
 
 const maxWindow = 24 * hour;
 
-/** @returns millionths */
+/** Parses a percentage, and returns it in millionths. */
 function parseShare(word: string, usage: string): number {
   const [, percent] = /^(\d+(?:\.\d{1,4})?) ?%$/.exec(word) ?? [];
   if (percent !== undefined && Number(percent) <= 100)

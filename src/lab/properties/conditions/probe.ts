@@ -34,7 +34,7 @@ export interface Probe {
   readonly reads?: () => readonly string[];
   /** The service at which the last failed request of the probe failed. */
   readonly brokenAt?: () => string | undefined;
-  /** Where that request broke, if it passed through another service. */
+  /** The hop at which that request failed, if it passed through another service. */
   readonly hop?: () => Hop | undefined;
   /** Why the condition cannot be evaluated now, for example while no manager runs. It is then not true. */
   readonly unavailable?: () => string | undefined;
@@ -48,7 +48,7 @@ export interface Probe {
   readonly impossible?: () => string | undefined;
   /** Why the condition will not become true unless a user intervenes. */
   readonly stuck?: () => string | undefined;
-  /** Whether the condition only needs more time to become true. */
+  /** Whether the condition needs nothing but time to become true. */
   readonly isOnItsWay?: () => boolean;
   /** What keeps the condition false, if that is more informative than `found`. */
   readonly blocker?: () => string | undefined;
@@ -68,7 +68,7 @@ export interface Probe {
   readonly measurement?: Measurement;
 }
 
-/** Everything but faults that can change `holds` and `unavailable`. A monitor skips all other events. */
+/** Everything other than faults that can change `holds` and `unavailable`. A monitor skips all other events. */
 export interface ProbeInputs {
   readonly source: ChangeSource;
   /** Up to this virtual time, in microseconds, the passing of time alone does not change the probe. */
@@ -90,7 +90,7 @@ interface Measurement {
   readonly incomplete: () => string | undefined;
   /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */
   readonly isCurrent: () => boolean;
-  /** Only if the outages of the condition are those of its requests. The probe appends them, and the monitor takes them. */
+  /** Ended requests, if the condition's outages consist of failed requests. The probe appends, the monitor removes. */
   readonly ended?: RecordedRequest[];
   readonly stop: () => void;
 }

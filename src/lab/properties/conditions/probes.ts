@@ -75,7 +75,8 @@ function dataProbe(
   if (use === 'command') return dataHistoryProbe(service, swarm);
   const state = saved?.kind === 'data' ? saved : undefined;
   const probe = (isRetroactive ? retroactiveDataProbe : dataPropertyProbe)(service, swarm, state);
-  // The probe follows the members of a cluster from the start, although an `eventually` property is evaluated only at the end.
+  // Evaluate after every event, so that the probe tracks the members of a clustered program from the start. The monitor
+  // evaluates an `eventually` property only at the end of the run.
   if (use === 'eventually') swarm.watch({ handled: probe.holds });
   return probe;
 }

@@ -33,14 +33,14 @@ const idealBalancer =
 /** What both probes remember of their requests. */
 interface RequestsState {
   readonly client: ServiceClientState;
-  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
+  /** The virtual time from which requests count, because a service must start first. Unset until one succeeds. */
   countsFrom: number | undefined;
   last?: Batch;
-  /** Of the last failure. */
+  /** The error message of the last failed request. */
   error: string;
   hop?: Hop | undefined;
   wasIdeal: boolean;
-  /** Why they show nothing: their route is unknown. */
+  /** Set if the route of the requests is unknown: explains why they prove nothing. */
   unknown?: string | undefined;
 }
 
@@ -81,7 +81,7 @@ function commonProbe(state: RequestsState, path: RequestPath, swarm: Swarm): Par
   };
 }
 
-/** Whether its start-up is over: every service on the path has run, and a proxy has polled since. */
+/** Whether the start-up is over: the entry and the target have run, and each proxy has a route to the target. */
 function hasServed(path: RequestPath, swarm: Swarm): boolean {
   const { entry = '', service = '' } = entranceOf(path, swarm) ?? {};
   const proxies = entry === service ? [] : ContainerTracker.of(swarm).list(entry);
@@ -97,14 +97,14 @@ function hasServed(path: RequestPath, swarm: Swarm): boolean {
 
 export interface RespondsState extends RequestsState {
   readonly kind: 'responds';
-  /** The requests that its monitor has yet to record. */
+  /** The requests that the probe's monitor has yet to record. */
   readonly ended: RecordedRequest[];
   /**
-   * The number of faults so far, if the service was up when the probe began. A fault on the next line overtakes the
-   * first request, and the outage that it causes must not pass for a start-up.
+   * The world's fault count when the probe began, if the service was up then. A fault on the script's next line comes
+   * before the first request ends, and the outage that it causes must not count as a start-up.
    */
   upAt?: number;
-  /** How many more requests it takes until every machine has had one since the last fault. */
+  /** How many more requests are needed until every machine has received one since the last fault. */
   untried: number;
 }
 
@@ -228,7 +228,7 @@ export function successProbe(
           state.count < size && state.countsFrom !== undefined && whyClientIsSilent(swarm) === undefined;
         return isMeasuring ? `its window of ${formatDuration(window)} was not full` : undefined;
       },
-      // Failures that go on may lower the share further.
+      // The value is not final while failures continue, because they may lower the share further.
       isCurrent: () =>
         state.last?.struck === swarm.world.struck &&
         (state.lastFailed === undefined || state.last.sentAt - state.lastFailed.sentAt >= quietPeriod),

@@ -1,5 +1,5 @@
-// The probe of `all settled`. A swarm that differs from its desired state only as an exemption allows is
-// settled for the self-test. For a user that is no evidence, so the condition is not tested.
+// The probe of `all settled`: the swarm is in its desired state. An *exemption* is a known reason why Swarm leaves a
+// difference. The self-test accepts exempt differences, but for a user they make the condition `not tested`.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { inSwarm, swarmsOf } from '../../../simulation/cluster/swarm-under-test.ts';
@@ -15,11 +15,11 @@ import { workloadDifferences } from './unsettled.ts';
 export interface Settlement {
   /** The first difference from the desired state that no exemption allows. */
   readonly difference?: string;
-  /** If there is none: the exemptions that apply, each with a difference that it allows. */
+  /** If there is no such difference: the exemptions that apply, each with one difference that it allows. */
   readonly exempt: ReadonlyMap<Exemption, string>;
 }
 
-/** It covers every swarm of the world. */
+/** Compares every swarm of the world with its desired state. */
 export function settlementOf(swarm: Swarm): Settlement {
   const { world } = swarm;
   const exempt = new Map<Exemption, string>();
@@ -40,7 +40,7 @@ export function settlementOf(swarm: Swarm): Settlement {
   return { ...(restart !== undefined && { difference: restart }), exempt };
 }
 
-/** Some exemptions also match a state that passes by itself, so the self-test waits this long before it accepts one. */
+/** How long the self-test waits before it accepts an exemption, because some also match transient states. */
 const exemptionDelay = minute;
 
 export interface SettledState {

@@ -1,4 +1,4 @@
-// Ends the plan of a scenario with the built-in `lab.expect` that has failed it. One that the scenario catches is left out.
+// Adds the built-in `lab.expect` that failed a scenario to its plan. A failure that the scenario catches is left out.
 
 import { quoted } from '../../base/shell-words.ts';
 import type { Session } from '../session.ts';
@@ -11,7 +11,7 @@ export class FailedExpectations {
     this.#session = session;
   }
 
-  /** Makes a call of the lab object. */
+  /** Runs a call of the lab object, and remembers its error if that comes from a built-in assertion. */
   watch<R>(call: () => R): R {
     const [earlier, at] = [this.#session.checks.unmetExpectation, this.#session.swarm.world.now];
     try {
@@ -27,8 +27,8 @@ export class FailedExpectations {
   }
 
   /**
-   * @param error has ended the scenario
-   * @returns whether it is that of a built-in assertion, which the plan now has
+   * Adds the failed assertion to the plan, if it has thrown `error`, the error that ended the scenario.
+   * @returns whether it added the assertion
    */
   record(error: unknown): boolean {
     const { history, swarm } = this.#session;

@@ -28,7 +28,7 @@ const maxLines = 100_000;
 const maxLenientLength = 1024 * 1024;
 /** The virtual time at which a plan without an end is stopped, in microseconds. */
 export const maxPlanTime = 24 * 60 * minute;
-/** The latest virtual time that a plan may name. Swarm gives up the tasks of a lost node only after a whole day. */
+/** The latest virtual time that a plan may name. It exceeds the day after which Swarm orphans a lost node's tasks. */
 const maxMoment = 2 * maxPlanTime;
 
 /** The same default as for scripts. */
@@ -55,7 +55,7 @@ const shape: Shape<RawPlan> = {
   // Validated by `readNarration`.
   narration: acceptAny,
   unrecorded: text,
-  // In a plan of `plans()`, the data from which the lines were made.
+  // A plan of `plans()` also has the data from which its lines were generated.
   chainedValues: acceptAny,
   faultLines: acceptAny,
   swarms: acceptAny,

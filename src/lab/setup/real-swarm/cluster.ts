@@ -32,12 +32,12 @@ export interface RealSwarm {
  */
 export function readRealSwarm(text: string): RealSwarm {
   checkText('the argument of readRealSwarm', text);
-  const own = parseClusterRequest(text);
-  return own === undefined ? swarmOf(readInspectOutput(text)) : { cluster: own, notes: [] };
+  const request = parseClusterRequest(text);
+  return request === undefined ? swarmOf(readInspectOutput(text)) : { cluster: request, notes: [] };
 }
 
 /**
- * The objects in such a text, with the values and configs that a cluster must not carry. None for a plan's cluster.
+ * Parses inspect output, with the values and configs that a cluster must not carry. Undefined for a plan's cluster.
  * @internal
  */
 export function inspectedIn(text: string): InspectOutput | undefined {
@@ -80,25 +80,23 @@ const isDown = ({ Status }: api.Node) => Status.State === 'down';
 const isManager = ({ Spec }: api.Node) => Spec.Role === 'manager';
 const hostname = ({ Description, ID }: api.Node) => Description.Hostname || ID;
 
-/**
- * The simulated machine's name for each node ID. A down node whose host name another node uses is omitted.
- */
+/** The simulated machine's name for each node ID. A down node whose host name another node uses is omitted. */
 function machineNames({ nodes }: InspectOutput, notes: string[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const node of nodes) {
-    const own = hostname(node);
-    const twin = nodes.find((other) => other !== node && hostname(other) === own && !isDown(other));
+    const host = hostname(node);
+    const twin = nodes.find((other) => other !== node && hostname(other) === host && !isDown(other));
     if (isDown(node) && twin !== undefined) {
       notes.push(
-        `${own} is in the swarm twice, and the node that is down is left out: \`docker node rm ${node.ID}\``,
+        `${host} is in the swarm twice, and the node that is down is left out: \`docker node rm ${node.ID}\``,
       );
       continue;
     }
     const name = freeName(
-      own.replace(/[^\w.-]/g, '-').replace(/^[^A-Za-z0-9]+/, ''),
+      host.replace(/[^\w.-]/g, '-').replace(/^[^A-Za-z0-9]+/, ''),
       new Set(names.values()),
     );
-    if (name !== own) notes.push(`the machine ${own} is called ${name} here, because that name is taken`);
+    if (name !== host) notes.push(`the machine ${host} is called ${name} here, because that name is taken`);
     names.set(node.ID, name);
   }
   return names;

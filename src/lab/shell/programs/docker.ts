@@ -65,7 +65,7 @@ export function dockerProgram(context: ProgramContext, system: LabSystem): Shell
   };
 }
 
-/** `docker` itself. It also prints or records caveats about what the command needs but is not simulated. */
+/** The `docker` client. It also prints or records caveats about what the command needs but is not simulated. */
 function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram {
   const { session } = context;
   const emptyLogs = new EmptyLogs();
@@ -293,7 +293,7 @@ function terminalProgram(
     const terminal: Terminal = {
       ...terminalOf(call, input, interrupted),
       input: stream,
-      // A question reads one line, so that `yes | docker ...` ends.
+      // A prompt reads only one line, so that `yes | docker ...` ends.
       ...((stream.isTerminal || !readsInput(call.args)) && { ask: (isSecret) => stream.line(isSecret) }),
       clearInterrupt: () => {
         isSignalled = false;
@@ -316,9 +316,7 @@ function terminalProgram(
   };
 }
 
-/**
- * Whether a command asks for standard input. Other commands must leave it to an enclosing `while read` loop.
- */
+/** Whether a command asks for standard input. Other commands must leave it to an enclosing `while read` loop. */
 function readsInput(args: readonly string[]): boolean {
   // These commands stream their input, and a `-` among their arguments belongs to the container's command.
   if (isRunCreateOrExec(args)) return / --env-file[ =]\/dev\/stdin /.test(args.join(' '));
