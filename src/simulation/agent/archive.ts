@@ -10,12 +10,12 @@ import { noteRefused } from './commands/start.ts';
 import type { Container } from './container.ts';
 import type { AgentContext } from './context.ts';
 
-/** A file or a folder, with its path relative to that of the request. */
+/** A file or a folder. Its `path` is relative to the path of the request. */
 export type CopiedEntry = Entry & { readonly path: string };
 
 /** `path` is as the client wrote it. With a trailing `/` or `/.` it must be a folder. */
 export type CopyRequest =
-  /** `stat` returns only the entry at the path, and `read` also those below it. */
+  /** `stat` returns only the entry at the path, and `read` also returns the entries below it. */
   | { readonly kind: 'stat' | 'read'; readonly path: string }
   | {
       readonly kind: 'extract';
@@ -28,7 +28,7 @@ export type CopyRequest =
 const root: User = { uid: 0, gid: 0, name: 'root' };
 const assumedFolder: Entry = { kind: 'folder', mode: 0o755, uid: 0, gid: 0 };
 
-/** @returns the entries that were read. A `NotFound` error has no message. */
+/** Handles a request of `docker cp`. Returns the entries that were read. A `NotFound` error has no message. */
 export function copyFiles(
   context: AgentContext,
   container: Container,
@@ -60,7 +60,7 @@ export function copyFiles(
   }
 }
 
-/** The daemon does not see these mounts, but whatever the image has below them. */
+/** Rejects a tmpfs mount, a secret or a config: a real daemon copies the image's files below such a mount instead. */
 function requireCopyable({ layout }: FileSystem, path: string): void {
   const isTmpfs = layout.mounts.some(({ target, isPublic }) => isPublic && isWithin(path, target));
   if (isTmpfs || layout.fixed.some((file) => file.path === path))

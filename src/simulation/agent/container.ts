@@ -39,7 +39,7 @@ export const lostExitCode = 255;
 export interface ContainerFile {
   readonly path: string;
   readonly content: string;
-  /** Absent: 0444, owned by root. */
+  /** Default: 0444, owned by root. */
   readonly mode?: number;
   readonly uid?: number;
   readonly gid?: number;
@@ -60,18 +60,18 @@ export interface Container extends ContainerRun {
   /** 64 hexadecimal digits. */
   readonly id: string;
   config: ContainerConfig;
-  /** By this host's clock. */
+  /** The creation time, by this host's clock. */
   readonly createdAt: number;
   /** The ID of the image that it was created from. */
   readonly imageId: string;
   readonly image: ImageConfig;
-  /** Only the end of a job is added later. */
+  /** Fixed at creation, except that the assumed end of a job is added later. */
   behaviour: ImageBehaviour;
-  /** It is a job that the user has not described: it ends by itself if its program is not simulated. */
+  /** Set for a job that the user has not described. It ends by itself if its program is not simulated. */
   readonly isJob?: true;
-  /** Its image is a well-known server, neither rebuilt nor described by the user, so the table says what it does. */
+  /** Whether the image is a well-known server, neither rebuilt nor described by the user, so its table row applies. */
   readonly isOriginal?: boolean;
-  /** This and the next three are the config's values with the defaults applied. */
+  /** This member and the next three are the config's values with the defaults applied. */
   readonly healthCheck: HealthCheck | undefined;
   readonly hostname: string;
   readonly env: readonly string[];
@@ -87,10 +87,7 @@ export interface Container extends ContainerRun {
    * network attachment.
    */
   networked: boolean;
-  /**
-   * Its host number on `bridge` or `docker_gwbridge`; undefined on `host` and `none`, and before it is
-   * started.
-   */
+  /** Its host number on `bridge` or `docker_gwbridge`; undefined on `host` and `none`, and before it is started. */
   bridgeNumber: number | undefined;
   /** The number of its stop signal. */
   readonly stopSignal: number;
@@ -130,11 +127,9 @@ export interface ContainerRun {
   /** The ports of the machine that it was given. It holds them until it exits. */
   ports: readonly PortBinding[];
   commands: Commands | undefined;
-  /** 0 unless it runs. */
+  /** 0 unless the program is running. */
   pid: number;
-  /**
-   * A dependency that the program has not reached since it started. While set, the program does not listen.
-   */
+  /** A dependency that the program has not reached since it started. While set, the program does not listen. */
   lacks: string | undefined;
   exitCode: number;
   /** Whether it was killed because the machine ran out of memory. */
@@ -151,16 +146,11 @@ export interface ContainerRun {
   stopped: boolean;
   /** The signals that the program was sent while it ran. */
   readonly signals: number[];
-  /** Whether one of them was a termination signal. */
+  /** Whether the program has received a termination signal. */
   signalled: boolean;
-  /**
-   * The exit code that the program will return after a user's termination signal; undefined before such a
-   * signal.
-   */
+  /** The exit code that the program will return after a user's termination signal; undefined before such a signal. */
   quitCode: number | undefined;
-  /**
-   * When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due.
-   */
+  /** When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due. */
   killAt: number | undefined;
   /** Why its well-known server exits at its start, or still waits for the lock of its data. */
   refusal?: StartRefusal | undefined;
@@ -186,7 +176,7 @@ export function createContainer(
   const local = context.findImage(config.image);
   const image = imageConfig(local ?? { name: imageName(config.image) });
   const described = context.behaviour(config.image);
-  // A script decides the results of the check that an image was built with, and adds none of its own.
+  // An image script only decides the results of a check that the image was built with, and does not replace that check.
   const builtCheck = local?.built && image.healthCheck?.test[0] !== 'NONE' ? image.healthCheck : undefined;
   const script = builtCheck && described.healthCheck ? { ...described, healthCheck: builtCheck } : described;
   const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
@@ -250,7 +240,7 @@ function isEndingJob(task: Task): boolean {
   return mayEnd(task.jobIteration !== undefined, task.spec) && serviceProfile(task).ends;
 }
 
-/** A program that takes its whole heap at its start does not survive a lower memory limit. */
+/** Sets the program's memory use if it certainly exceeds the task's limit, as with a heap that is taken at startup. */
 function withHeap(script: ImageBehaviour, task: Task | undefined): ImageBehaviour {
   const limit = task?.spec.limits.memoryBytes;
   const use = task && limit ? serviceMemory(serviceProfile(task), task.spec.container) : undefined;
@@ -259,7 +249,7 @@ function withHeap(script: ImageBehaviour, task: Task | undefined): ImageBehaviou
     : script;
 }
 
-/** A description of only an image's pull, its platforms or its one-off commands says nothing about its server. */
+/** Whether the user's description replaces the image's server. Its pull, platforms or one-off exit alone do not. */
 function isStandIn(
   { pull, platforms, oneOffExit: _, ...program }: ImageBehaviour,
   isDescribed: boolean,
@@ -267,7 +257,7 @@ function isStandIn(
   return Object.keys(program).length > 0 || (isDescribed && (pull ?? platforms) === undefined);
 }
 
-/** The kernel cannot run the program of a local image for another platform. Undefined for any other image. */
+/** The behaviour of an image for another platform, which exits with `exec format error`. Undefined for other images. */
 function foreignBehaviour(
   context: AgentContext,
   container: Pick<Container, 'config' | 'image'>,
@@ -365,10 +355,7 @@ export function isNetworked({ networks }: Pick<Task, 'networks'>): boolean {
   return networks.some(({ name }) => name !== 'bridge');
 }
 
-/**
- * The container of a task as the daemon finds it after the machine died: a program that ran has exited, its
- * lines are kept.
- */
+/** Rebuilds a task's container after the machine died. A program that ran has exited, and its log lines are kept. */
 export function recoverContainer(
   context: AgentContext,
   task: Task,
@@ -416,7 +403,7 @@ export interface KeptContainer
   readonly phase: 'running' | 'exited';
 }
 
-/** Undefined for a container that has not run yet, because its task creates another one. */
+/** Prepares a container for the handover. Undefined if it has not run yet, because its task then creates a new one. */
 export function keepContainer(container: Container): KeptContainer | undefined {
   const { taskId, id, behaviour, healthCheck, files, pid, startedAt, exitCode, outOfMemory, health } =
     container;
@@ -462,7 +449,7 @@ export function diskKey(
     : `${record}/${container.taskId}`;
 }
 
-/** Takes the files that the container's commands have written from the disk. */
+/** Restores from the disk the files that the container's commands have written. */
 export function restoreLayer(container: Container, saved: ReadonlyMap<string, AgentRecord>): void {
   const record = saved.get(diskKey(container, 'layer'));
   if (record?.kind === 'layer') container.layer = record.layer;
@@ -473,7 +460,7 @@ export function taskContainerKey(taskId: string, record: 'log' | 'layer' | 'exit
   return `${record}/${taskId}`;
 }
 
-/** The name of a container's service, or its own. The name of a task's container is SERVICE.SLOT.TASK. */
+/** The service name of a task's container (which is named SERVICE.SLOT.TASK), or a standalone container's name. */
 export function ownerOf({ config, taskId }: Pick<Container, 'config' | 'taskId'>): string {
   const { name } = config;
   return taskId === '' ? name : name.slice(0, name.lastIndexOf('.', name.lastIndexOf('.') - 1));

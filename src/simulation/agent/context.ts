@@ -112,7 +112,7 @@ export type AgentNote =
   | CommandNote
   | FilesNote
   | PathNote
-  /** A client's request has come one step further. */
+  /** A client's request has passed one more hop. */
   | { readonly kind: 'request.hop'; readonly stream: number; readonly id: number; readonly hop: Hop }
   /** Gossip has declared a peer failed, so it gets no more requests. */
   | { readonly kind: 'network.gave-up'; readonly node: string }
@@ -155,7 +155,7 @@ export interface AgentContext {
   cancel(timerId: number): void;
   /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
-  /** As `random`, for a probe. It moves no stream on. */
+  /** Like `random`, but for a probe request. It advances no stream, so it cannot change the run. */
   randomNow(name: string, bound: number): number;
   /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
   race(race: Race, subject: string): boolean;

@@ -1,5 +1,5 @@
-// The start of a well-known server: it checks its settings, and locks, opens or creates its data. It says in its log why it exits, or why
-// it refuses a connection.
+// Simulates the start of a well-known server, such as PostgreSQL: it checks its settings, and then locks, opens or
+// creates its data. If it exits or refuses a connection, it writes the reason to its log.
 
 import { withDataDirectory } from '../model/images/data-directory.ts';
 import { dataVersionOf, versionsAfterStart } from '../model/images/data-versions.ts';
@@ -26,11 +26,11 @@ import { imageIdOf } from './local-images.ts';
 import { folderMark, isSimulatedPath, mountFiles } from './mounts.ts';
 import type { AgentState } from './state.ts';
 
-/** A mount that outlives the container, with the path of the data directory in it: empty, or ending in a slash. */
+/** A mount that outlives the container. `prefix` is the data directory's path in it: empty, or ending in a slash. */
 interface DataMount {
   readonly mount: Mount;
   readonly prefix: string;
-  /** The mount has the whole data directory. Any other only has a part of the data, or may have it. */
+  /** Whether the mount has the whole data directory. Otherwise it has only a part of the data, or only may have it. */
   readonly isWhole: boolean;
 }
 
@@ -54,7 +54,7 @@ export function startKnownServer(
   const build = runsKnownServer(container) ? serverOf(image) : undefined;
   if (server === undefined || build === undefined) return undefined;
   if ((build.requires ?? build.refuses ?? build.dataFile ?? build.lock) === undefined) return undefined;
-  // The digest of a tag names today's version. Any other digest may be of an older one.
+  // An image with its tag's current digest has that tag's version. Any other digest may be an older version.
   const reference =
     imageId === imageIdOf(imageDigest(server)) ? server : `${server.split('@')[0]}@${imageId}`;
   const data = dataMounts(container);
@@ -72,7 +72,7 @@ function targetsOf({ mounts, files }: Container): readonly string[] {
   return [...mounts.map(({ target }) => target), ...files.map(({ path }) => path)];
 }
 
-/** The locks of a file server may or may not reach other machines, so only this machine's containers count. */
+/** Refuses a start if a container of this machine holds the lock. A file server's locks may not reach others. */
 function lockRefusal({ containers }: AgentState, container: Container): StartRefusal | undefined {
   const lock = serverOf(container.image)?.lock;
   const path = lockedPath(container);
@@ -85,7 +85,7 @@ function lockRefusal({ containers }: AgentState, container: Container): StartRef
   return [...containers.values()].some(holdsLock) ? lockedRefusal(lock) : undefined;
 }
 
-/** The file on the machine that the server of a container locks, if it takes a lock and others can reach that file. */
+/** The path on the machine of the file that a container's server locks. Undefined if it locks no shareable file. */
 function lockedPath(container: Container): string | undefined {
   const { image, config, env } = container;
   const lock = runsKnownServer(container) ? serverOf(image)?.lock : undefined;
@@ -104,11 +104,11 @@ function openData(
   const home = data.find(({ isWhole }) => isWhole) ?? data[0];
   if (dataFile === undefined || home === undefined) return undefined;
   const [files, key] = [mountFiles(context, home.mount), home.prefix + dataFile];
-  const own = dataVersions && home.isWhole ? dataVersionOf(dataVersions, tag) : undefined;
-  if (!data.some((each) => mayHaveData(context, each))) files?.write(key, own ?? '');
+  const serverVersion = dataVersions && home.isWhole ? dataVersionOf(dataVersions, tag) : undefined;
+  if (!data.some((each) => mayHaveData(context, each))) files?.write(key, serverVersion ?? '');
   const written = files?.read(key)?.trim();
   if (dataVersions === undefined || written === undefined || !isInitialFile(key, written)) return undefined;
-  const versions = versionsAfterStart(dataVersions, written, own);
+  const versions = versionsAfterStart(dataVersions, written, serverVersion);
   if (versions === undefined) {
     const refuses = written.split(' ').slice(-1);
     return {

@@ -1,4 +1,4 @@
-// What the daemon does with any container, whether or not it has a task: start, pause, restart and removal.
+// The daemon's handling of any container, whether or not it has a task: start, pause, restart and removal.
 
 import { millisecond, minute, second } from '../model/duration.ts';
 import { attachTimeout, attachTimeoutError, connectNetworks, isPending, release } from './attachments.ts';
@@ -32,7 +32,7 @@ const stableRunTime = 10 * second;
 /** The daemon's exit code for a container that it refuses to start. */
 const refusedExitCode = 128;
 const networkingFailure = 'failed to set up container networking: ';
-/** The timers that stop a container. Its program's other timers wait while it is paused. */
+/** The timers that stop a container. They fire during a pause, while the program's other timers wait. */
 const stopMoments: readonly ContainerMoment[] = ['signal', 'stopped', 'quit', 'killed', ...memoryKills];
 
 /**
@@ -63,7 +63,7 @@ export function launch(
   return undefined;
 }
 
-/** Whether the container gets addresses when it starts. Those of a task on an overlay belong to the task. */
+/** Whether the container gets addresses when it starts. A task's addresses on an overlay belong to the task instead. */
 function hasOwnAddresses(container: Container): boolean {
   return isStandalone(container) || container.networks.some(isOnMachine);
 }
@@ -182,7 +182,7 @@ export function reconcile(context: AgentContext, state: AgentState, container: C
   if (isStandalone(container) && state.containers.has(container.key)) saveStandalone(context, container);
 }
 
-/** Starts a container that is not up again, if a user or its restart policy asks for that. */
+/** Schedules the restart of a container that is not up, if a user or its restart policy asks for one. */
 export function scheduleRestart(context: AgentContext, container: Container): void {
   if (container.restartRequested) {
     container.restartCount = 0;

@@ -31,7 +31,7 @@ export interface FilesNote {
   readonly source: string;
   /** The path in the source. */
   readonly key: string;
-  /** Empty unless the container's own program acts, and belongs to a task. */
+  /** The ID of the task whose own program acts. Empty for an exec, a standalone container or the daemon. */
   readonly taskId: string;
 }
 
@@ -41,7 +41,7 @@ export const folderMark = '.directory';
 const unsimulatedPath =
   /^\/(?:(?:var(?:\/lib)?)?\/?$|(?:bin|dev|etc|lab|lib|proc|run|sys|usr|var\/(?:run|lib\/docker))(?:\/|$))/;
 
-/** Whether a bind mount shows the machine's files: not those of system directories, nor of the script's folder. */
+/** Whether the files at a bind mount's source are simulated. System directories and the script's folder are not. */
 export function isSimulatedPath(path: string): boolean {
   return !unsimulatedPath.test(path);
 }
@@ -67,7 +67,7 @@ function isNamedVolume({ type, source }: Mount): boolean {
   return type === 'volume' && source !== '';
 }
 
-/** It is derived from the container's ID, so the container finds its volume again after a reboot. */
+/** The name of an anonymous volume. It derives from the container's ID, so that it is the same after a reboot. */
 function anonymousName(containerId: string, target: string): string {
   return sha256(`${containerId}:${target}`);
 }

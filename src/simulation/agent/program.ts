@@ -55,7 +55,7 @@ const logLimit = 1_000;
 /** The delay before a program first calls its dependencies, and between retries. */
 const dependencyRetryDelay = second;
 
-/** Takes over a container from a previous agent. A command that it ran gives way to the image's default behaviour. */
+/** Takes over a container from a previous agent. The image's default behaviour replaces a command that was running. */
 export function adoptContainer(context: AgentContext, container: Container, kept: KeptContainer): void {
   const { lacks } = kept;
   Object.assign(container, kept, { lacks, starts: 1, exits: Number(kept.phase === 'exited') });
@@ -156,7 +156,6 @@ export function hangContainer(context: AgentContext, container: Container): void
   container.health.hungAt = context.now();
 }
 
-/** Handles a timer of a container. */
 export function handleContainerTimer(
   context: AgentContext,
   state: AgentState,
@@ -243,7 +242,7 @@ function started(context: AgentContext, state: AgentState, container: Container)
   container.refusal = refusal;
   if (refusal?.reason === 'locked') setTimer(context, container, 'lock', lockRetryDelay);
   else if (refusal !== undefined) {
-    // It is on its way out, so a signal changes nothing.
+    // The server is about to exit, so mark it as signalled: a later signal then changes nothing.
     container.signalled = true;
     container.quitCode = refusal.exitCode ?? 1;
     writeLines(context, container, refusalLines(container, refusal));
@@ -262,7 +261,7 @@ function started(context: AgentContext, state: AgentState, container: Container)
   scheduleFirstPoll(context, container, container.behaviour.serves?.after ?? 0);
 }
 
-/** The server starts once the lock is free, and exits if that takes longer than it waits. */
+/** Retries the lock of a server's data. The server starts if the lock is free, and exits after its timeout. */
 function retryLock(context: AgentContext, state: AgentState, container: Container): void {
   const refusal = startKnownServer(context, state, container);
   container.refusal = refusal;
@@ -320,16 +319,13 @@ function sendSignal(context: AgentContext, container: Container, number: number)
   wakeCommands(context, container);
 }
 
-/** Lets the container's commands continue after a delay, in place of the time that they were due. */
+/** Lets the container's commands continue after a delay, which replaces any earlier wake-up time. */
 export function wakeCommands(context: AgentContext, container: Container, delay = 0): void {
   clearTimer(context, container, 'commands');
   setTimer(context, container, 'commands', delay);
 }
 
-/**
- * How the program reacts to a termination signal; undefined if it ignores it, as it does every one after the
- * first.
- */
+/** How the program reacts to a termination signal; undefined if it ignores it, as it does every one after the first. */
 function reactToTermination(
   context: AgentContext,
   container: Container,
@@ -447,7 +443,7 @@ function probe(context: AgentContext, container: Container): void {
   else finishProbe(context, container, result === 'passes' ? 'passed' : 'failed');
 }
 
-/** Whether the check's command decides. An image's profile or a fault decides for a check that tests the program. */
+/** Whether the check's command is run. For a check that tests the program, a profile or a fault may decide instead. */
 function runsProbeCommand(container: Container): boolean {
   const { behaviour, config, health, healthCheck, image, probes } = container;
   if (mistakeIn(healthCheck?.test) !== undefined) return true;
@@ -476,7 +472,7 @@ export function interruptProbes(context: AgentContext, container: Container): vo
   probes.isInterrupted = true;
 }
 
-/** A probe in progress gets no result. */
+/** Stops a container's probes. A probe in progress gets no result. */
 export function stopProbes(context: AgentContext, container: Container): void {
   clearTimer(context, container, 'probe');
   endProbeCommand(context, container);

@@ -89,7 +89,7 @@ function loadContainer(context: AgentContext, record: ContainerRecord): Containe
     ...createContainer(context, record.config, undefined, record.id),
     ...fields,
     networked: record.networks.some(({ attachmentId }) => attachmentId !== undefined),
-    // The machine went down under a container that the disk calls running.
+    // If the disk says that the container is running, the machine went down while it ran.
     ...(phase === 'running' && { exitCode: lostExitCode, finishedAt: context.now() }),
     phase: phase === 'created' ? 'created' : 'exited',
     starts,

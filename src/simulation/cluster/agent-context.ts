@@ -35,7 +35,7 @@ function fileOf(key: string): string {
   return key.startsWith(standalonePrefix) ? key : agentPrefix + key;
 }
 
-/** The frequent timers are literals, which is much faster than a general copy. */
+/** Adds the agent's `life` to a timer. Frequent timers are built as literals, which is much faster than a copy. */
 function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life: number } {
   switch (timer.kind) {
     case 'agent.heartbeat':
@@ -53,7 +53,7 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
   return extended(timer, { life });
 }
 
-/** Undefined if the daemon was killed, because its records then grow stale. */
+/** The agent of a node that takes part in gossip. Undefined if the daemon was killed, because its records go stale. */
 export function gossipingAgentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
   return state?.role === 'node' && state.shutdown?.signal !== 'KILL' ? state.agent : undefined;
 }
@@ -156,7 +156,7 @@ export class HostAgentContext implements AgentContext {
     this.#sendCall(manager, call);
   }
 
-  /** A connection to another machine breaks when either end gives up its address. */
+  /** Sends a call to a manager. An open connection to it drops the call if either end has changed its address. */
   #sendCall(manager: string, call: ManagerCall): void {
     const message = callFrom(this.host, call);
     const { connection, remotes } = this.#memory.daemon;

@@ -92,9 +92,9 @@ export const swarmProgram: Program<SwarmTypes> = {
   portOf,
   outerPortOf,
   packetOf,
-  // This runs for every message, and reading a property is faster than `in`.
   // A watcher adds the client sooner than the workload would, and that must make no difference.
   sharesIsolations: ({ role }) => role === 'client',
+  // This runs for every message, and reading a property is faster than `in`.
   isProbe: ({ probe }: { readonly kind: string; readonly probe?: unknown }) => probe !== undefined,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),

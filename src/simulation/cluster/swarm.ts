@@ -112,7 +112,7 @@ function isChange(note: SwarmTypes['note']): boolean {
 }
 
 export class Swarm extends NodeCommands {
-  /** Applies to every machine that is added. */
+  /** Whether Raft's pre-vote is on. It applies to every machine that is added. */
   readonly #preVote: boolean;
   /** Set once a property is about the swarm under test. */
   hasProperties = false;
@@ -277,11 +277,11 @@ export class Swarm extends NodeCommands {
 
   addLoadBalancer(name: string, config: Omit<LoadBalancerConfig, 'role' | 'addr'>): void {
     // The first address is left for the client, which a watcher may add earlier than the workload would.
-    const given = { role: 'load-balancer', addr: this.#outsideAddress(2), ...config } as const;
-    this.#apply({ kind: 'add', host: name, config: this.amendBalancer?.(given) ?? given });
+    const fullConfig = { role: 'load-balancer', addr: this.#outsideAddress(2), ...config } as const;
+    this.#apply({ kind: 'add', host: name, config: this.amendBalancer?.(fullConfig) ?? fullConfig });
   }
 
-  /** The next address in order, unless a machine has changed to it. */
+  /** The next address for a machine. It skips addresses that another machine has changed to. */
   #freeAddress(): string {
     let number = this.shapes.length;
     while (this.world.addresses.isKnown(addressOf(number))) number += 1;

@@ -1,6 +1,6 @@
-// What the components of a swarm say about a task: what it waits for, and why it was stopped. Observers ask here, so
-// that they need not guess from specs and states. What a leader knows is lost with its leadership.
-// The components keep these answers as state and not as notes, so that a clone and a loaded session have them too.
+// Asks the components of a swarm what a task waits for, and why it was stopped, so that observers need not guess from
+// specs and states. A leader's answers are lost with its leadership. The components keep these answers in their state
+// rather than in notes, so that a clone and a loaded session have them too.
 
 import { type AgentWait, waitOfTask } from '../agent/waits.ts';
 import { instanceOf, type RestartRefusal } from '../manager/orchestrator/history.ts';
@@ -23,9 +23,9 @@ export type { CountedFailure, FailureLimit, RestartRefusal, UpdateVerdict };
 
 /** A wait that a timer ends. */
 export interface TimedWait {
-  /** The setting that has decided its length, in microseconds. */
+  /** The value of the setting that has decided the length of the wait, in microseconds. */
   readonly setting: number;
-  /** For `World.timerDueAt`. */
+  /** The timer's ID, for `World.timerDueAt`. */
   readonly timer: number;
 }
 
@@ -46,7 +46,7 @@ function supervisorsOf(swarm: SwarmState): readonly RestartSupervisor[] {
   return planners.flatMap((each) => each?.supervisor ?? []);
 }
 
-/** Undefined unless the restart supervisor has refused to replace the task. */
+/** Why the restart supervisor has refused to replace the task. Undefined if it has not refused. */
 export function restartRefusalOf(swarm: SwarmState, task: Task): RestartRefusal | undefined {
   return supervisorsOf(swarm)
     .map(({ history }) => history.refusals?.get(task.serviceId)?.get(instanceOf(history, task)))
@@ -69,7 +69,7 @@ export function heartbeatWaitOf(swarm: SwarmState, nodeId: string): TimedWait | 
 /** The updater's own pause: between two slots, or at its end, when it monitors the new tasks. */
 export interface UpdaterWait {
   readonly kind: 'delay' | 'monitor';
-  /** A delay that is at least as long as the monitor period prolongs that period. */
+  /** The setting that decides the length. An update delay that reaches the monitor period extends that period. */
   readonly decidedBy: 'delay' | 'monitor';
   /** The value of that setting, in microseconds. */
   readonly setting: number;

@@ -5,7 +5,7 @@ import { imageFolders, isKnownEmpty, isUnlikelyPath } from './image-contents.ts'
 import { NotSimulated } from './not-simulated.ts';
 import type { User } from './state.ts';
 
-/** Texts by relative path. An empty folder is a key that ends with `/`. */
+/** File contents by relative path. An empty folder is a key that ends with `/`. */
 export interface Store {
   keys(): Iterable<string>;
   get(key: string): string | undefined;
@@ -24,7 +24,7 @@ export interface Mount {
   readonly isPublic: boolean;
   /** Whether the store has all of its files. A program that is not simulated may have written others. */
   readonly isComplete: boolean;
-  /** Only informs observers. */
+  /** Tells observers about a use of the mount's files. It has no effect on the run. */
   readonly onUse?: (action: FileAction, key: string) => void;
 }
 
@@ -64,7 +64,7 @@ export interface Layout {
   readonly startedAt: number;
 }
 
-/** The message is that of `strerror`. */
+/** A failed file operation. The message is the text that `strerror` gives. */
 export class FileError extends Error {
   override readonly name = 'FileError';
 }
@@ -85,7 +85,7 @@ const publicFolder = /^\/(?:tmp|var\/tmp|dev\/shm)(?:\/|$)/;
 export class FileSystem {
   readonly layout: Layout;
   readonly #root: Mount;
-  /** The folders in which a shell has expanded `*`. It decides only what observers are told. */
+  /** The folders in which a shell has expanded `*`. This affects only what observers are told. */
   readonly listedWhole = new Set<string>();
 
   constructor(layout: Layout) {
@@ -94,7 +94,7 @@ export class FileSystem {
     this.#root = { target: '/', store, readOnly, isPublic: false, isComplete: false };
   }
 
-  /** Undefined if nothing is there. */
+  /** The entry at a path, or undefined if nothing is there. */
   find(path: string): Entry | undefined {
     const entry = this.findKnown(path);
     const isUnlikely = this.layout.lacks !== 'nothing' && isUnlikelyPath(path);
@@ -107,7 +107,7 @@ export class FileSystem {
     return this.findKnown(path) === undefined && this.#isComplete(path);
   }
 
-  /** Undefined if nothing is known to be there. */
+  /** Like `find`, but it returns undefined instead of throwing if the path's content is unknown. */
   findKnown(path: string): Entry | undefined {
     const fixed = this.layout.fixed.find((file) => file.path === path);
     if (fixed !== undefined) return { ...fixed, kind: 'file' };
@@ -173,7 +173,7 @@ export class FileSystem {
     this.note('remove', path);
     for (const other of [...store.keys()]) if (isWithin(other, key)) store.delete(other);
     for (const other of [...attributes.keys()]) if (isWithin(other, path)) attributes.delete(other);
-    // The folder stays, although no key may imply it any more.
+    // Keep the parent folder, which has no key of its own if only its files implied it.
     if (this.findKnown(parentOf(path)) === undefined) store.set(key.replace(/[^/]*$/, ''), '');
   }
 
@@ -183,7 +183,7 @@ export class FileSystem {
     if (mount.readOnly || this.layout.fixed.some((file) => file.path === path))
       return 'Read-only file system';
     const isAllowed = user.uid === 0 || mount.isPublic || publicFolder.test(path);
-    // In other images, the user may own the folder.
+    // In an unknown image, the user may own the folder.
     return isAllowed || this.layout.image === undefined ? undefined : permissionDenied;
   }
 
@@ -230,7 +230,7 @@ export class FileSystem {
   #isComplete(path: string): boolean {
     const [{ target, isComplete, store }, key] = this.#locate(path);
     if (target === '/' ? isKnownEmpty(this.layout.image, path) : isComplete) return true;
-    // Below a folder that a command has made.
+    // A path is also known if it lies in a folder that a command has made.
     return [...store.keys()].some((other) => other.endsWith('/') && `${key}/`.startsWith(other));
   }
 

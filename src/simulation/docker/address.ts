@@ -49,11 +49,11 @@ export function resolveAddress(flags: Flags, host: DockerHost): Address {
   const context = hosts.length > 0 ? defaultContext : currentContext(flags.text('context'), host);
   const record = host.config.contexts.get(context);
   if (context !== defaultContext && record === undefined) return unreachable(contextNotFound(context, host));
-  const given = record?.host ?? hosts[0] ?? host.env.get('DOCKER_HOST') ?? '';
-  if (given === '' || given === defaultAddress) {
+  const target = record?.host ?? hosts[0] ?? host.env.get('DOCKER_HOST') ?? '';
+  if (target === '' || target === defaultAddress) {
     return { address: defaultAddress, endpoint: host.endpoint, failure: undefined };
   }
-  const address = given.includes('://') ? given : `tcp://${given}`;
+  const address = target.includes('://') ? target : `tcp://${target}`;
   return { address, endpoint: host.connect(address), failure: undefined };
 }
 

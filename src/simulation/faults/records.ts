@@ -16,7 +16,7 @@ export type FaultWorld = Pick<
   'hostOf' | 'isUp' | 'isPaused' | 'isCut' | 'isClosed' | 'linkOf' | 'addresses'
 >;
 
-/** What a fault has changed, and the fault that restores it. Undefined if it is as it should be now. */
+/** The resource that a fault has changed, and the fault that restores it, or undefined if it is normal again. */
 type Repair = readonly [resource: string, repair: Fault | undefined];
 
 interface FaultRecord<F> {
@@ -30,16 +30,16 @@ interface FaultRecord<F> {
   /** Whether it is a repair or ordinary administration, which is never the root cause of an outage. */
   isMaintenance?(fault: F): boolean;
   repair?(fault: F): Repair;
-  /** Its key in a campaign's fault counts, and the hosts that it is about to hit; undefined if it changes nothing. */
+  /** The fault's key in a campaign's counts, and the hosts that it will hit (undefined if it changes nothing). */
   readonly count?: {
     readonly as: string;
     hits(fault: F, world: FaultWorld): readonly string[] | undefined;
   };
-  /** Set if it changes a setting of a machine or a link, which stays through restarts. */
+  /** Set if the fault changes a setting of a machine or a link, which survives restarts. */
   readonly setting?: {
-    /** Whether what it has changed is still not normal. */
+    /** Whether the changed setting is still abnormal. */
     disturbs(fault: F, world: FaultWorld): boolean;
-    /** The longest that it can hold up a message or a write, in microseconds. Default: 0. */
+    /** The longest time that the fault can hold up a message or a write, in microseconds. Default: 0. */
     delay?(fault: F): number;
   };
 }
@@ -321,7 +321,7 @@ function linkFlags({ latency, jitter, loss, duplicate, reorder, mtu }: Partial<L
     .join('');
 }
 
-/** An isolation lists all other hosts. The client is among them only if requests were sent, perhaps by a watcher. */
+/** Hides the client in an isolation's list of all other hosts, because a watcher may have added it to the world. */
 function withoutClient(group: readonly string[]): readonly string[] {
   return group.includes(registryHost) ? group.filter((host) => host !== clientName) : group;
 }

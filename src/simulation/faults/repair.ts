@@ -12,8 +12,8 @@ export function clearFaults(swarm: Swarm): void {
 }
 
 /**
- * Brings machines back. A machine that is off or frozen is only started or resumed. A running machine is cleared of its
- * faults, and gets its links to all others back.
+ * Repairs some machines. A machine that is off or frozen is only started or resumed. A running machine has all its
+ * faults cleared, and its links to all other machines restored.
  */
 export function bringBack(swarm: Swarm, hosts: readonly string[]): void {
   const { world } = swarm;
@@ -31,7 +31,7 @@ export function bringBack(swarm: Swarm, hosts: readonly string[]): void {
   }
 }
 
-/** Whether a fault is still in force. Links may have been restored one by one, which the journal does not sum up. */
+/** Whether a fault is still in force. It checks links in the world, as they may have been restored one by one. */
 export function hasFaults(swarm: Swarm): boolean {
   const { world, isRegistryDown } = swarm;
   const isNeeded = (repair: Fault): boolean => {
@@ -42,8 +42,8 @@ export function hasFaults(swarm: Swarm): boolean {
 }
 
 /**
- * Lazy, because one repair can make another unnecessary.
- * @param machines are started even if no fault has turned them off
+ * Yields the repairs for the faults in the journal. It is lazy, because one repair can make another unnecessary.
+ * @param machines machines to start even if no fault has turned them off
  */
 export function* dueRepairs(world: SwarmWorld, machines: Swarm['machines'] = []): Generator<Fault> {
   const repairs = new Map<string, Fault | undefined>();

@@ -24,7 +24,7 @@ export type RaceName = (typeof raceNames)[number];
 /** The default seed shows the usual course of events. */
 export const harmlessSeed = defaultSeed;
 
-/** A setting of a service that can keep it out of a race. lab/fixes/races.ts has the edit for each. */
+/** A setting of a service that can keep it out of a race. lab/fixes/remedies.ts has the edit for each. */
 type RaceRemedy = 'update delay' | 'start-first' | 'stop-first' | 'no restart delay';
 
 /** What a search knows about the system under test before it plans the loss of a machine. */
@@ -34,19 +34,19 @@ export interface SystemFacts {
 
 interface RaceFacts extends Race {
   readonly name: RaceName;
-  /** What the subject of a meeting names. A race of a service is in its update, and counts for each service. */
+  /** The kind of object that the race affects. A service's race is part of an update, and counts for each service. */
   readonly subjectKind: 'service' | 'machine' | 'stack';
   /** What happens on the harmful side, as a clause. */
   readonly harm: (subject?: string) => string;
-  /** Reports suspect a brief harm only if a schedule forced it. */
+  /** Whether the harm passes quickly. Reports name such a race as a possible cause only if a schedule forced it. */
   readonly isHarmBrief: boolean;
   /** The rule in docs/rules, which names the place in Docker's source. */
   readonly rule: string;
-  /** The ID of the caveat of a pass that has not tried the harmful side. */
+  /** The ID of the caveat for a passed test that has not tried the harmful side. */
   readonly caveat: string;
   /**
-   * From when a search forces the harmful side as it repeats a run. A race that delays a recovery is forced from
-   * the last fault, because an earlier delay would overlap the next fault, and take down more than the search may.
+   * From when a search forces the harmful side when it repeats a run. A race that delays a recovery is forced from the
+   * last fault, because an earlier delay would overlap the next fault and take down more machines than is allowed.
    */
   readonly forcedFrom: 'start' | 'last fault';
   /**
@@ -67,7 +67,7 @@ interface RaceFacts extends Race {
    * noun phrase. A simulated swarm is new, so the odds are zero.
    */
   readonly history?: string;
-  /** A schedule writes `NAME at TIME` for `race NAME always at TIME`, as the runs in stored shards are named. */
+  /** Whether a schedule writes `race NAME always at TIME` as `NAME at TIME`, the name that stored shards use. */
   readonly hasShortForm?: true;
 }
 

@@ -17,7 +17,7 @@ export type SharedStorage = Map<string, Map<string, string>>;
 export interface Exit {
   /** Microseconds of world time until the program is started again. Default: never. */
   readonly restartAfter?: number;
-  /** Its machine is off until then. */
+  /** Whether the machine is off until that restart. */
   readonly powerOff?: true;
 }
 
@@ -55,7 +55,7 @@ export interface Context<T extends WorldTypes> {
   cancel(timerId: number): void;
   /** A random number from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
-  /** As `random`, for a probe. The number depends only on the seed, the name and the time, and moves no stream on. */
+  /** Like `random`, for a probe. The number depends only on the seed, the name and the time, and advances no stream. */
   randomNow(name: string, bound: number): number;
   /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
   race(race: Race, subject: string): boolean;
@@ -65,10 +65,7 @@ export interface Context<T extends WorldTypes> {
   replace(file: string, records: readonly T['record'][]): void;
   /** Makes all writes so far durable, then delivers `body`. Syncs complete in order. */
   sync(body: T['body']): void;
-  /**
-   * The durable part of a file. At boot this is the whole file. Later writes appear only once they are
-   * synced.
-   */
+  /** The durable part of a file. At boot this is the whole file. Later writes appear only once they are synced. */
   read(file: string): DiskFile<T['record']>;
   /** The names of the files on the disk at boot, sorted. */
   files(): readonly string[];
@@ -172,9 +169,7 @@ export interface WorldOperations<T extends WorldTypes> {
   mix(value: number): void;
 }
 
-/**
- * The context implementation. A world has one, which always refers to the host whose event is being handled.
- */
+/** The context implementation. A world has one, which always refers to the host whose event is being handled. */
 export class WorldContext<T extends WorldTypes> implements Context<T> {
   readonly #world: WorldOperations<T>;
   #current: HostEntry<T> | undefined;

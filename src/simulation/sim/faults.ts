@@ -27,10 +27,7 @@ export interface FaultTarget<T extends WorldTypes> {
   rephase(): void;
 }
 
-/**
- * Applies the fault of `event`. A redundant fault, such as the crash of a machine that is down, has no
- * effect.
- */
+/** Applies the fault of `event`. A redundant fault, such as the crash of a machine that is down, has no effect. */
 export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: FaultEvent<T>): void {
   const fault = event.body;
   switch (fault.kind) {
@@ -217,9 +214,7 @@ function* pairs<T extends WorldTypes>(
   }
 }
 
-/**
- * Resumes a paused host. Its deferred events become due now, in their original order, before any other event.
- */
+/** Resumes a paused host. Its deferred events become due now, in their original order, before any other event. */
 function resume<T extends WorldTypes>(target: FaultTarget<T>, host: Host<T>): void {
   if (!host.paused) return;
   host.paused = false;
@@ -227,13 +222,10 @@ function resume<T extends WorldTypes>(target: FaultTarget<T>, host: Host<T>): vo
   host.backlog = [];
 }
 
-/** A thousand times as fast as the world. */
+/** The fastest clock rate, in parts per million: a thousand times as fast as the world. */
 const maxRatePpm = 1_000_000_000;
 
-/**
- * A running timer keeps its remaining time by the host's clock. So a change of the rate moves it in world
- * time.
- */
+/** A running timer keeps its remaining time by the host's clock. So a change of the rate moves it in world time. */
 function changeClock<T extends WorldTypes>(
   target: FaultTarget<T>,
   host: Host<T>,

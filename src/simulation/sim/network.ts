@@ -10,9 +10,7 @@ export interface LinkState {
   readonly to: string;
   settings: LinkSettings;
   cut: boolean;
-  /**
-   * How often the link was cut. A message that was sent before the last cut was in flight then, and is lost.
-   */
+  /** How often the link was cut. A message that was sent before the last cut was in flight then, and is lost. */
   cuts: number;
   /** The latest time of arrival so far. Messages keep their order unless a fault reorders them. */
   lastArrival: number;
@@ -60,8 +58,8 @@ export class Link {
   }
 
   /**
-   * The same link for probes, on which a message holds up no other, and its fate depends only on its time. While the
-   * link is steady, it draws nothing.
+   * This link as probe requests see it: a message holds up no other message, and its fate depends only on its time.
+   * While the link is steady, it draws no random numbers.
    */
   get forProbes(): Link {
     this.#forProbes ??= new Link(this.state, this.#streams, true);
@@ -124,7 +122,6 @@ export class Link {
   }
 }
 
-/** All links of a world. */
 export class Network {
   readonly #streams: Streams;
   readonly #links = new Map<string, Map<string, Link>>();

@@ -1,4 +1,4 @@
-// What a program's context does to the world: messages, timers, syncs, random numbers and notes.
+// Implements the operations behind a program's context: messages, timers, syncs, random numbers and notes.
 
 import { addressBook } from './addresses.ts';
 import { worldTime } from './clock.ts';
@@ -39,8 +39,8 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     return drawn;
   }
 
-  function race(given: Race, subject: string, event: number): boolean {
-    const { name, odds, stream, harmlessSeed, isHarmlessHere } = given;
+  function race(details: Race, subject: string, event: number): boolean {
+    const { name, odds, stream, harmlessSeed, isHarmlessHere } = details;
     // Draw in every mode, so that a fixed side shifts no later number.
     const isDrawn = odds.num > 0 && random(stream ?? `race/${name}`, odds.den, event) < odds.num;
     const isByChance = isDrawn && plainSeed(world.currentSeed) !== harmlessSeed;

@@ -16,10 +16,8 @@ interface Xor128 {
   readonly w: number;
 }
 
-/** A saved stream. */
 export type StreamState = Xor128;
 
-/** One stream of numbers. */
 export interface Stream {
   /** Uniform in [0, bound), a safe positive integer. */
   draw(bound: number): number;
@@ -57,7 +55,7 @@ function legacyGenerator(seed: string, name: string): seedrandom.StatefulPRNG<St
   return seedrandom.xor128(`${seed}/${name}`, { state: true });
 }
 
-/** A stream that has the same numbers in every release. Use only one for a seed, because two are correlated. */
+/** A stream whose numbers are the same in every release. Use only one per seed, because two would be correlated. */
 export function stableStream(seed: string, name: string): Stream {
   return new Xor128Stream(legacyGenerator(seed, name), () => {});
 }
@@ -84,16 +82,16 @@ export class Streams {
   }
 
   stream(name: string): Stream {
-    const known = this.#streams.get(name);
-    if (known !== undefined) return known;
+    const existing = this.#streams.get(name);
+    if (existing !== undefined) return existing;
     const created = new Xor128Stream(this.#generatorOf(name), this.#onDraw);
     this.#streams.set(name, created);
     return created;
   }
 
   /**
-   * A number in [0, bound) that depends only on the seed, the name and the time. Nothing is kept, so a watcher that
-   * draws it changes no number of another.
+   * A number in [0, bound) that depends only on the seed, the name and the time. It keeps no state, so a watcher can
+   * draw it without changing any other number.
    */
   drawAt(name: string, time: number, bound: number): number {
     const { x } = hashedState(JSON.stringify([this.#seed, name, time]));
@@ -105,8 +103,8 @@ export class Streams {
   }
 
   /**
-   * Continues each stream as that of another seed, after as many numbers as it has given so far. A stream that started
-   * again would repeat its numbers, and so its IDs, whenever a seed is used twice.
+   * Continues each stream as the same stream of another seed, at the position that it has reached. Restarting a stream
+   * would repeat its numbers, and so its IDs, whenever a seed is used twice.
    */
   reseed(seed: string): void {
     const used = [...this.#streams].map(([name, stream]) => ({
@@ -132,7 +130,7 @@ export class Streams {
     return generator;
   }
 
-  /** Saved streams have no count, so this repeats the stream until it has the same state. */
+  /** Counts a stream's steps by replaying it until it has the same state, because saved streams have no count. */
   #stepsOf(name: string, stream: Xor128Stream): number {
     const { x, y, z, w } = stream.generator.state();
     const generator = this.#generatorOf(name);

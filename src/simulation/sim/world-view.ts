@@ -36,7 +36,7 @@ export class WorldView<T extends WorldTypes> {
     return [...this.hosts.keys()];
   }
 
-  /** A host itself, which callers must not change. */
+  /** The live record of a host, which callers must not change. */
   hostOf(name: string): Readonly<Host<T>> {
     return this.hostEntry(name).host;
   }
@@ -59,12 +59,11 @@ export class WorldView<T extends WorldTypes> {
     return diskContent(this.hostOf(host).disk);
   }
 
-  /** A host's disk itself, which callers must not change. Unlike `diskOf`, it shows what is synced. */
+  /** The live disk of a host, which callers must not change. Unlike `diskOf`, it shows what is synced. */
   diskStateOf(host: string): Readonly<Disk<T['record']>> {
     return this.hostOf(host).disk;
   }
 
-  /** How often a host has booted. */
   bootsOf(host: string): number {
     return this.hostOf(host).boots;
   }
@@ -96,14 +95,13 @@ export class WorldView<T extends WorldTypes> {
     return this.network.hasCutLink();
   }
 
-  /** The settings of the link from one host to the other. */
   linkOf(from: string, to: string): LinkSettings {
     return this.network.settingsOf(from, to);
   }
 
   /**
    * Whether a firewall drops what arrives at a host on a port, such as `2377/tcp`.
-   * @param from the sending host; default: whether it is dropped from all
+   * @param from the sending host. Without it, the result says whether traffic from all hosts is dropped
    */
   isClosed(host: string, port: string, from?: string): boolean {
     return this.hostOf(host).closed.has(port) || !this.admits(this.firewallOf(host), host, port, from);

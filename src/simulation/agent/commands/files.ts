@@ -9,8 +9,8 @@ import { networkFile } from '../network-files.ts';
 import { commandsOf } from './state.ts';
 
 /**
- * @param isAttended whether a user reads the result. Otherwise a missing file in a volume decides nothing in an
- *   unknown image, whose program may have written it.
+ * @param isAttended whether a user reads the result. If not, a file that is missing from a volume of an unknown image
+ * counts as unknown, because the image's program may have written it
  */
 export function fileSystemOf(context: AgentContext, container: Container, isAttended: boolean): FileSystem {
   const { image, config, files, startedAt } = container;
@@ -18,7 +18,7 @@ export function fileSystemOf(context: AgentContext, container: Container, isAtte
     const target = absolute(mount.target, '/');
     const shared = mountFiles(context, mount);
     const isTmpfs = mount.type === 'tmpfs';
-    const own = (): Store =>
+    const privateStore = (): Store =>
       isTmpfs ? filesAt(commandsOf(container).tmpfs, target) : layerStore(context, container, target);
     const isSystem = mount.type === 'bind' && !isSimulatedPath(mount.source);
     const onUse = (action: FileAction, path: string): void => {
@@ -29,7 +29,7 @@ export function fileSystemOf(context: AgentContext, container: Container, isAtte
     return {
       target,
       ...(shared !== undefined && { onUse }),
-      store: shared === undefined ? own() : sharedStore(shared),
+      store: shared === undefined ? privateStore() : sharedStore(shared),
       readOnly: mount.readOnly,
       isPublic: isTmpfs,
       isComplete: !isSystem && (isAttended || image.commandKnown),
@@ -37,7 +37,7 @@ export function fileSystemOf(context: AgentContext, container: Container, isAtte
   });
   return new FileSystem({
     image: image.contents === 'unknown' ? undefined : image.contents,
-    // An image with a profile stands for one program.
+    // An image with a profile stands for a single program, so it is assumed to lack uncommon programs too.
     lacks: !isAttended ? 'nothing' : context.hasProfile(config.image) ? 'programs' : 'paths',
     root: { store: layerStore(context, container, '/'), readOnly: config.readOnly },
     attributes: layerStore(context, container, 'attributes'),

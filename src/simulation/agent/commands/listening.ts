@@ -15,7 +15,7 @@ const standardPorts: readonly number[] = [
 ];
 const firstUnprivilegedPort = 1_024;
 
-/** Whether the container's main command is being simulated. No such command opens a port. */
+/** Whether the container's main command is being simulated. A simulated command opens no port. */
 export function runsSimulatedCommand({ commands }: Container): boolean {
   return commands?.table.sessions.has(mainSession) === true;
 }
@@ -42,7 +42,7 @@ export function servesPort(state: AgentState, container: Container, port: number
   return !isClosedPort(state, container, port);
 }
 
-/** Whether a well-known server is known not to listen on a port. The table has no UDP ports. */
+/** Whether a well-known server is known not to listen on a port. The image table lists no UDP ports. */
 export function isClosedPort(state: AgentState, container: Container, port: number): boolean {
   if (!container.isOriginal || container.image.exposedPorts.includes(`${port}/tcp`)) return false;
   return (
@@ -52,8 +52,8 @@ export function isClosedPort(state: AgentState, container: Container, port: numb
 }
 
 /**
- * The first published target of a well-known server that listens on none of them. A further port, such as 443 beside
- * 80, is often published before it is configured.
+ * The first target port of a well-known server, if it listens on none of its published targets. One closed target is
+ * not reported, because a further port, such as 443 beside 80, is often published before it is configured.
  */
 export function wrongTargetPort(state: AgentState, container: Container): ClosedPort | undefined {
   if (!container.isOriginal) return undefined;
@@ -63,7 +63,7 @@ export function wrongTargetPort(state: AgentState, container: Container): Closed
     : undefined;
 }
 
-/** Undefined for a ping, and unless the server's ports are known. */
+/** Describes a closed port for an explanation. Undefined for a ping, or if the server's ports are unknown. */
 export function closedPortOf(container: Container, port: number | undefined): ClosedPort | undefined {
   const open = knownPorts(container);
   return open === undefined || port === undefined || port === echoPort ? undefined : { port, open };

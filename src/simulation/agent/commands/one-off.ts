@@ -1,6 +1,6 @@
-// A one-off container, such as a migration: `docker run --rm IMAGE PROGRAM`, whose client waits for its end. If we
-// cannot run its program, we assume that it exits with 0. The same holds for the task of a job. Any other container
-// keeps running, because it may be a server.
+// A one-off container, such as a migration, runs with `docker run --rm IMAGE PROGRAM` while its client waits. If its
+// program cannot be simulated, it is assumed to exit with 0, and so is the task of a job. Any other container keeps
+// running, because it may be a server.
 
 import { parseDuration } from '../../model/duration.ts';
 import { jobSucceeds, jobTime } from '../../model/images/jobs.ts';
@@ -15,7 +15,7 @@ export function isOneOff(context: AgentContext, container: Container): boolean {
   const { config, behaviour } = container;
   const isAwaited = config.autoRemove && config.request?.AttachStdout === true;
   if (!isAwaited) return false;
-  // The user has said so, with `lab image --one-off-exit`.
+  // The user has declared it a one-off with `lab image --one-off-exit`.
   if (behaviour.oneOffExit !== undefined) return true;
   // The profile of its image already says how long it runs.
   if (behaviour.run !== undefined) return false;
@@ -30,7 +30,7 @@ export function isOneOff(context: AgentContext, container: Container): boolean {
   return !isWellKnown;
 }
 
-/** The exit code that the user has set. Otherwise notes the assumption that the program succeeds. */
+/** Returns the exit code that the user has set, or else 0, with a note that the program's success is assumed. */
 export function assumeOneOffExit(context: AgentContext, container: Container): number {
   const { config, behaviour } = container;
   if (behaviour.oneOffExit !== undefined) return behaviour.oneOffExit;
@@ -45,8 +45,8 @@ export function assumeOneOffExit(context: AgentContext, container: Container): n
 }
 
 /**
- * Gives a job an end, once its program has turned out not to be simulated.
- * @returns the time until that end; undefined for another container
+ * Makes a job exit with 0 after `jobTime`, once its program has turned out not to be simulated.
+ * @returns the time until that exit; undefined if the container is no job, or its profile says how it runs
  */
 export function assumeJobEnd(context: AgentContext, container: Container): number | undefined {
   const { isJob, behaviour, config, startedAt } = container;

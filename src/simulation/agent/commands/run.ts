@@ -164,7 +164,7 @@ class ContainerHost implements Host {
     const container = this.#container;
     if (session === probeSession) {
       const { behaviour, health, probes, startedAt } = container;
-      // If the image's profile says when the program listens, that time stands for the command.
+      // If the image's profile says when the program listens, that time decides the check, and no caveat is needed.
       if (!probes.hasFallenBack && behaviour.serves?.after === undefined)
         noteNotSimulated(this.#context, container, 'health check', what);
       probes.hasFallenBack = true;
@@ -179,7 +179,7 @@ class ContainerHost implements Host {
     noteNotSimulated(this.#context, container, 'command', what);
     const jobTime = assumeJobEnd(this.#context, container);
     if (jobTime !== undefined) setTimer(this.#context, container, 'ended', jobTime);
-    // The default for a program that has been told to stop.
+    // By default, a program that has been told to stop exits with 0.
     if (container.signalled && container.behaviour.stop === undefined) this.#exit(0);
   }
 

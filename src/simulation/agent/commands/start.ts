@@ -72,7 +72,7 @@ export function startMainCommand(context: AgentContext, container: Container): s
   const user = userOf(container, files, spec);
   const error = user && executionError(files, spec, user);
   if (user === undefined || error !== undefined) {
-    // The image's profile says that its program runs.
+    // Ignore the error if the image's profile says how the program runs.
     if (behaviour.run !== undefined) return undefined;
     if (error === undefined) return unknownUserError(spec);
     return `failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: ${error}`;
@@ -128,19 +128,19 @@ export function probeArgv({ healthCheck, image }: Container): readonly string[] 
 
 /** Starts an exec, or notes at once that it has failed. */
 export function startExec(context: AgentContext, container: Container, exec: ExecSpec): void {
-  const own = specOf(container, exec.argv);
+  const defaults = specOf(container, exec.argv);
   const spec = {
     ...exec,
-    env: [...own.env, ...exec.env],
-    workingDir: exec.workingDir || own.workingDir,
-    user: exec.user || own.user,
+    env: [...defaults.env, ...exec.env],
+    workingDir: exec.workingDir || defaults.workingDir,
+    user: exec.user || defaults.user,
   };
   const error =
     container.phase === 'running'
       ? startAdditional(context, container, exec.id, spec, true)
       : 'cannot exec in a stopped state: unknown';
   if (error === undefined) return;
-  // An exec that fails before it reaches the runtime has 126.
+  // An exec that fails before it reaches the runtime exits with 126.
   const exitCode = error.startsWith('OCI') ? exitCodeOfError(error) : 126;
   const ended = { container: container.key, session: exec.id, exitCode, error };
   context.note({ kind: 'container.exec-ended', ...ended });
@@ -180,7 +180,7 @@ export function noteNotSimulated(
   what: string,
 ): void {
   const { key, behaviour, isJob } = container;
-  // The image's profile stands for the command, and a job has a note of its own.
+  // No note is needed if the image's profile replaces the command. A job gets a note of its own.
   if (role === 'command' && (behaviour.run !== undefined || isJob)) return;
   context.note({ kind: 'container.not-simulated', container: key, name: ownerOf(container), role, what });
 }

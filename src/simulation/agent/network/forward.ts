@@ -78,9 +78,9 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
   const { network } = state;
   expireIdleConnections(context, network);
   const key = requestKey({ id: connection, route });
-  const known = existingSelection(network, key);
+  const existing = existingSelection(network, key);
   // The kernel has no entry for this packet's connection, so it drops the packet.
-  if (known === undefined && connection !== id) {
+  if (existing === undefined && connection !== id) {
     noteStop(context, waiting, 'unknown connection');
     return;
   }
@@ -88,12 +88,12 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
     probe && waiting.to === 'port'
       ? networkForProbe(context, state, waiting.port, waiting.protocol)
       : network;
-  const chosen = known ?? choose(routing, waiting);
+  const chosen = existing ?? choose(routing, waiting);
   if (chosen === undefined) {
     const draining =
       waiting.to === 'port' ? balancerOfPort(routing, waiting.port, waiting.protocol) : undefined;
     if (draining !== undefined || waiting.to === 'service') noteStop(context, waiting, 'no task');
-    // A probe takes no token, because the workload's client has the same address.
+    // A probe uses no ICMP token, because it shares its address with the workload's client and must not affect it.
     if (draining !== undefined && probe === undefined && !takeIcmpToken(context, draining, client)) return;
     sendAnswer(context, { id, route, probe, overlay: false }, { kind: 'refused' });
     return;
@@ -197,8 +197,8 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
 }
 
 /**
- * The state by which a node routes a probe to a published port. A node that has not joined the gossip would know what
- * the members know. If none is in reach, a manager may still have their records.
+ * The network state by which a node routes a probe to a published port. A node that has not joined the gossip borrows
+ * the state of a member, which a real node would share, or else of any peer that knows the port, such as a manager.
  */
 export function networkForProbe(
   context: MeshContext,
@@ -222,7 +222,7 @@ function hasJoined(host: string, { members, introduction }: NetworkState): boole
   return members.has(host) && introduction === undefined;
 }
 
-/** The port of a container behind a published one. */
+/** The container port that a published port maps to. */
 export function targetPort(
   { ports }: { readonly ports: readonly PublishedPort[] },
   published: number,
@@ -233,10 +233,7 @@ export function targetPort(
   return port.targetPort;
 }
 
-/**
- * Sends a local container's request to a container address. If no container has that address, the request is
- * lost.
- */
+/** Sends a local container's request to a container address. If no container has that address, the request is lost. */
 export function sendToContainer(
   context: AgentContext,
   state: AgentState,
@@ -296,7 +293,7 @@ export function deliver(
   overlay: boolean,
 ): void {
   const found = findByAddress(state, networkId, address);
-  // Any answer to a ping counts as its echo, so it is refused like a closed port.
+  // Any answer to a ping counts as its echo, so a ping can simply be refused like a closed port.
   const accepts = isCommandRequest(id) ? hasPort : servesPort;
   const isOpen = found?.container === undefined || accepts(state, found.container, port);
   serve(

@@ -37,10 +37,10 @@ export function announce(
   state: AgentState,
   endpoints: readonly ServiceEndpoint[],
 ): void {
-  const own = recordOf(state.network, context.host);
-  if (own !== undefined && equalData(own.endpoints, endpoints)) return;
-  if (own === undefined) join(context, state);
-  storeRecord(context, state, ownRecord(context, own, (own?.version ?? 0) + 1, endpoints));
+  const current = recordOf(state.network, context.host);
+  if (current !== undefined && equalData(current.endpoints, endpoints)) return;
+  if (current === undefined) join(context, state);
+  storeRecord(context, state, ownRecord(context, current, (current?.version ?? 0) + 1, endpoints));
   const { network } = state;
   network.unprobedSince = endpoints.length === 0 ? undefined : (network.unprobedSince ?? context.now());
 }
@@ -77,18 +77,18 @@ export function stopJoinRetries(context: AgentContext, { network }: AgentState):
 
 function ownRecord(
   context: AgentContext,
-  own: NodeEndpoints | undefined,
+  previous: NodeEndpoints | undefined,
   version: number,
   endpoints: readonly ServiceEndpoint[],
 ): NodeEndpoints {
-  const index = own?.index ?? context.hostIndex();
+  const index = previous?.index ?? context.hostIndex();
   return {
     host: context.host,
     index,
     version,
     state: 'alive',
     endpoints,
-    services: servicesOf(own, endpoints),
+    services: servicesOf(previous, endpoints),
   };
 }
 
@@ -107,24 +107,24 @@ export function mergeNews(context: AgentContext, state: AgentState, news: readon
 
 /** Merges a record from a peer. If it is new to this node, it is relayed. */
 export function mergeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
-  const known = state.network.records[record.index];
+  const stored = state.network.records[record.index];
   if (record.host === context.host) {
-    const isAccurate = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
-    if (record.version > (known?.version ?? 0) || !isAccurate) refute(context, state, record.version);
-  } else if (known === undefined || record.version > known.version || isNewFailure(record, known)) {
+    const isAccurate = record.state === 'alive' && equalData(record.endpoints, stored?.endpoints ?? []);
+    if (record.version > (stored?.version ?? 0) || !isAccurate) refute(context, state, record.version);
+  } else if (stored === undefined || record.version > stored.version || isNewFailure(record, stored)) {
     storeRecord(context, state, record);
   }
 }
 
-function isNewFailure(record: NodeEndpoints, known: NodeEndpoints): boolean {
-  return record.version === known.version && record.state === 'failed' && known.state === 'alive';
+function isNewFailure(record: NodeEndpoints, stored: NodeEndpoints): boolean {
+  return record.version === stored.version && record.state === 'failed' && stored.state === 'alive';
 }
 
 /** Refutes a wrong or outdated claim about this node by announcing a higher version. */
 export function refute(context: AgentContext, state: AgentState, version: number): void {
-  const own = recordOf(state.network, context.host);
-  if (version < (own?.version ?? 0)) return;
-  storeRecord(context, state, ownRecord(context, own, version + 1, own?.endpoints ?? []));
+  const current = recordOf(state.network, context.host);
+  if (version < (current?.version ?? 0)) return;
+  storeRecord(context, state, ownRecord(context, current, version + 1, current?.endpoints ?? []));
 }
 
 /** Stores a node's record, updates the balancers, and queues the record for gossip. */
@@ -197,7 +197,7 @@ export function gossipRound(context: AgentContext, state: AgentState): void {
   if (network.news.length > 0 || network.suspicions.size > 0) startRounds(context, state);
 }
 
-/** The records of this round. Those that have had their last round leave the queue. */
+/** Returns the records of this round, and removes from the queue each record that has had its last round. */
 function takeNews({ records, news, roundsLeft }: NetworkState): readonly NodeEndpoints[] {
   let kept = 0;
   const taken = news.map((index) => {

@@ -17,7 +17,7 @@ import { largeSwarm, type Waiting } from './state.ts';
 
 const initialSyncTimeout = second;
 const managersTimeout = 100 * millisecond;
-/** In a swarm that is not large, step 2 asks every machine. */
+/** Step 2 asks at most this many machines, which is all of them unless the swarm is large. */
 const maxRecalled = largeSwarm;
 
 /** Sends a request to a service, at once or after the initial sync. */
@@ -39,7 +39,7 @@ export function beginInitialSync(context: AgentContext, state: AgentState): void
 }
 
 /**
- * Step 2. A real node has known the other machines since its first session, and routes requests without any
+ * Step 2: asks the other machines. A real node has known them since its first session, and routes requests without any
  * manager (R-N1).
  */
 export function recallPeers(context: AgentContext, state: AgentState): void {
@@ -56,7 +56,7 @@ export function recallPeers(context: AgentContext, state: AgentState): void {
   for (const host of sampleHosts(context, others, maxRecalled)) context.send(host, { kind: 'gossip.recall' });
 }
 
-/** Step 3. */
+/** Step 3: routes the waiting requests. */
 export function endInitialSync(context: AgentContext, state: AgentState): void {
   const { introduction } = state.network;
   if (introduction === undefined) return;

@@ -69,9 +69,7 @@ function peersHaveEndpoints({ host }: AgentContext, { network }: AgentState): bo
   );
 }
 
-/**
- * Runs once per probe interval: suspects the last target if it has not responded, and probes the next one.
- */
+/** Runs once per probe interval: suspects the last target if it has not responded, and probes the next one. */
 export function probe(context: AgentContext, state: AgentState): void {
   const { network } = state;
   const { watch } = network;
@@ -214,10 +212,7 @@ function joinIfRefuted(context: AgentContext, state: AgentState): void {
   if (state.network.members.has(context.host)) join(context, state);
 }
 
-/**
- * Merges a record from a full sync. It may be stale, so a node that the peer considers failed is only
- * suspected.
- */
+/** Merges a record from a full sync. It may be stale, so a node that the peer considers failed is only suspected. */
 function merge(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { host, version } = record;
   if (host === context.host || record.state === 'alive') mergeRecord(context, state, record);
@@ -234,9 +229,9 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
     refute(context, state, version);
     return;
   }
-  const known = recordOf(network, host);
+  const record = recordOf(network, host);
   const { watch } = network;
-  if (watch === undefined || known === undefined || known.state === 'failed' || version < known.version)
+  if (watch === undefined || record === undefined || record.state === 'failed' || version < record.version)
     return;
   const old = watch.suspected.get(host);
   if (old !== undefined && old.version >= version) {
@@ -292,12 +287,12 @@ function decimalLogarithm(number: number): number {
 /** Declares a suspected node failed when its suspicion times out. */
 export function declareFailed(context: AgentContext, state: AgentState, host: string): void {
   const { watch } = state.network;
-  const known = recordOf(state.network, host);
+  const record = recordOf(state.network, host);
   const suspected = watch?.suspected.get(host);
   watch?.suspected.delete(host);
-  if (known === undefined || suspected === undefined) return;
-  // It has refuted the suspicion, or a peer has declared it failed already.
-  if (known.version > suspected.version || known.state === 'failed') return;
+  if (record === undefined || suspected === undefined) return;
+  // The node has refuted the suspicion, or a peer has declared it failed already.
+  if (record.version > suspected.version || record.state === 'failed') return;
   context.note({ kind: 'network.gave-up', node: host });
-  storeRecord(context, state, { ...known, state: 'failed' });
+  storeRecord(context, state, { ...record, state: 'failed' });
 }

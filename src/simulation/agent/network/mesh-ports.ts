@@ -18,14 +18,14 @@ export function meshBalancer(
   protocol: Protocol,
 ): Balancer | undefined {
   const { network, sessionId } = state;
-  const heldBy = (known: NetworkState): Balancer | undefined => {
-    const balancer = balancerOfPort(known, port, protocol);
-    return balancer && hasContainer(context, known, balancer) ? balancer : undefined;
+  const heldBy = (view: NetworkState): Balancer | undefined => {
+    const balancer = balancerOfPort(view, port, protocol);
+    return balancer && hasContainer(context, view, balancer) ? balancer : undefined;
   };
-  const own = heldBy(network);
+  const localBalancer = heldBy(network);
   const hasSynced = network.members.has(context.host) && network.joinTimer === undefined;
   // A node gets the keys for gossip with its first session.
-  if (own !== undefined || hasSynced || sessionId === '') return own;
+  if (localBalancer !== undefined || hasSynced || sessionId === '') return localBalancer;
   for (const peer of informedPeers(context, state)) {
     const balancer = heldBy(peer.network);
     if (balancer !== undefined) return balancer;
@@ -34,8 +34,8 @@ export function meshBalancer(
 }
 
 /**
- * False once the last container is known to have exited. A real container that is started in its place binds its ports
- * after the round of gossip that reports the exit, whereas a simulated one binds them at once.
+ * Whether a balancer has a container that is not known to have exited. This peeks at the container's agent, because a
+ * real replacement binds its ports after gossip has reported the exit, whereas a simulated one binds them at once.
  */
 function hasContainer(context: MeshContext, network: NetworkState, balancer: Balancer): boolean {
   return [...backendsOf(network, balancer)].some(([taskId, { host }]) => {
@@ -44,7 +44,7 @@ function hasContainer(context: MeshContext, network: NetworkState, balancer: Bal
   });
 }
 
-/** The managers, which receive all updates. If none is in reach, the other nodes of the swarm. */
+/** The agents of the managers, which receive all updates, or of the other nodes if no manager is reachable. */
 function informedPeers(context: MeshContext, state: AgentState): readonly AgentState[] {
   const agentsOn = (hosts: readonly string[]): readonly AgentState[] =>
     hosts.flatMap((host) => context.peekAgent(host) ?? []).filter((peer) => sharesManager(state, peer));
@@ -52,7 +52,7 @@ function informedPeers(context: MeshContext, state: AgentState): readonly AgentS
   return managers.length > 0 ? managers : agentsOn(context.hosts());
 }
 
-/** Node IDs differ between swarms, also on the same machine. */
+/** Whether two agents are in the same swarm. It compares managers' node IDs, which differ between swarms. */
 export function sharesManager(one: AgentState, other: AgentState): boolean {
   for (const [host, { peer }] of one.remotes)
     if (other.remotes.get(host)?.peer.nodeId === peer.nodeId) return true;

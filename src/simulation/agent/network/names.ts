@@ -30,13 +30,13 @@ export interface Resolution {
  */
 export function resolveName(state: AgentState, task: NetworkMember, name: string): Resolution | undefined {
   const wanted = name.endsWith('.') ? name.slice(0, -1) : name;
-  const own = searchOrder(state, task);
-  const onAny = resolveOnNetworks(state, own, wanted);
+  const networkIds = searchOrder(state, task);
+  const onAny = resolveOnNetworks(state, networkIds, wanted);
   if (onAny !== undefined) return onAny;
   // Names may contain dots themselves: the longest one that resolves wins.
   for (let dot = wanted.lastIndexOf('.'); dot > 0; dot = wanted.lastIndexOf('.', dot - 1)) {
     const network = wanted.slice(dot + 1);
-    const on = own.filter((id) =>
+    const on = networkIds.filter((id) =>
       task.networks.some((each) => each.networkId === id && each.name === network),
     );
     const found = resolveOnNetworks(state, on, wanted.slice(0, dot));
@@ -117,9 +117,7 @@ function isName(name: string, wanted: string): boolean {
   return name.length === wanted.length && name.toLowerCase() === wanted;
 }
 
-/**
- * The network of a task on which an address is a service's or a container's. Undefined when it is on none.
- */
+/** The network of a task on which an address is a service's or a container's. Undefined when it is on none. */
 export function networkOfAddress(
   state: AgentState,
   task: NetworkMember,
@@ -153,11 +151,11 @@ export function endpointAt(
  */
 function searchOrder({ network: { known } }: AgentState, task: NetworkMember): readonly string[] {
   const ingress = ingressOf(task);
-  const own = task.networks.filter(({ networkId }) => networkId !== ingress);
+  const attachments = task.networks.filter(({ networkId }) => networkId !== ingress);
   const sortKey = ({ networkId, name = '' }: NetworkAttachment) =>
     `${known.has(networkId) ? 0 : 1}${known.get(networkId)?.spec.internal === true ? 1 : 0}${name} ${networkId}`;
-  if (own.length > 1) own.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
-  return own.map(({ networkId }) => networkId);
+  if (attachments.length > 1) attachments.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
+  return attachments.map(({ networkId }) => networkId);
 }
 
 function endpointsOn(daemon: AgentState, networkId: string): readonly ServiceEndpoint[] {

@@ -27,7 +27,7 @@ const internalServerError = 500;
 /** The packet size of a typical response, in bytes. */
 export const smallPacket = 300;
 
-/** In bytes. */
+/** The size of a container's response, in bytes. */
 export function responseSize({ behaviour }: Container): number {
   return Math.max(behaviour.serves?.bytes ?? 0, smallPacket);
 }

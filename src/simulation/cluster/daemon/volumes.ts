@@ -19,7 +19,7 @@ export interface VolumeRecord {
 
 /** The options that a named volume was created with. */
 export interface VolumeInfo extends VolumeSettings {
-  /** By the machine's clock, microseconds. */
+  /** The creation time by the machine's clock, in microseconds. */
   readonly createdAt: number;
 }
 
@@ -55,11 +55,11 @@ export function readVolumes(context: Context<SwarmTypes>): Map<string, Map<strin
 
 /** Driver, options and labels of the named volumes, from the disk. */
 export function readVolumeInfo(context: Context<SwarmTypes>): Map<string, VolumeInfo> {
-  const known = new Map<string, VolumeInfo>();
+  const infoByName = new Map<string, VolumeInfo>();
   for (const record of recordsUnder(context, prefix)) {
-    if (record.kind === 'volume' && record.info !== undefined) known.set(record.name, record.info);
+    if (record.kind === 'volume' && record.info !== undefined) infoByName.set(record.name, record.info);
   }
-  return known;
+  return infoByName;
 }
 
 /** Creates a volume or directory. An existing one keeps its settings. */
@@ -74,7 +74,6 @@ export function ensureVolume(
   saveVolume(context, memory, name, new Map());
 }
 
-/** Creates a directory of the machine if it does not exist. */
 export function ensureDirectory(context: Context<SwarmTypes>, memory: NodeMemory, path: string): void {
   if (!hasPath(memory, path)) saveVolume(context, memory, path, new Map());
 }
@@ -105,10 +104,10 @@ export function openFiles(
   const within = cleanPath(`/${subpath}`).slice(1);
   const entries = (): ReadonlyMap<string, string> => entriesUnder(directories, join(root, within));
   const change = (key: string, value: string | undefined): void => {
-    const [directory, own] = holderOf(directories, root, join(within, key));
+    const [directory, heldKey] = holderOf(directories, root, join(within, key));
     const held = directories.get(directory) ?? new Map<string, string>();
-    if (value !== undefined) held.set(own, value);
-    else if (!held.delete(own)) return;
+    if (value !== undefined) held.set(heldKey, value);
+    else if (!held.delete(heldKey)) return;
     if (isShared) directories.set(directory, held);
     else saveVolume(context, memory, directory, held);
   };
@@ -136,8 +135,8 @@ export function writeVolume(
 /** Whether this file or directory exists, or one below it. A container may have made it in a directory above. */
 export function hasPath({ volumes }: Pick<NodeMemory, 'volumes'>, path: string): boolean {
   const plain = resolveSymlink(path.replace(/\/+$/, ''));
-  const known = [...standardPaths, ...[...volumes.keys()].map(resolveSymlink)];
-  if (known.some((each) => each.startsWith('/') && (each === plain || each.startsWith(`${plain}/`))))
+  const existing = [...standardPaths, ...[...volumes.keys()].map(resolveSymlink)];
+  if (existing.some((each) => each.startsWith('/') && (each === plain || each.startsWith(`${plain}/`))))
     return true;
   return plain.startsWith('/') && entriesUnder(volumes, plain).size > 0;
 }
@@ -147,7 +146,7 @@ function resolveSymlink(path: string): string {
   return path.replace(/^\/var\/run(?=\/|$)/, '/run');
 }
 
-/** Stores the entries of a volume or directory. Those of a tmpfs volume never reach the disk. */
+/** Stores the entries of a volume or directory. The entries of a tmpfs volume never reach the disk. */
 function saveVolume(
   context: Context<SwarmTypes>,
   memory: NodeMemory,

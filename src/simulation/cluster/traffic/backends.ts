@@ -5,7 +5,7 @@ import { second } from '../../model/duration.ts';
 import { type ProbeMark, probedAmong } from '../../model/networking/probe.ts';
 import { assert } from '../../sim/assert.ts';
 
-/** Plain data. */
+/** The health of one backend, as plain data. */
 interface Backend {
   up: boolean;
   /** How many consecutive health checks have contradicted `up`. */
@@ -14,10 +14,10 @@ interface Backend {
   failure: Failure | undefined;
 }
 
-/** Times are by this host's clock. */
+/** A backend's last failure. Times are by the load balancer's clock. */
 interface Failure {
   readonly at: number;
-  /** When it failed, or was last sent a request to test whether it has recovered. */
+  /** When the backend failed, or was last sent a request to test whether it has recovered. */
   readonly triedAt: number;
 }
 
@@ -57,7 +57,7 @@ export function nextBackend(
     if (backend.failure !== undefined) {
       fallback = 'avoided';
       if (now - backend.failure.triedAt <= failTimeout) continue;
-      // This request tests whether it has recovered. Until that is known, it gets no other.
+      // This request tests whether the backend has recovered. Until that is known, the backend gets no other request.
       if (probe === undefined) backend.failure = { ...backend.failure, triedAt: now };
     }
     if (probe === undefined) memory.turn = index;
@@ -66,7 +66,7 @@ export function nextBackend(
   return fallback;
 }
 
-/** The indexes of those that pass their health checks. */
+/** The indexes of the backends that pass their health checks. */
 export function backendsUp({ backends }: Backends): readonly number[] {
   return backends.flatMap(({ up }, index) => (up ? index : []));
 }

@@ -23,7 +23,6 @@ import { type BackendFailure, decideRetry, type Retries, statusOf } from './retr
 
 export interface LoadBalancerConfig {
   readonly role: 'load-balancer';
-  /** Its IP address. */
   readonly addr: string;
   /** The port that it listens on. */
   readonly port: number;
@@ -34,17 +33,14 @@ export interface LoadBalancerConfig {
   readonly timeout: number;
   /** The connect timeout in microseconds. A loaded session may lack it, and `timeout` then applies. */
   readonly connectTimeout?: number;
-  /**
-   * How many consecutive passed checks mark a backend up (`rise`), and how many failed ones mark it down
-   * (`fall`).
-   */
+  /** How many consecutive passed checks mark a backend up (`rise`), and how many failed ones mark it down (`fall`). */
   readonly rise: number;
   readonly fall: number;
-  /** A loaded session may lack it, which means `none`. */
+  /** The retry policy. A loaded session may lack it, which means `none`. */
   readonly retries?: Retries;
 }
 
-/** Plain data. */
+/** The state of a load balancer, as plain data. */
 export interface LoadBalancerMemory extends Backends {
   readonly role: 'load-balancer';
   /** Health checks and requests that await a backend's response, by ID. */
@@ -56,7 +52,7 @@ export interface LoadBalancerMemory extends Backends {
 
 interface Pending {
   readonly backend: number;
-  /** Undefined for a check. */
+  /** The client request that was passed on. Undefined for a health check. */
   readonly passed: Passed | undefined;
   readonly probe?: ProbeMark | undefined;
   /** When it was last sent, by this host's clock. */
@@ -191,7 +187,7 @@ function sendToBackend(
   transmit(context, config, id, pending);
 }
 
-/** A retry is a new connection, which gets the next turn on its machine. */
+/** The probe mark for a request to a backend. A retry is a new connection, so it gets its machine's next turn. */
 function probeForBackend(memory: LoadBalancerMemory, { request, failed }: Passed): ProbeMark | undefined {
   if (request.probe === undefined) return undefined;
   const { serial, turn } = sharedAmong(Math.max(1, backendsUp(memory).length), request.probe);

@@ -1,6 +1,6 @@
 // Typed access to the flag values of one command line.
 
-// The package ships each declaration that this file imports, and `api.ts` would add the types of the whole Engine API.
+// Avoid importing `api.ts`: the package ships the declarations that this file imports, and that is the Engine API.
 import type { Nanoseconds } from '../../engine/api/common.ts';
 import { parseBool } from '../../engine/encoding/query.ts';
 import { parseDuration, parseNanoseconds } from '../../model/duration.ts';
@@ -36,12 +36,12 @@ export interface Flags {
 
 /** @param given the values of each flag that was given, in the order of the command line */
 export function readFlags(flags: readonly Flag[], given: ReadonlyMap<string, readonly string[]>): Flags {
-  const known = new Map(flags.map((flag) => [flag.name, flag]));
+  const flagsByName = new Map(flags.map((flag) => [flag.name, flag]));
   const values = (name: string): readonly string[] => {
-    assert(known.has(name), `there is no flag --${name}`);
+    assert(flagsByName.has(name), `there is no flag --${name}`);
     return given.get(name) ?? [];
   };
-  const last = (name: string): string => values(name).at(-1) ?? known.get(name)?.defaultValue ?? '';
+  const last = (name: string): string => values(name).at(-1) ?? flagsByName.get(name)?.defaultValue ?? '';
   return {
     changed: (name) => values(name).length > 0,
     ifGiven: (name, read) => (values(name).length > 0 ? read(name) : undefined),

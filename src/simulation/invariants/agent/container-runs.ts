@@ -115,7 +115,7 @@ export const containerRuns: Invariant = {
       timer: string | undefined,
     ): string | undefined {
       const { phase, stopping, probes, behaviour } = container;
-      // The other containers decide what a server does that waits for a lock.
+      // Stop following a server that waits for a lock, because other containers decide what it does.
       if (container.refusal?.reason === 'locked') runs.delete(container);
       let run = runs.get(container);
       if (run === undefined) {
@@ -218,7 +218,7 @@ function exitOnStop({ behaviour: { stop }, grace, networked, health }: Container
   return health.status === 'unhealthy' ? undefined : exit(0, defaultStopTime);
 }
 
-/** A container that starts has its files and volumes, and an address and ports of its own. */
+/** Checks that a starting container has its files and volumes, and an address and ports of its own. */
 function findMissingResource({ agent, volumeInfo }: NodeMemory, container: Container): string | undefined {
   const { secrets = [], configs = [] } = agent?.tasks.get(container.taskId)?.task.spec.container ?? {};
   const files = [...secrets, ...configs].filter(({ runtime }) => !runtime).length;

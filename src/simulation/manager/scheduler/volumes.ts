@@ -18,11 +18,11 @@ interface VolumeUse {
 interface VolumeInfo {
   /** The volume as it was first known: later updates are ignored (R-S41). */
   readonly volume: Volume;
-  /** By task ID. */
+  /** The tasks that use the volume, by task ID. */
   readonly uses: Map<string, VolumeUse>;
 }
 
-/** By volume ID. */
+/** The cluster volumes, by volume ID. */
 export type Volumes = Map<string, VolumeInfo>;
 
 /** The cluster volumes that a task needs. */
@@ -132,7 +132,6 @@ export function attachVolumes(
   return chosen.attachments;
 }
 
-/** Counts a task as a user of its volumes. */
 function reserveVolumes(volumes: Volumes, task: Task): void {
   for (const { volumeId, source, target } of task.volumes ?? none) {
     const { mounts } = task.spec.container;
@@ -143,7 +142,6 @@ function reserveVolumes(volumes: Volumes, task: Task): void {
   }
 }
 
-/** Removes a task from the users of all volumes. */
 export function releaseVolumes(volumes: Volumes, taskId: string): void {
   for (const { uses } of volumes.values()) uses.delete(taskId);
 }
@@ -210,7 +208,7 @@ function findVolume(
   return undefined;
 }
 
-/** R-S42. */
+/** Whether a volume's availability, access mode and topology allow a mount on a node (R-S42). */
 function fits({ volume, uses }: VolumeInfo, readOnly: boolean, node: Node): boolean {
   const { availability, scope, sharing, driver } = volume.spec;
   if (availability !== 'active') return false;
@@ -229,6 +227,6 @@ function fits({ volume, uses }: VolumeInfo, readOnly: boolean, node: Node): bool
  */
 function isWithin(topology: Labels | undefined, accessible: readonly Labels[]): boolean {
   if (topology === undefined || accessible.length === 0) return true;
-  const own = new Map(topology);
-  return accessible.some((segments) => segments.every(([key, value]) => own.get(key) === value));
+  const nodeSegments = new Map(topology);
+  return accessible.some((segments) => segments.every(([key, value]) => nodeSegments.get(key) === value));
 }

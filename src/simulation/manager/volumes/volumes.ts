@@ -21,7 +21,7 @@ interface Work {
   busy: boolean;
 }
 
-/** Plain data. */
+/** The state of the volume manager, as plain data. */
 export interface VolumesState {
   /** By volume ID, the volumes with an operation in progress. */
   readonly work: Map<string, Work>;
@@ -82,15 +82,15 @@ export const volumesReactor: Reactor<VolumesState, VolumesTimer, VolumesJob> = {
 
 /** Starts the next operation for a volume, unless one is in progress. */
 function proceed(context: VolumesContext, state: VolumesState, volumeId: string): void {
-  const known = state.work.get(volumeId);
-  if (known?.busy === true) return;
+  const work = state.work.get(volumeId);
+  if (work?.busy === true) return;
   const volume = context.store.get('volume', volumeId);
   const step = volume && nextStep(volume);
   if (volume === undefined || step === undefined) {
     state.work.delete(volumeId);
     return;
   }
-  state.work.set(volumeId, { failures: known?.failures ?? 0, busy: true });
+  state.work.set(volumeId, { failures: work?.failures ?? 0, busy: true });
   context.later(csiTime(volume.spec, step.operation), { kind: 'done', volumeId, step });
 }
 

@@ -213,7 +213,7 @@ export const databases: Rows = {
         requires: mysqlPasswords,
         fileVariables: mysqlFiles,
         dataFile: 'ibdata1',
-        // It converts the data of the previous long-term release, and refuses every downgrade.
+        // MySQL converts the data of the previous long-term release, and refuses every downgrade.
         dataVersions: {
           pattern: /^(?:5\.[67]|8\.[04]|8(?!\.|-debian)|9)\b/,
           aliases: { 8: '8.4' },
@@ -222,7 +222,7 @@ export const databases: Rows = {
         lock: innodbLock,
         refuses: mysqlRefusals,
         healthCommand: 'mysqladmin ping -h 127.0.0.1 -P {port}',
-        // Before October 2019.
+        // Images from before October 2019 read the `_FILE` variables only if they have no data.
         variants: [
           [/^(?:5\.5|5\.6\.\d+|5\.7\.(?:1?\d|2[0-7])|8\.0\.(?:\d|1[0-7]))\b/, { readsFilesOnce: true }],
         ],
@@ -256,7 +256,7 @@ export const databases: Rows = {
         requires: `MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_HASH MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD ${mysqlPasswords}`,
         backupPath: /^\/docker-entrypoint-initdb\.d(?:\/?$|\/.*\.tar\.)/,
         fileVariables: `${mysqlFiles} ${mysqlFiles.replaceAll('MYSQL', 'MARIADB')}`,
-        // It has no `dataVersions`: it opens all older data, and some newer data.
+        // MariaDB has no `dataVersions`, because it opens all older data and some newer data.
         dataFile: 'ibdata1',
         // MariaDB/server: storage/maria/ma_control_file.c.
         lock: { file: 'aria_log_control', timeout: 30 },

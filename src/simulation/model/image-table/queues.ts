@@ -13,7 +13,7 @@ import {
 } from './row.ts';
 
 const rabbitPorts = [4369, 5671, 5672, 15_691, 15_692, 25_672];
-/** Unlike the official image, it logs every write to disk by default. */
+/** Unlike the official image, Bitnami's logs every write to disk by default. */
 const bitnamiRedis: Build = { persistsWith: /^(?!.*(?:REDIS_AOF_ENABLED=|--appendonly )no)/s };
 
 export const queues: Rows = {

@@ -21,7 +21,7 @@ export const mysqlRefusals: readonly RefusalRule[] = [
     settings: '--default-authentication-plugin --default_authentication_plugin',
     tags: /^(?:8\.4|8(?!\.|-debian)|9|[1-9]\d|latest|lts|innovation|oracle)\b/,
   },
-  // Since 5.7.34 and 8.0.24.
+  // The check exists since 5.7.34 and 8.0.24.
   {
     reason: 'root user',
     settings: 'MYSQL_USER=root',
@@ -32,7 +32,7 @@ export const mysqlRefusals: readonly RefusalRule[] = [
 
 const [mongoUser, mongoPassword] = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
 
-/** The checks come before it looks for data. */
+/** MongoDB's entrypoint makes these checks before it looks for data, so they apply to every start. */
 export const mongoRefusals: readonly RefusalRule[] = [
   { reason: 'unpaired', settings: `${mongoUser} ${mongoUser}_FILE`, unless: mongoPassword },
   { reason: 'unpaired', settings: `${mongoPassword} ${mongoPassword}_FILE`, unless: mongoUser },
@@ -49,7 +49,7 @@ export const rabbitRefusals: readonly RefusalRule[] = [
       'RABBITMQ_VM_MEMORY_HIGH_WATERMARK',
       ...rabbitTls.flatMap((name) => [`RABBITMQ_SSL_${name}`, `RABBITMQ_MANAGEMENT_SSL_${name}`]),
     ].join(' '),
-    // Since 3.9.0.
+    // These variables are rejected since 3.9.0.
     tags: /^(?:3\.(?:9|1\d)|3(?!\.)|[4-9]|latest|management|alpine)\b/,
   },
 ];

@@ -25,11 +25,11 @@ export interface RefusalRule {
     | 'root user'
     | 'unpaired'
     | 'old data directory';
-  /** Space-separated, and one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
+  /** Space-separated settings, of which one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
   readonly settings: string;
   /** A variable that makes the server accept the settings. */
   readonly unless?: string;
-  /** Default: all. An image without a tag has `latest`. */
+  /** The tags to which the rule applies. Default: all. An image without a tag has `latest`. */
   readonly tags?: RegExp;
   /** The server accepts the settings if it has data from an earlier run. */
   readonly isOnlyWithoutData?: true;
@@ -47,27 +47,27 @@ export interface DataVersions {
   readonly upgrades?: string;
   /** After such an upgrade, the earlier version may still open the data. */
   readonly staysCompatible?: true;
-  /** Default: 1. */
+  /** The exit code of a server that refuses the data. Default: 1. */
   readonly exitCode?: number;
 }
 
-/** A lock that the kernel holds for a server, and that keeps a second one on the same machine off its data. */
+/** A kernel file lock that a server holds, which keeps a second server on the same machine off its data. */
 export interface DataLock {
-  /** Its name in the data directory. */
+  /** The name of the lock file in the data directory. */
   readonly file: string;
-  /** The seconds from the start of the second server until it gives up. It starts if the lock is released before. */
+  /** How many seconds after its start the second server gives up. It starts if the lock is released before then. */
   readonly timeout: number;
-  /** Default: 1. */
+  /** The exit code of a server that gives up. Default: 1. */
   readonly exitCode?: number;
-  /** The options with which it takes no lock. */
+  /** The options with which the server takes no lock. */
   readonly unless?: RegExp;
 }
 
 /** The facts about the images of one repository. */
 export interface Build {
   /**
-   * The image is built on this one, and keeps its entrypoint. It has all of its facts, unless it states others.
-   * `tag` matches the part of the image's own tag that is the tag of that base.
+   * The base image whose entrypoint this image keeps. The image inherits all facts of the base that it does not state.
+   * `tag` matches the part of the image's own tag that is the tag of the base.
    */
   readonly entrypointOf?: { readonly repository: string; readonly tag: RegExp } | undefined;
   readonly entrypoint?: readonly string[];
@@ -92,7 +92,7 @@ export interface Build {
    * `{agent}` are filled in.
    */
   readonly requestLog?: string | undefined;
-  /** It is an image registry, which keeps its tags below this directory. */
+  /** Set for an image registry: the directory below which it keeps its tags. */
   readonly repositories?: string;
   /** Space-separated `NAME` or `NAME=VALUE`. Without data from an earlier run, it exits unless one of them is set. */
   readonly requires?: string | undefined;
@@ -105,7 +105,7 @@ export interface Build {
    * file is missing, or if `NAME` is set too.
    */
   readonly fileVariables?: string | undefined;
-  /** An older entrypoint, which reads those files only if it has no data. */
+  /** Set for an older entrypoint, which reads the `NAME_FILE` files only if the server has no data. */
   readonly readsFilesOnce?: true;
   /** A file that the server creates in its data directory at its first start. */
   readonly dataFile?: string;
@@ -115,8 +115,8 @@ export interface Build {
   /** Overrides `persistsWith` of the row. */
   readonly persistsWith?: RegExp;
   /**
-   * What can test its port in a health check. `bash or nc` is for an image with a Debian variant, which has bash,
-   * and an Alpine variant, which has nc.
+   * The program that can test the server's port in a health check. `bash or nc` is for an image with a Debian variant,
+   * which has bash, and an Alpine variant, which has nc.
    */
   readonly healthTool?: 'bash' | 'nc' | 'bash or nc' | undefined;
   /** A health check command that is better than a port test. `{port}` is filled in. */
@@ -150,17 +150,17 @@ export interface ImageKind {
    * writer. Other mounts may hold data too.
    */
   readonly embeddedDatabase?: string;
-  /** The options with which it uses a database server instead. A value may be the stand-in for a variable. */
+  /** The options with which the program uses a database server instead. A value may be a variable's placeholder. */
   readonly databaseServerWith?: RegExp;
-  /** Each data directory needs a mount. Otherwise they are alternatives. */
+  /** Set if each data directory needs a mount. Otherwise the directories are alternatives. */
   readonly needsAllData?: true;
   /** Space-separated flags and variables that move the data directory. */
   readonly dataOptions?: string;
   /** The data directories of some publishers and versions, by a pattern for `repository:tag`. The first match wins. */
   readonly dataOf?: readonly (readonly [image: RegExp, data: readonly string[]])[];
-  /** An option that selects other data directories without naming them, or none. */
+  /** An option that selects other data directories without naming them, and those directories, which may be none. */
   readonly dataWith?: readonly [option: RegExp, data: readonly string[]];
-  /** The options with which it uses a database or an object store, or only forwards. Its mounts may still matter. */
+  /** The options with which the program stores its data in a server, or only forwards. Its mounts may still matter. */
   readonly statelessWith?: RegExp;
   /** The options with which the program needs no volume, although only one replica may run. */
   readonly storedElsewhereWith?: RegExp;
@@ -170,7 +170,7 @@ export interface ImageKind {
   readonly namedByHostUnless?: RegExp;
   /** No settings file can move its data directory. */
   readonly hasFixedData?: true;
-  /** It has data, and never writes to its settings files. */
+  /** The program has data, but never writes to its settings files. */
   readonly hasReadOnlySettings?: true;
   /** A mount at such a path shows that an unknown image contains this server. */
   readonly recognizedBy?: RegExp;
@@ -178,7 +178,7 @@ export interface ImageKind {
   readonly settingsDirectory?: string;
   readonly writer?: Writer;
   readonly isDatabase?: true;
-  /** It has the only copy of its data. Databases always do. */
+  /** The program has the only copy of its data. This is implied for a database. */
   readonly needsVolume?: true;
 
   /** Several replicas form a cluster that replicates their data. */
@@ -198,24 +198,24 @@ export interface ImageKind {
 
   /** Space-separated patterns for the programs that start the server. `*` is a wildcard. */
   readonly serverPrograms?: string;
-  /** The same for its other programs, which keep no data. */
+  /** Like `serverPrograms`, for the image's other programs, which keep no data. */
   readonly tools?: string;
-  /** The same for tools that do their work and exit. */
+  /** Like `serverPrograms`, for tools that do their work and exit. */
   readonly oneOffTools?: string;
   /** The program is only a client of other servers if its options match `options` and not `unless`. */
   readonly clientWith?: readonly [options: RegExp, unless?: RegExp];
-  /** It uses the swarm's API, which only a manager's socket serves, with these options. */
+  /** The options with which the program uses the swarm's API, which only a manager's socket serves. */
   readonly needsManager?: { readonly when: RegExp; readonly unless: RegExp };
-  /** It starts the services that have this label as jobs. */
+  /** The program starts the services that have this label as jobs. */
   readonly jobLabel?: string;
 
   readonly isProxy?: true;
-  /** How a service asks this proxy for requests. The patterns are for its labels and variables, one in each line. */
+  /** How a service asks this proxy for requests. The patterns match its labels and variables, one per line. */
   readonly routes?: {
     readonly by: RegExp;
     readonly unless?: RegExp;
     readonly port?: RegExp;
-    /** Each matches a list. */
+    /** `hosts` and `paths` each capture a list. */
     readonly hosts?: RegExp;
     readonly paths?: RegExp;
   };
@@ -230,7 +230,7 @@ export interface ImageKind {
   readonly fixedApi?: { readonly tags: RegExp; readonly version: string };
   /** A mount at such a path may replace its options. */
   readonly settingsFile?: RegExp;
-  /** Its clients work without it: it monitors, administers, notifies, converts documents or only caches. */
+  /** Its clients work without this program, which monitors, administers, notifies, converts documents or caches. */
   readonly isOptional?: true;
 
   /** By the path of the repository, such as `library/nginx`. */

@@ -28,7 +28,7 @@ const traefikTags = {
   /** The first betas of version 3 still had `swarmMode`. */
   fromVersion3: /^(?:v?[3-9](?!.*beta)|latest$)/,
   fromVersion2: /^(?:v?[2-9]|latest$)/,
-  /** Before 2.11.31 and 3.6.1, it always asks for API 1.24, whatever the engine offers. */
+  /** Before 2.11.31 and 3.6.1, Traefik always asks for API 1.24, whatever the engine offers. */
   withFixedApi: /^v?(?:1|2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/,
   /** Any tag that is not version 2 or later, `latest`, empty or Alpine: the default image of version 1 has no shell. */
   withoutShell: /^(?!v?[2-9]|latest$|$|.*alpine)/,

@@ -1,4 +1,4 @@
-// Tells from the command of a service whether it runs the server of its image, a client tool, or something that ends.
+// Infers from a service's command whether it runs its image's server, a client tool, or a program that ends.
 
 import type { ContainerSpec } from '../spec.ts';
 import { settingsOf } from './data-directory.ts';

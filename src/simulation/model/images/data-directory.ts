@@ -1,4 +1,4 @@
-// Where a service keeps its data, as far as its command, environment and mounts show.
+// Infers a service's data directories from its command, environment and mounts.
 
 import type { ContainerSpec } from '../spec.ts';
 import { type ImageProfile, rowOf } from './image-profile.ts';
@@ -12,8 +12,8 @@ export function settingsOf({ command, args, env }: Options): string {
 }
 
 /**
- * The profile with the data directories of this container.
- * @param hasUnreadOptions whether it has variables in an `env_file` or a Dockerfile
+ * Returns the profile with the data directories of this container.
+ * @param hasUnreadOptions whether the container has variables in an `env_file` or a Dockerfile
  */
 export function withDataDirectory(
   profile: ImageProfile,
@@ -28,7 +28,7 @@ export function withDataDirectory(
   if (paths !== undefined)
     return { ...profile, data: paths.every((path) => path.startsWith('/')) ? paths : undefined };
   const isConfirmed = container.mounts.some(({ target }) => isNearData(target, data));
-  // Without a mount for its data, an option that makes one needless is likely among those that are not read.
+  // If no mount holds the data, an unread option probably makes the data directory unnecessary.
   const isLikely = other?.length === 0 && hasUnreadOptions && !isConfirmed;
   if (!isRebuilt && (isLikely || option?.test(settings))) return { ...profile, data: other };
   return isDataGuessed && !isConfirmed ? { ...profile, data: undefined } : profile;

@@ -3,25 +3,25 @@
 
 import type { DataVersions } from './known-images.ts';
 
-/** Undefined if the tag does not show it. */
+/** The data version of a server with this tag. Undefined if the tag does not show it. */
 export function dataVersionOf({ pattern, aliases }: DataVersions, tag: string): string | undefined {
   const [version] = pattern.exec(tag) ?? [];
   return version === undefined ? undefined : (aliases?.[version] ?? version);
 }
 
 /**
- * The list after a server has opened the data; undefined if it refuses the data.
- * @param own undefined for a server of an unknown version, which may convert the data to any format
+ * Returns the list of versions after a server has opened the data, or undefined if the server refuses the data.
+ * @param serverVersion undefined for a server of an unknown version, which may convert the data to any format
  */
 export function versionsAfterStart(
   { upgrades = '', staysCompatible }: DataVersions,
   written: string,
-  own: string | undefined,
+  serverVersion: string | undefined,
 ): string | undefined {
-  if (written === '' || own === undefined) return '';
+  if (written === '' || serverVersion === undefined) return '';
   const versions = written.split(' ');
-  if (versions.includes(own)) return written;
+  if (versions.includes(serverVersion)) return written;
   const order = upgrades.split(' ');
-  if (!versions.some((version) => order[order.indexOf(own) - 1] === version)) return undefined;
-  return staysCompatible ? `${written} ${own}` : own;
+  if (!versions.some((version) => order[order.indexOf(serverVersion) - 1] === version)) return undefined;
+  return staysCompatible ? `${written} ${serverVersion}` : serverVersion;
 }

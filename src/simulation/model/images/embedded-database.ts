@@ -13,7 +13,7 @@ export function withEmbeddedDatabase(profile: ImageProfile, container: Container
   const settings = settingsOf(container);
   const isCustomProgram = writer === undefined && !isProxy && (data === undefined || data === stated.data);
   if (usual === undefined && !isCustomProgram) return profile;
-  // With a server, replicas and workers need no files of their own.
+  // With a database server, replicas and workers need no files of their own.
   if (databaseServerWith?.test(settings))
     return {
       ...profile,
@@ -46,7 +46,7 @@ function namedDatabase({ command, args, env, mounts }: ContainerSpec): string | 
     : undefined;
 }
 
-/** Whether a mount has its embedded database, or a part of it. */
+/** Whether a mount holds the service's embedded database, or a part of it. */
 export function holdsEmbeddedDatabase({ embeddedDatabase: path }: ImageProfile, target: string): boolean {
   return path !== undefined && (isIn(path, target) || isIn(target, path));
 }

@@ -5,13 +5,13 @@ import type { ContainerSpec } from '../spec.ts';
 import { type ImageProfile, rowOf } from './image-profile.ts';
 import type { ServiceProfile } from './service-profile.ts';
 
-/** Such as `JAVA_TOOL_OPTIONS`, `ES_JAVA_OPTS` and `KAFKA_HEAP_OPTS`, but not those for the command line tools. */
+/** Matches variables such as `JAVA_TOOL_OPTIONS` and `KAFKA_HEAP_OPTS`, but not the variables of command line tools. */
 const optionsVariable =
   /^(?!\w*(?<![A-Z])(?:CLI|CLIENT)_)\w*(?:OPTS|OPTIONS|ARGS|JVM_?FLAGS|JAVA_MEM)(?:_APPEND)?=/;
 const heapOption =
   /(?<=^|[\s="'])(?:-Xms|-XX:InitialHeapSize=)(\d{1,12}|\d{1,9}[kKmM]|\d{1,4}[gG])(?=$|[\s"'])/g;
 
-/** In bytes; undefined if none is set. The last option wins, and the command line comes last. */
+/** The initial heap in bytes, or undefined if none is set. The last option wins, and the command line comes last. */
 export function initialHeap(env: readonly string[], argv: readonly string[]): number | undefined {
   const options = [...env.filter((entry) => optionsVariable.test(entry)), ...argv].join(' ');
   const size = [...options.matchAll(heapOption)].at(-1)?.[1];
@@ -20,11 +20,11 @@ export function initialHeap(env: readonly string[], argv: readonly string[]): nu
 
 export interface MemoryUse {
   readonly bytes: number;
-  /** A heap takes memory only as it is touched, and few programs touch all of it at startup. */
+  /** True if `bytes` is a heap that may stay untouched: a heap takes memory only as the program touches it. */
   readonly isGuessed: boolean;
 }
 
-/** Undefined without a figure. */
+/** The stated memory use, or else the initial heap. Undefined if there is neither. */
 export function memoryUse(
   profile: ImageProfile,
   { env, command, args }: Pick<ContainerSpec, 'env' | 'command' | 'args'>,
@@ -37,7 +37,7 @@ export function memoryUse(
   return bytes === undefined ? undefined : { bytes, isGuessed: !touchesHeap };
 }
 
-/** A job has no figure unless it runs a server: it often shares the image and the variables of one. */
+/** Like `memoryUse`, but undefined for a job without a server, which often shares a server's image and variables. */
 export function serviceMemory(profile: ServiceProfile, container: ContainerSpec): MemoryUse | undefined {
   const runsNoServer = profile.ends || (profile.jobSign !== undefined && profile.writer === 'any');
   return runsNoServer ? undefined : memoryUse(profile, container);

@@ -38,7 +38,7 @@ export interface ImageSettings {
   readonly retriesConnections?: boolean;
   /** Its commands and health checks count as working, so that the trials can show what their failure hides. */
   readonly alwaysWorks?: true;
-  /** `hasHealthCheck` is only implied by the stack file. */
+  /** Set if `hasHealthCheck` is only implied by the stack file. */
   readonly isHealthCheckImplied?: true;
   /** The health check in the stack file kills a container that has not responded after this time. */
   readonly respondsWithin?: string;
@@ -57,12 +57,12 @@ export interface ImageProfile {
   readonly isProxy: boolean;
   readonly respondsAfter: string;
   readonly stopsIn: string;
-  /** `data` is that of the original image, and this is the build of another publisher. */
+  /** Whether `data` is copied from the original image, although this is another publisher's build. */
   readonly isDataGuessed: boolean;
   /** The image has the name of a well-known one, but another publisher. */
   readonly isRebuilt: boolean;
   readonly isDatabase: boolean;
-  /** It has the only copy of its data. */
+  /** Whether the program has the only copy of its data. */
   readonly needsVolume: boolean;
   /** Several replicas form a cluster that replicates their data. */
   readonly isClustered: boolean;
@@ -70,9 +70,9 @@ export interface ImageProfile {
   readonly hasHealthCheck: boolean | undefined;
   /** The `HEALTHCHECK` that its simulated containers have, from the table. */
   readonly healthCheck: HealthCheck | undefined;
-  /** Its entry in the table, or that of the server that it is built on. */
+  /** The image's entry in the table, or the entry of the server that it is built on. */
   readonly build: Build | undefined;
-  /** Such as `postgres`; undefined for an unknown image. */
+  /** The name of the image's row, such as `postgres`. Undefined for an unknown image. */
   readonly kind: string | undefined;
   readonly releasesWork: boolean;
   /** The values that are not guessed. */
@@ -84,41 +84,41 @@ const defaultTimes = { respondsAfter: '5s', stopsIn: '1s' };
 /** A program that responds after this time loses no more requests than any other replacement. */
 export const immediateStartup = '1s';
 
-/** @param ownKind its row in the table, if the name does not show it */
+/** Builds the profile of an image. @param ownKind the image's row in the table, if its name does not show it */
 export function profileOf(image: string, stated: ImageSettings = {}, ownKind?: string): ImageProfile {
   const base = originOf(stated.base ?? image);
   const named = originOf(image, ownKind);
-  // People call their own build of nginx `nginx-proxy`.
-  const own = named.kind === 'nginx-proxy' && base.kind === 'nginx' ? originOf(image, 'nginx') : named;
+  // An image named `nginx-proxy` that is built on nginx is the user's own nginx, not the proxy of that name.
+  const ofImage = named.kind === 'nginx-proxy' && base.kind === 'nginx' ? originOf(image, 'nginx') : named;
   // An image that is built on a server is that server. One that is built on a runtime can be anything.
   const origin =
-    own.known === undefined && base.known?.writer !== undefined && !base.known.isProxy ? base : own;
-  const { repository, kind, known, build } = origin;
-  const program = known ?? (runsServerOf(base, stated) ? base.known : undefined);
+    ofImage.row === undefined && base.row?.writer !== undefined && !base.row.isProxy ? base : ofImage;
+  const { repository, kind, row, build } = origin;
+  const program = row ?? (runsServerOf(base, stated) ? base.row : undefined);
   const implied = stated.respondsWithin !== undefined && { respondsAfter: half(stated.respondsWithin) };
   const { respondsAfter, stopsIn } = { ...defaultTimes, ...program, ...implied, ...stated };
-  const usual = dataDirectories(known, repository, origin.tag);
+  const usual = dataDirectories(row, repository, origin.tag);
   const data = stated.data ?? usual;
-  const writer = stated.writer ?? (usual?.length === 0 ? undefined : known?.writer) ?? 'any';
-  const isDurable = known?.isDatabase === true || known?.needsVolume === true;
-  const isRebuilt = known !== undefined && !upstreamPublishers.test(repository);
+  const writer = stated.writer ?? (usual?.length === 0 ? undefined : row?.writer) ?? 'any';
+  const isDurable = row?.isDatabase === true || row?.needsVolume === true;
+  const isRebuilt = row !== undefined && !upstreamPublishers.test(repository);
   const inheritsCheck = base.build?.healthCheck !== undefined;
   return {
     respondsAfter,
     stopsIn,
     data,
-    isDataGuessed: isRebuilt && (isDurable || writer !== 'any') && data === known.data,
+    isDataGuessed: isRebuilt && (isDurable || writer !== 'any') && data === row.data,
     isRebuilt,
     writer,
     needsVolume: isDurable && data?.length !== 0,
-    isDatabase: known?.isDatabase === true && data?.length !== 0,
-    isClustered: known?.isClustered === true,
-    isProxy: known?.isProxy === true,
+    isDatabase: row?.isDatabase === true && data?.length !== 0,
+    isClustered: row?.isClustered === true,
+    isProxy: row?.isProxy === true,
     hasHealthCheck: stated.hasHealthCheck ?? (inheritsCheck || isOfficial(base) ? inheritsCheck : undefined),
-    healthCheck: own.build?.healthCheck,
+    healthCheck: ofImage.build?.healthCheck,
     build,
     kind,
-    releasesWork: stated.releasesWork ?? ((known ?? build) !== undefined && stated.base === undefined),
+    releasesWork: stated.releasesWork ?? ((row ?? build) !== undefined && stated.base === undefined),
     stated,
   };
 }
@@ -128,8 +128,8 @@ export function profileOf(image: string, stated: ImageSettings = {}, ownKind?: s
  * nginx does.
  */
 function runsServerOf({ build }: Origin, { programs = [] }: ImageSettings): boolean {
-  const own = [build?.entrypoint?.[0], build?.cmd?.[0]].flatMap((path) => path?.split('/').at(-1) ?? []);
-  return own.length > 0 && !build?.runsCommand && programs.every((program) => own.includes(program));
+  const servers = [build?.entrypoint?.[0], build?.cmd?.[0]].flatMap((path) => path?.split('/').at(-1) ?? []);
+  return servers.length > 0 && !build?.runsCommand && programs.every((program) => servers.includes(program));
 }
 
 function half(duration: string): string {
@@ -141,12 +141,12 @@ export function rowOf({ kind = '' }: ImageProfile): Partial<ImageKind> {
   return knownImages.get(kind) ?? {};
 }
 
-/** Whether it mounts a file that may replace its options. */
+/** Whether a container mounts a file that may replace its options. */
 export function hasSettingsFile(profile: ImageProfile, { mounts, configs, secrets }: ContainerSpec): boolean {
   return [...mounts, ...configs, ...secrets].some(({ target }) => rowOf(profile).settingsFile?.test(target));
 }
 
-/** The values of one column of the table, for what applies to any image. */
+/** The values of one column across all rows of the table. */
 export function columnOf<Key extends keyof ImageKind>(key: Key): readonly NonNullable<ImageKind[Key]>[] {
   return [...knownImages.values()].map((row) => row[key]).filter((value) => value !== undefined);
 }
@@ -157,7 +157,7 @@ interface Origin {
   /** Empty if the reference has only a digest. */
   readonly tag: string;
   readonly kind: string | undefined;
-  readonly known: ImageKind | undefined;
+  readonly row: ImageKind | undefined;
   readonly build: Build | undefined;
 }
 
@@ -166,10 +166,10 @@ function originOf(image: string, ownKind?: string): Origin {
   const repository = parsed?.path ?? image;
   const kind = ownKind ?? kindOf(repository);
   const tag = parsed?.tag ?? (parsed?.digest === undefined ? 'latest' : '');
-  return { repository, tag, kind, known: knownImages.get(kind ?? ''), build: parsed && buildOf(image) };
+  return { repository, tag, kind, row: knownImages.get(kind ?? ''), build: parsed && buildOf(image) };
 }
 
 /** Docker's official images have no `HEALTHCHECK`. A local image such as `api` is also below `library/`. */
-function isOfficial({ repository, known, build }: Origin): boolean {
-  return repository.startsWith('library/') && (known ?? build) !== undefined;
+function isOfficial({ repository, row, build }: Origin): boolean {
+  return repository.startsWith('library/') && (row ?? build) !== undefined;
 }

@@ -111,7 +111,7 @@ function isDigest(text: string): boolean {
   return length === undefined || (digits.length === length && !/[A-F]/.test(digits));
 }
 
-/** Empty if the reference has no tag, or is invalid. */
+/** The tag of a reference. Empty if it has no tag, or is invalid. */
 export function tagOf(image: string): string {
   return tryParseImage(image)?.tag ?? '';
 }

@@ -1,4 +1,4 @@
-// Tells from the spec of a service whether it is a job, and whether its program ends.
+// Infers from the spec of a service whether it is a job, and whether its program ends.
 
 import { second } from '../duration.ts';
 import type { ContainerSpec } from '../spec.ts';
@@ -15,7 +15,7 @@ export function jobSucceeds(time: string, names: string): string {
 }
 
 export interface JobProfile {
-  /** What shows that the service is not meant to keep running. Undefined if nothing does. */
+  /** The evidence that the service is not meant to keep running. Undefined if there is none. */
   readonly jobSign:
     | 'jobMode'
     | 'hasSchedule'
@@ -24,7 +24,7 @@ export interface JobProfile {
     | 'namedLikeJob'
     | 'scheduledByDelay'
     | undefined;
-  /** If its program is not simulated, that program exits with 0 after `jobTime`. */
+  /** Whether the program, if it is not simulated, exits with 0 after `jobTime`. */
   readonly ends: boolean;
 }
 
@@ -42,14 +42,14 @@ export function jobProfile(service: ServiceFacts, profile: ImageProfile, runsToo
   const { container } = task;
   const jobSign = jobSignOf(service, profile);
   const hasOwnCommand = profile.kind === undefined && container.command.length + container.args.length > 0;
-  // People also turn restarts off for a server, to see its first failure.
+  // Restarts being off is weak evidence, because people also turn them off to see a server's first failure.
   const isDoubtful = jobSign === 'neverRestarted' && !runsTool && !hasOwnCommand && !oneOffName.test(name);
   const ends =
     jobSign !== undefined && !isDoubtful && mayEnd(hasJobMode, task) && !runsKnownServer(profile, container);
   return { jobSign, ends };
 }
 
-/** A job that Swarm would start again and again is left running, so that the swarm settles. */
+/** Whether a job may exit. A job that Swarm would restart forever is left running, so that the swarm settles. */
 export function mayEnd(hasJobMode: boolean, { restart }: ServiceFacts['task']): boolean {
   return hasJobMode || (restart?.condition ?? 'any') !== 'any';
 }

@@ -19,7 +19,7 @@ export type {
   Writer,
 } from '../image-table/row.ts';
 
-/** By kind. The first match wins, so that `postgres-exporter` is no database. */
+/** The rows by kind. The first match wins, so that `postgres-exporter` does not count as a database. */
 export const knownImages: ReadonlyMap<string, ImageKind> = new Map(
   [operations, webServers, databases, queues, applications].flatMap((rows) => Object.entries(rows)),
 );
@@ -54,7 +54,7 @@ function buildAt(repository: string, tag: string): Build | undefined {
   return { ...buildAt(build.entrypointOf.repository, serverTag(build, tag)), ...build };
 }
 
-/** The tag that says which version of the server an image has: its own, or that of the image that it is built on. */
+/** The tag that gives the server's version: the image's own tag, or the tag of the image that it is built on. */
 export function serverTag({ entrypointOf }: Build, tag: string): string {
   return entrypointOf === undefined ? tag : (entrypointOf.tag.exec(tag)?.[0] ?? 'unknown');
 }
@@ -63,7 +63,7 @@ const dataFiles: ReadonlySet<string> = new Set(
   [...builds.values()].flatMap(({ dataFile }) => dataFile ?? []),
 );
 
-/** Whether a file of a volume is the one that a database creates at its first start, which is none of the user's data. */
+/** Whether a file of a volume is the marker that a database creates at its first start, and so not user data. */
 export function isInitialFile(path: string, text: string): boolean {
   return dataFiles.has(path.slice(path.lastIndexOf('/') + 1)) && /^[\d. ]*$/.test(text);
 }
@@ -73,7 +73,7 @@ export function rowOfImage(image: string): Partial<ImageKind> {
   return knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
 }
 
-/** @param options space-separated flags and variables */
+/** The value of the first matching option in `settings`. @param options space-separated flags and variables */
 export function optionValue(settings: string, options: string): string | undefined {
   const names = options.replaceAll('.', '\\.').replaceAll(' ', '|');
   return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
@@ -81,16 +81,15 @@ export function optionValue(settings: string, options: string): string | undefin
 
 /** The data directories of an image of a kind, unless its options move them. Undefined if they are not known. */
 export function dataDirectories(
-  known: Partial<ImageKind> | undefined,
+  row: Partial<ImageKind> | undefined,
   repository: string,
   tag: string,
 ): readonly string[] | undefined {
-  const [, own] = known?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
-  if (own !== undefined || known?.data === undefined || known.data.length === 0) return own ?? known?.data;
+  const [, paths] = row?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
+  if (paths !== undefined || row?.data === undefined || row.data.length === 0) return paths ?? row?.data;
   // Other builds of a program may keep its data elsewhere.
-  const mayDiffer =
-    repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
-  return mayDiffer ? undefined : known.data;
+  const mayDiffer = repackagers.test(repository) || (row.isDatabase && !upstreamPublishers.test(repository));
+  return mayDiffer ? undefined : row.data;
 }
 
 export function isIn(path: string, directory: string): boolean {

@@ -5,7 +5,7 @@ import { mountsSettings, programPath } from './refusals.ts';
 import type { Settings } from './service-program.ts';
 
 /**
- * Undefined for an unknown image, or if something may configure its ports.
+ * The ports of a server. Undefined for an unknown image, or if its settings may change the ports.
  * @param settings `argv` includes an entrypoint, and `mounts` all paths at which the container differs from the image
  */
 export function openPorts(

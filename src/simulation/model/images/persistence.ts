@@ -1,4 +1,4 @@
-// Whether the data of a server outlives its container.
+// Decides whether the data of a server outlives its container.
 
 import type { ServiceSpec } from '../spec.ts';
 import { knownDatabasePath } from './embedded-database.ts';
@@ -18,7 +18,7 @@ export interface MountedService {
   readonly storage: readonly LastingMount[];
 }
 
-/** The mount for data that contains a path, or lies below it. Any such mount, if the path is not known. */
+/** The data mount that contains a path or lies below it, or any data mount if the path is unknown. */
 export function mountNear<Mount extends LastingMount>(
   { storage }: { readonly storage: readonly Mount[] },
   path: string | undefined,
@@ -33,7 +33,7 @@ export function losesNodeName(service: MountedService): boolean {
   return service.profile.lacksNodeName && mountNear(service, undefined) !== undefined;
 }
 
-/** Where it is known to keep data. */
+/** The paths at which the program is known to keep data. */
 export function requiredPaths(profile: ImageProfile): readonly string[] | undefined {
   const database = knownDatabasePath(profile);
   return profile.data ?? (database === undefined ? undefined : [database]);
@@ -54,7 +54,7 @@ export function unkeptData(service: MountedService): { readonly path: string | u
   const isKept = (path: string): boolean =>
     storage.some(({ target, holdsData }) => {
       if (!holdsData) return false;
-      // Other servers often get a volume for just the part of their directory that matters.
+      // A server other than a database often gets a volume for just the part of its directory that matters.
       return isIn(path, target)
         ? hidingVolume(service, target, path) === undefined
         : !isDatabase && isIn(target, path);
@@ -70,7 +70,7 @@ export function unkeptData(service: MountedService): { readonly path: string | u
   return { path: lost.find((each) => mountNear(service, each) !== undefined) ?? lost[0] };
 }
 
-/** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
+/** The anonymous volume, from the image or the spec, that lies between a mount and a directory below that mount. */
 export function hidingVolume(
   { profile, spec, storage }: MountedService,
   target: string,
@@ -89,7 +89,7 @@ function holdsAny(target: string, paths: readonly string[] | undefined): boolean
   return paths?.some((path) => isIn(path, target)) ?? !/\/(?:tmp|run|shm)\b/.test(target);
 }
 
-/** Stands for data that ends with its container, and has no directory of its own. */
+/** The path for data that ends with its container and has no directory of its own. */
 export const wholeContainer = '/';
 
 /** The path of the data that ends with a container, as `lab program` takes it. */

@@ -1,5 +1,5 @@
-// Applies the rules of the table of well-known images: the settings with which a server exits at its start. Containers
-// and the stack check both ask here.
+// Finds the settings with which a well-known server exits at its start, by the rules of the image table. Both the
+// simulated containers and the stack check use this file.
 
 import type { ContainerSpec } from '../spec.ts';
 import { parseImage, tagOf } from './image.ts';
@@ -28,11 +28,11 @@ export interface StartRefusal {
   readonly requires: readonly string[];
   /** The server starts if it has data from an earlier run. */
   readonly isOnlyWithoutData: boolean;
-  /** Default: 1. */
+  /** The server's exit code. Default: 1. */
   readonly exitCode?: number | undefined;
 }
 
-/** A port on which a well-known server does not listen, and those on which it does. */
+/** A port on which a well-known server does not listen, and the ports on which it does. */
 export interface ClosedPort {
   readonly port: number;
   readonly open: readonly number[];
@@ -99,14 +99,14 @@ export function startSettings({ args, env, mounts, configs, secrets }: Container
 /** With one of these, a server prints something and exits. */
 export const helpFlag = /^(?:-[?V]|--(?:help|version|describe-config|print-defaults))$/;
 
-/** An entrypoint checks its settings only before it starts the server. */
+/** Whether the arguments start the server. Only then does an entrypoint check the settings. */
 export function hasServerArguments({ cmd, alias }: Build, args: readonly string[]): boolean {
   const [first] = args;
   const isServer = first === undefined || first.startsWith('-') || first === cmd?.[0] || first === alias;
   return isServer && !args.some((word) => helpFlag.test(word));
 }
 
-/** The tag of its server. Empty for a digest with a tag such as `latest`, which may have named any version. */
+/** The tag that gives the server's version. Empty for a pinned tag such as `latest`, which may be any version. */
 export function versionTag(image: string, build: Build): string {
   const tag = tagOf(image);
   const isPinned = parseImage(image).digest !== undefined;
@@ -122,7 +122,7 @@ function brokenRule(rule: RefusalRule, settings: Settings): StartRefusal | undef
 
 const secretsFolder = '/run/secrets/';
 
-/** Only a file in the folder of secrets is known to be missing, because no image has files there. */
+/** Checks the `NAME_FILE` variables. Only a file in /run/secrets is known to be missing: no image has files there. */
 function fileRefusals({ fileVariables, readsFilesOnce }: Build, settings: Settings): readonly StartRefusal[] {
   const { env, mounts } = settings;
   const names = fileVariables?.split(' ').filter((name) => hasSetting(settings, `${name}_FILE`)) ?? [];

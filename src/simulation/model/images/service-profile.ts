@@ -18,17 +18,17 @@ export interface ServiceProfile extends ImageProfile, JobProfile {
 
 /** What the other files of a project say about a service. */
 export interface ProjectFacts {
-  /** As the stack file writes it. */
+  /** The image as the stack file names it. */
   readonly image: string;
-  /** From its Dockerfile and from `swarmlab.yml`. */
+  /** The settings from the service's Dockerfile and from `swarmlab.yml`. */
   readonly stated: ImageSettings | undefined;
-  /** It has variables in a file, which is not read. */
+  /** Whether the service has an `env_file`, whose variables are not read. */
   readonly hasEnvFile: boolean;
 }
 
 /** The parts of a service's spec that each of its tasks has too. */
 export interface ServiceFacts {
-  /** Without the name of its stack. */
+  /** The service's name without the prefix of its stack. */
   readonly name: string;
   readonly labels: Labels;
   readonly task: TaskSpec;
@@ -54,7 +54,7 @@ export function serviceProfile(subject: ServiceSpec | TaskOfService, project?: P
   return profile;
 }
 
-/** The table is searched with many patterns, and the tasks of a service share their spec. */
+/** Caches profiles by task spec, because the table has many patterns and the tasks of a service share their spec. */
 const profiles = new WeakMap<TaskSpec, { readonly key: string; readonly profile: ServiceProfile }>();
 
 function factsOf(subject: ServiceSpec | TaskOfService): ServiceFacts {
@@ -92,8 +92,8 @@ function inferProfile(service: ServiceFacts, { image, stated, hasEnvFile }: Proj
 }
 
 /**
- * The profile of an image, or that of the proxy which this container shows it to be. A proxy's image may have
- * another name, because plugins and settings files are usually built into one's own image.
+ * The profile of an image, or of a proxy if the container's options or mounts identify one. The image's name is not
+ * enough, because people usually build plugins and settings files into an image of their own.
  */
 function profileWithProxy(
   image: string,
@@ -121,7 +121,7 @@ function withOptions(image: ImageProfile, container: ContainerSpec, hasEnvFile: 
     : withEmbeddedDatabase(image, container);
   const settings = settingsOf(container);
   const row = rowOf(profile);
-  // Its mounts may still hold files that matter, as those of an unknown image do.
+  // A stateless server's mounts may still hold files that matter, so its data directories become unknown.
   if (row.statelessWith?.test(settings)) return { ...withoutServer(profile), data: profile.stated.data };
   const located = withDataDirectory(profile, container, hasEnvFile || profile.stated.base !== undefined);
   if (located.data !== profile.data && located.data?.length === 0) return withoutServer(located);
@@ -156,7 +156,7 @@ export function withoutServer<Profile extends ImageProfile>(profile: Profile): P
 
 const databaseDirectories = columnOf('recognizedBy');
 
-/** Whether it mounts the data directory of a well-known database. */
+/** Whether a container mounts the data directory of a well-known database. */
 function mountsDatabase({ mounts }: ContainerSpec): boolean {
   return mounts.some(
     ({ target, readOnly }) => !readOnly && databaseDirectories.some((path) => path.test(target)),

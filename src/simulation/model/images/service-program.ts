@@ -1,25 +1,25 @@
-// What is known or assumed about the program of a service. Unlike the script of an image, it applies whatever tag
-// the service runs, and it leaves the result to a command or a health check that can be run.
+// What is known or assumed about the program of a service (`lab program`). Unlike the script of an image, this applies
+// to whatever tag the service runs. A command or a health check that can be simulated still decides its own result.
 
 import { second } from '../duration.ts';
 import type { ProxyProgram } from '../proxy/types.ts';
 import { initialHeap } from './heap.ts';
 import type { ImageBehaviour } from './image-behaviour.ts';
 
-/** Durations are microseconds. */
+/** The description of a program. Durations are in microseconds. */
 export interface ServiceProgram {
-  /** From its start to its first response. */
+  /** The time from the program's start to its first response. */
   readonly startup: number;
   /** Its image has a `HEALTHCHECK` of unknown settings, so its task starts only when it responds. */
   readonly startsWhenReady: boolean;
   readonly stop?: NonNullable<ImageBehaviour['stop']>;
   /** The bytes that it uses, or `heap` for the initial heap that its options set. */
   readonly memory?: number | 'heap';
-  /** It is a job, and exits with 0 after this time. */
+  /** Set for a job, which exits with 0 after this time. */
   readonly endsAfter?: number;
-  /** It exits at startup unless one of these variables is set. Empty if it needs none. */
+  /** The program exits at startup unless one of these variables is set. Empty if it needs none. */
   readonly requires: readonly string[];
-  /** It exits at startup if it has one of these settings. Only then does `requires` count, as the exception. */
+  /** The program exits at startup with any of these settings, unless a variable in `requires` is set. */
   readonly refuses?: readonly string[];
   readonly needs?: NonNullable<ImageBehaviour['needs']>;
   readonly proxy?: ProxyProgram;
@@ -27,7 +27,7 @@ export interface ServiceProgram {
   readonly alwaysWorks: boolean;
   /** The paths in its container whose files it needs later. `/` stands for the container's own files. */
   readonly data: readonly string[];
-  /** The same, for paths at which every machine has the same files. */
+  /** Like `data`, for paths at which every machine has the same files. */
   readonly sharedData: readonly string[];
   /** The services of the cluster that replicates its data, including itself. Empty if there is none. */
   readonly peers: readonly string[];
@@ -41,11 +41,11 @@ export interface ProgramInput {
   readonly mounts: readonly string[];
   /** `CMD` with its arguments, or `CMD-SHELL` with a script. */
   readonly healthTest: readonly string[];
-  /** It is a well-known server with one port, and has no settings that could open another. */
+  /** Whether the program is a well-known server with one port, and has no settings that could open another. */
   readonly hasKnownPort: boolean;
 }
 
-/** @param script the script of the container's image, which takes precedence */
+/** Combines a service's program with the script of the container's image, which takes precedence. */
 export function programBehaviour(
   program: ServiceProgram,
   invocation: ProgramInput,
@@ -72,7 +72,7 @@ export function programBehaviour(
   };
 }
 
-/** Undefined if the command decides. */
+/** How long the program runs and how it exits. Undefined if its simulated command decides that. */
 function runOf(program: ServiceProgram, invocation: ProgramInput): ImageBehaviour['run'] {
   const { endsAfter, alwaysWorks, startup } = program;
   if (!alwaysWorks && refusesToStart(program, invocation))
