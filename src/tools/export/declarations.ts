@@ -23,12 +23,12 @@ export interface TranslatedTest {
   readonly schedule: FaultSchedule;
   readonly skipsRepair: boolean;
   readonly workload: ExportedWorkload;
-  /** By the arguments of a `lab` command of the workload: what the script does in its place. */
+  /** The step that replaces each `lab` command of the workload in the script, by the command's arguments. */
   readonly steps: ReadonlyMap<string, LabStep>;
   /** The kinds of fault that the schedule or the workload injects. */
   readonly kinds: readonly FaultKind[];
   readonly properties: readonly PredictedProperty[];
-  /** The indexes of the properties that hold from the start, because no line of the workload states them. */
+  /** The indexes of the properties that apply from the start, because no line of the workload states them. */
   readonly statedFromTheStart: readonly number[];
   /** The names of all services at the end of the run. */
   readonly services: readonly string[];
@@ -114,7 +114,7 @@ function scheduleLines(
   ];
 }
 
-/** For how long something happened after faults began, before the repair for `eventually` properties. */
+/** The time from the start of the faults to the last change, ending at the repair for `eventually` properties. */
 function horizonOf({ checked: { run }, lastChange }: Prediction): number {
   const { faults, properties } = run.session;
   const repairedAt = properties.results.find(({ operator }) => operator === 'eventually')?.outages[0]?.from;

@@ -11,11 +11,11 @@ import { isRaceName, races } from '../../simulation/model/races.ts';
 import { conditionWords, secondsWord } from './words.ts';
 
 export interface LabStep {
-  /** What the script does. Absent if it reads the arguments itself. */
+  /** What the script does. Absent if the script interprets the command's arguments itself. */
   readonly action?: readonly string[];
-  /** How that differs from the simulation. */
+  /** How the step differs from the simulation. */
   readonly note?: string;
-  /** The fault that it injects. */
+  /** The kind of fault that the step injects. */
   readonly kind?: FaultKind;
 }
 
@@ -64,7 +64,7 @@ const worldCommands = ['load-world', 'fork', 'node'];
 /** The wait for a condition that is not measured, and the timeout of the probes for `lab expect`. */
 const blindWait = '30s';
 
-/** @throws ScenarioFailure for a command without which the rest makes no sense */
+/** Translates one command. @throws ScenarioFailure if it can neither be exported nor left out */
 export function labStep(args: readonly string[], context: StepContext): LabStep {
   const [command = '', ...rest] = args;
   const line = `\`lab ${args.join(' ')}\``;

@@ -1,9 +1,9 @@
-// The part that all exported scripts share. It is written in bash, and the build copies its files.
-// It uses no Linux namespaces, so that it needs only bash, docker and GNU coreutils.
+// Loads the runner: the part that all exported scripts share. It is written in bash, and the build copies its files. It
+// uses no Linux namespaces, so that it needs only bash, docker and GNU coreutils.
 
 import { readFileSync } from 'node:fs';
 
-/** Relative to this module, and to the bundle. */
+/** The runner's files, relative to this module. The bundle has them at the same relative paths. */
 export const runnerFiles = [
   'state',
   'checks',

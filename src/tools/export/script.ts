@@ -40,7 +40,7 @@ export interface ExportedTest {
   readonly unsafeLines: readonly string[];
   /** Each property with its verdict and the range of its outages. */
   readonly predictions: readonly string[];
-  /** What the script gives as swarmlab's prediction. */
+  /** The outcome that the script states as swarmlab's prediction. */
   readonly outcome: RunOutcome;
 }
 
@@ -117,7 +117,7 @@ function translate(request: ExportRequest, prediction: Prediction): TranslatedTe
   const steps = new Map(labCalls.map((args) => [args.join(' '), labStep(args, context)]));
   const kinds = [...new Set([...schedule.faults, ...steps.values()].flatMap(({ kind }) => kind ?? []))];
   const services = serviceNames(swarm);
-  const given = (test.properties ?? []).filter((property) => typeof property === 'string');
+  const propertyTexts = (test.properties ?? []).filter((property) => typeof property === 'string');
   return {
     prediction,
     outcome,
@@ -127,7 +127,7 @@ function translate(request: ExportRequest, prediction: Prediction): TranslatedTe
     steps,
     kinds,
     properties,
-    statedFromTheStart: given.map((property) => texts.indexOf(parseProperty(property).text)),
+    statedFromTheStart: propertyTexts.map((property) => texts.indexOf(parseProperty(property).text)),
     services,
     focus: focusOf(properties, services),
   };

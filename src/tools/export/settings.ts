@@ -36,12 +36,12 @@ function refusal(text: string): ScenarioFailure {
 /** @throws ScenarioFailure if a setting has no key that swarmlab can write, or its stack has several files */
 export function stacksWithSettings(stacks: Project['stacks'], session: Session): Project['stacks'] {
   return changesIn(session).reduce((all, { text, before, after }) => {
-    const own = all.findLast(({ stack }) => before.name.startsWith(`${stack}_`));
-    const changes = own ? fileChanges(before, () => after, before.name.slice(own.stack.length + 1)) : [];
-    // A spec has the IDs of networks, and the full names of volumes.
+    const file = all.findLast(({ stack }) => before.name.startsWith(`${stack}_`));
+    const changes = file ? fileChanges(before, () => after, before.name.slice(file.stack.length + 1)) : [];
+    // Refuse changes to networks and volumes: a spec has their IDs and full names, not the names in the stack file.
     const isExact = changes.every(({ at }) => !['networks', 'volumes'].includes(at[2] ?? ''));
-    if (changes.length === 0 || !isExact || own?.overrides?.length) throw refusal(text);
-    return all.map((each) => (each === own ? { ...each, text: applyChanges(each.text, changes) } : each));
+    if (changes.length === 0 || !isExact || file?.overrides?.length) throw refusal(text);
+    return all.map((each) => (each === file ? { ...each, text: applyChanges(each.text, changes) } : each));
   }, stacks);
 }
 

@@ -1,10 +1,10 @@
-// Abandons the runs of this process, as Ctrl-C asks. An abandoned run throws, so it is neither a pass nor a failure.
-// The error comes from a watcher of the world, and therefore `finally` blocks run and no write is left half done.
-// Code that turns an error into a verdict must let this error pass.
+// Abandons the runs of this process after Ctrl-C. An abandoned run throws, so it is neither a pass nor a failure. The
+// error comes from a watcher of the world, so `finally` blocks run and no write is left half done. Code that turns an
+// error into a verdict must let this error pass.
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 
-/** It is no `ScenarioFailure`, because searches take that for an error in the user's test. */
+/** Not a `ScenarioFailure`, which a search would treat as an error in the user's test. */
 export class RunAbandoned extends Error {
   override readonly message = 'the run was interrupted by SIGINT';
 }
@@ -26,7 +26,7 @@ export function abandonRuns(): void {
   onAbandoned();
 }
 
-/** @param condition asked during each run that starts from now on, because a run is synchronous */
+/** Abandons the runs once `condition` is true. Each later run polls it, because a run is synchronous. */
 export function abandonRunsWhen(condition: () => boolean): void {
   isDue = condition;
 }

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { linkTarget, pause, retryWhileInUse } from './replace-file.ts';
 
 const prefix = '.swarmlab-lock-';
-/** The lock is held for one read and one write. A claim of this age, in milliseconds, is that of a killed process. */
+/** A claim older than this many milliseconds belongs to a killed process: a lock lasts for one read and one write. */
 const maxClaimAge = 10_000;
 
 /** Blocks until no other process holds the lock of the file's folder. `action` must not take a lock itself. */
@@ -30,7 +30,7 @@ export function withFileLock<R>(path: string, action: () => R): R {
 
 function hasRival(claim: string): boolean {
   const folder = dirname(claim);
-  // The clock of a file server may differ from that of this process.
+  // Take the time from the claim, because the clock of a file server may differ from this process's clock.
   const now = statSync(claim).mtimeMs;
   const others = readdirSync(folder).flatMap((name) => (name.startsWith(prefix) ? join(folder, name) : []));
   return others.some((other) => {
@@ -41,7 +41,7 @@ function hasRival(claim: string): boolean {
     try {
       rmSync(other, { force: true });
     } catch {
-      // In a shared folder, only its owner may remove it.
+      // In a shared folder, only the owner of a stale claim may remove it.
     }
     return false;
   });

@@ -86,7 +86,7 @@ function load(path: string): unknown {
   }
 }
 
-/** @param tsconfig by default that of the current folder */
+/** Registers the tsx loader. @param tsconfig default: the tsconfig.json of the current folder */
 function registerTsx(tsx: typeof import('tsx/cjs/api'), tsconfig: string | undefined): () => void {
   const { env } = process;
   // The CommonJS API of tsx has no option for this. A user's own value of the variable wins.
@@ -94,7 +94,7 @@ function registerTsx(tsx: typeof import('tsx/cjs/api'), tsconfig: string | undef
   try {
     return tsx.register();
   } catch {
-    // A scenario needs no installed package, but its tsconfig.json may extend one.
+    // Retry without the scenario's tsconfig.json, which may extend a package that is not installed.
     process.env = env;
     return tsx.register();
   } finally {

@@ -1,4 +1,4 @@
-// The one writer for the files that a user names. It checks its target when it is created, before the work starts.
+// Writes an output file that a user names. The constructor checks the target, so that errors come before the work.
 
 import {
   closeSync,
@@ -23,21 +23,21 @@ import { errorCode, linkTarget, replaceFile } from './replace-file.ts';
 
 /** How many bytes of an existing file are read to recognize it. */
 const startLength = 256 * 1024;
-/** The same for a JSON object, whose last key may be the one that names its format. */
+/** How many bytes are read if the file is a JSON object, whose last key may be the one that names its format. */
 const objectLength = 128 * 1024 * 1024;
 
 export class OutputFile {
   readonly path: string;
-  /** A terminal, a pipe, a device or an open descriptor such as `/dev/stdout`. It is appended to, and not replaced. */
+  /** Whether the path is a terminal, a pipe, a device or a descriptor such as `/dev/stdout`, which is appended to. */
   readonly isStream: boolean;
-  /** Whether it has its final text, and not a draft. */
+  /** Whether the file has its final text, and not a draft. */
   isWritten = false;
   readonly #kind: OutputKind;
   readonly #flag: string;
 
   /**
-   * Changes nothing.
-   * @param flag what names the file, for messages
+   * Checks the target without changing it.
+   * @param flag the flag or option that names the file, for messages
    * @throws ScenarioFailure if the file cannot be written, or exists and is of another kind
    */
   constructor(flag: string, path: string, kind: OutputKind) {
@@ -57,7 +57,7 @@ export class OutputFile {
   }
 
   /**
-   * @param content a text loses its hidden values. Bytes, as of a user's own file, are written as they are
+   * @param content a string is masked. Bytes, such as those of a user's own file, are written unchanged
    * @throws ScenarioFailure if the write fails. The earlier file is then unchanged
    */
   write(content: string | Uint8Array): void {
@@ -98,7 +98,7 @@ export class OutputFile {
     this.isWritten = false;
   }
 
-  /** Empties the file, and lets `work` add lines. Those of a run that hangs or is killed can still be read. */
+  /** Empties the file, and lets `work` append lines, which stay readable even if the run hangs or is killed. */
   async writeLines<R>(work: (add: (line: string) => void) => Promise<R>): Promise<R> {
     if (standardStreamAt(this.path) !== undefined) return await work((line) => this.write(`${line}\n`));
     this.writeDraft('');
@@ -151,7 +151,7 @@ function isStream(path: string): boolean {
   return !stats.isFile() || /^\/(?:dev\/(?:stdout$|stderr$|fd\/)|proc\/\w+\/fd\/)/.test(path);
 }
 
-/** Opening these again would write out of order, and fails for a socket. */
+/** The process's own stream for such a path. Opening it again would write out of order, and fails for a socket. */
 function standardStreamAt(path: string): NodeJS.WriteStream | undefined {
   if (path === '/dev/stdout' || path === '/dev/fd/1') return process.stdout;
   if (path === '/dev/stderr' || path === '/dev/fd/2') return process.stderr;
@@ -163,7 +163,7 @@ function identityOf(path: string): string {
   return `${dev}:${ino}`;
 }
 
-/** Also reads a file that was gzipped, or saved in another encoding. */
+/** The start of a file as text, also if the file is gzipped or has another encoding. */
 function startOf(path: string, length: number): string {
   const descriptor = openSync(path, 'r');
   try {

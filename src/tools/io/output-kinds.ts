@@ -54,13 +54,13 @@ export const outputKinds = {
     },
     extension: /\.sarif$/i,
   },
-  // It has no `extension`, because a user's own data is often a CSV file too.
+  // CSV has no `extension`, because a user's own data is often a CSV file too.
   csv: {
     name: 'a table that swarmlab has written',
     example: 'figures.csv',
     content: /^.*\bseed,verdict,failed property\b/,
   },
-  // A trace has every message, and so also any password that the masks miss.
+  // Only its owner may read a trace, because it has every message, including any password that the masks miss.
   trace: {
     name: 'a trace',
     example: 'trace.jsonl',

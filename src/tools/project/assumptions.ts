@@ -35,10 +35,10 @@ export interface Assumption<Text = string> {
     | 'program'
     | 'swarm';
   readonly text: Text;
-  /** Whether a service that passes would fail if it were false. */
+  /** Whether a service that passes would fail if the assumption were false. */
   readonly isCondition: boolean;
   /**
-   * The likeliest settings that would replace it. Only a guess that can be a question has them.
+   * The likeliest settings that would replace the assumption. Only a guess that the user can be asked about has them.
    * @internal
    */
   readonly answer?: readonly {
@@ -65,7 +65,7 @@ export interface ImageAssumption {
 }
 
 /**
- * Without the startup times, which `imageAssumptions` lists.
+ * Lists a project's assumptions, except for the startup times, which `imageAssumptions` lists.
  * @internal
  */
 export function assumptionsOf(
@@ -340,7 +340,7 @@ function startConditions({ name, image, profile, refusal }: StackService): reado
   return conditions;
 }
 
-/** A cache, or a server whose data is elsewhere, without a volume. For any other server, that is a finding. */
+/** Whether a cache, or a server whose data is elsewhere, has no volume. Any other such server gets a finding. */
 function forgetsData({ profile, storage, role }: StackService): boolean {
   const isServer = role === 'single writer' || role === 'quorum member';
   return isServer && !profile.needsVolume && !storage.some(({ holdsData }) => holdsData);

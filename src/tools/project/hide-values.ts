@@ -1,4 +1,4 @@
-// A project as it may leave the process: without the hidden values of its variables.
+// Hides the values of a project's variables, in copies of the project that leave the process and in all output.
 
 import { addProjectMasks, addRunValue } from '../io/hiding/masks.ts';
 import { hideValuesInFile } from '../io/hiding/watch.ts';
@@ -10,8 +10,8 @@ export function withShownValues(project: Project): Project {
   const shown = shownValuesOf(project);
   // Leave out `absentFiles`, so that the shards of a project match although their machines have different secret files.
   const stacks = project.stacks.map(({ absentFiles, ...stack }) => {
-    const given = new Map(stack.env);
-    return { ...stack, env: [...shown.of(stack.stack)].filter(([name]) => given.has(name)) };
+    const env = new Map(stack.env);
+    return { ...stack, env: [...shown.of(stack.stack)].filter(([name]) => env.has(name)) };
   });
   return { ...project, stacks };
 }

@@ -16,12 +16,12 @@ import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
 import { isLongRunning } from './services/services.ts';
 
-/** For machines that stay away, or restart. Without `machines`, the limits here are for Docker's default ticks. */
+/** The quorum property for machines that stay away or restart. Without `machines`, limits assume default ticks. */
 export function quorumProperty(machines: readonly MachineShape[] = []): string {
   return `has quorum within ${timeText(electionLimit(machines))}`;
 }
 
-/** For random faults, which also let a manager come back from a network fault. The default limit allows for that. */
+/** The quorum property for random faults. Its default limit lets a manager come back from a network fault. */
 export const rejoinProperty = 'has quorum';
 
 export function runningProperty(service: string, count = 1, machines: readonly MachineShape[] = []): string {
@@ -29,8 +29,8 @@ export function runningProperty(service: string, count = 1, machines: readonly M
 }
 
 /**
- * The managers have a quorum, each address and service comes back, and a service has its data unless the user
- * accepts the loss.
+ * The default properties: the managers have a quorum, each address and service comes back, and each service keeps its
+ * data unless the user accepts the loss.
  */
 export function projectProperties(
   services: readonly StackService[],
@@ -70,10 +70,10 @@ export function userProperties(
   return lines.map((line) => withFullName(parseProperty(line), services, mayGrow));
 }
 
-/** What stands before the service in the text of a property. */
+/** A pattern for the words before the service's name in the text of a property. */
 const beforeService = String.raw`(?:(?:always|never|eventually|sometimes)[\s,:]+)?(?:(?:converged|tasks|update|failed|image)\s+)?`;
 
-/** The text of one of `userProperties` with the full names, which is how a plan has to state it. */
+/** The text of a result of `userProperties` with full service names, which is how a plan has to state it. */
 export function fullText({ text, condition }: Property): string {
   const [written, full] = [serviceOf(parseProperty(text).condition), serviceOf(condition)];
   if (written === undefined || full === undefined) return text;
@@ -83,7 +83,7 @@ export function fullText({ text, condition }: Property): string {
   return from === undefined ? named : named.replace(/(?<=\sfrom\s+)\S+/, () => from);
 }
 
-/** A measurement may be about a service that is created later. */
+/** Gives a measurement the full names of its services. Unknown names stay, as their services may be created later. */
 export function measuredInProject(property: Property, services: readonly StackService[]): Property {
   const named = withFullName(property, services, /* mayGrow */ true);
   return { ...named, fullText: fullText(named) };

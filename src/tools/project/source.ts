@@ -32,8 +32,8 @@ export function optionsOf(spec: {
   readonly workload?: WorkloadSpec | undefined;
   readonly set?: readonly string[] | undefined;
 }): SourceOptions | undefined {
-  const own = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
-  const options = spec.set === undefined ? own : { ...own, set: spec.set };
+  const base = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+  const options = spec.set === undefined ? base : { ...base, set: spec.set };
   if (spec.workload?.kind !== 'script') return options;
   const { standIn, arg, fresh, envFile } = spec.workload;
   if ((standIn ?? arg ?? fresh ?? envFile) === undefined) return options;
@@ -110,8 +110,8 @@ function withVariables(workload: WorkloadSpec, options: SourceOptions): Workload
   asUsageError(() => rejectStackOptions(workload.kind === 'script' ? others : options));
   if (workload.kind !== 'script' || envFile === undefined) return workload;
   let variables: ReadonlyMap<string, string> = new Map();
-  const given = variablesIn(options.set);
-  for (const path of envFile) variables = readEnvFile(disk.read(path, path), path, variables, given);
+  const fromSettings = variablesIn(options.set);
+  for (const path of envFile) variables = readEnvFile(disk.read(path, path), path, variables, fromSettings);
   return { ...workload, envFile, variables: [...variables] };
 }
 
@@ -128,7 +128,7 @@ export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boo
   return sourceOfProject(spec.project, spec.workload && workloadOf(spec.workload, files, watchdog), spec.set);
 }
 
-/** For a workload that has no file, and reads those of the current folder. */
+/** The source of a workload that has no file of its own, and reads the files of the current folder. */
 export function sourceOfWorkload(
   workload: Workload,
   options: SourceOptions,

@@ -1,4 +1,4 @@
-// A project as a workload, or as the start of another.
+// Deploys a project and runs it as a workload, either alone or as the starting point of another workload.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
@@ -38,9 +38,9 @@ export class Deployments {
   readonly #open: (variables: ReadonlyMap<string, string>) => OpenProject;
   readonly #cwd: string | undefined;
   readonly #bySeed = new Map<string, SettledSwarm>();
-  /** The same for each fix that is being tried. */
+  /** The deployments by seed, for each fix that is being tried. */
   readonly #byFix = new WeakMap<ServiceAmendment, Map<string, SettledSwarm>>();
-  /** A cache, whose key is the list of settings as JSON. */
+  /** Caches the described services. The key is the list of settings as JSON. */
   readonly #described = new Map<string, readonly StackService[]>();
   readonly #set: readonly string[];
 
@@ -122,7 +122,7 @@ export class Deployments {
     return properties;
   }
 
-  /** As `enter`, but it only returns the properties. */
+  /** Like `enter`, but it returns the properties without stating them. */
   copyInto(session: Session, given: readonly string[], mayGrow: boolean): readonly Property[] {
     const deployed = this.#deploy(session.beginning.seed, session);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
@@ -130,7 +130,7 @@ export class Deployments {
     if (session.variables.given.size > 0)
       for (const name of usesIn(this.#project.stacks.flatMap(({ contents }) => contents)).uses.keys())
         session.variables.read(name);
-    // The deployment is not under test, and no run can repeat it with another side of a race.
+    // Forget the races of the deployment, which is not under test: no run can repeat it with the other side.
     session.swarm.world.races.forgetMeetings();
     for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
     return userProperties(lines, deployed.services, mayGrow);
@@ -153,7 +153,7 @@ export class Deployments {
     return measuredInProject(property, this.services());
   }
 
-  /** Empty if `swarmlab.yml` has properties. */
+  /** The default properties, or none if `swarmlab.yml` has properties. */
   defaultProperties(): readonly string[] {
     const { settings } = this.#project;
     return settings.properties.length > 0
@@ -179,7 +179,7 @@ export class Deployments {
     return addressesOf(this.services());
   }
 
-  /** As they are before any runs. */
+  /** The services of the project, as they are before any of them runs. */
   services(set = this.#set): readonly StackService[] {
     const key = JSON.stringify(set);
     const services = this.#described.get(key) ?? describeServices(this.#projectWith(set), set);
@@ -203,7 +203,7 @@ export class Deployments {
     const project = this.#projectWith(set, session?.amendCluster);
     const bySeed = fix ? (this.#byFix.get(fix) ?? new Map<string, SettledSwarm>()) : this.#bySeed;
     if (fix) this.#byFix.set(fix, bySeed);
-    // A saved counterexample can ask for the order by name.
+    // A saved counterexample can ask for the services to be deployed in the order of their names.
     const isByName = session?.swarm.world.races.modeOf('deploy-order') === 'never' && !isLegacySeed(seed);
     const start = {
       seed,

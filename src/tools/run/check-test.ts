@@ -27,7 +27,7 @@ import type { CommandError } from './workload.ts';
 export interface CheckOptions extends TestOptions {
   /** A run with more events is stopped, and fails with `the run ends`. */
   readonly maxEvents?: number;
-  /** Asked after each event. True stops the run in the same way. */
+  /** Called after each event. If it returns true, the run is stopped as with `maxEvents`. */
   readonly stopsWhen?: (session: Session) => boolean;
   /** Which machines the test lets its faults hit. It decides which zones a run reports as lost. */
   readonly scope?: FaultScope | undefined;
@@ -38,9 +38,9 @@ export interface CheckOptions extends TestOptions {
 export interface FailedCommand extends CommandError {
   /** The faults that had been injected by then. */
   readonly faults: FaultCounts;
-  /** An engine was in an orderly shutdown, which `faults` counts only at its end. */
+  /** Whether an engine was in an orderly shutdown, which `faults` counts only at its end. */
   readonly isEngineStopping: boolean;
-  /** It is a `lab wait` whose condition did not become true. */
+  /** Whether the command is a `lab wait` whose condition did not become true. */
   readonly hasTimedOut: boolean;
 }
 
@@ -66,7 +66,7 @@ export interface CheckedRun extends RunResult {
    * began, and `usual` is that time in a run without faults, in microseconds. Only campaigns record it.
    */
   readonly waitedForRepair?: { readonly took: number; readonly usual: number };
-  /** The same run on the harmful side of each race that it met. Only a search makes them, and all have passed. */
+  /** Repeats of this run on the harmful side of each race that it met. Only a search makes them. All have passed. */
   readonly repeats?: readonly CheckedRun[];
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
   causeOf(failure: PropertyFailure): ReportedCause;
@@ -94,16 +94,16 @@ export interface TestDefinition
   readonly afterRun?: (checked: CheckedRun) => Promise<void>;
 }
 
-/** Records what the machines did when the injected faults of a run hit them. */
+/** Records the leader and the services that the injected faults of a run hit. */
 class FaultHits {
   /** The manager that led at the first fault. */
   firstLeader: string | undefined;
-  /** The first target that led when its fault began. */
+  /** The first target of a fault that was the leader when the fault began. */
   leader: string | undefined;
   /** For each target, the services that ran there when a fault began. */
   readonly services = new Map<string, ReadonlySet<string>>();
 
-  /** Wraps the listener of the session's faults, so call it after that is set. */
+  /** Wraps `session.faults.beforeFault`, so call this after that listener is set. */
   watch(session: Session): void {
     const { faults } = session;
     const { beforeFault } = faults;
@@ -144,7 +144,7 @@ export async function checkDefinition(
 /** The `property` of a failure that is the workload's own: an exit code, an exception or a limit. */
 export const workloadSucceeds = 'the workload succeeds';
 
-/** @throws as `runTest` */
+/** Runs a test and returns its verdict. It throws the same errors as `runTest`. */
 export async function checkTest(
   test: Test,
   { maxEvents, stopsWhen, scope = {}, focus, ...options }: CheckOptions = {},
@@ -268,7 +268,7 @@ function workloadFailureOf(
   const ownMachine = isFailedCommand(failure)
     ? unreachableOwnMachine(session, failure.at ?? workloadEnd)
     : undefined;
-  // Whether a fault of the workload itself is to blame has not been tested.
+  // Only an injected fault is named as a cause, because the workload's own faults have not been tested as one.
   const withoutSchedule = faults.total === 0 ? ' without an injected fault' : '';
   const cause = session.faults.hasInjected ? ' because of a fault' : withoutSchedule;
   return {

@@ -1,4 +1,4 @@
-// The services of a script or scenario whose data a test should keep. A project says so in their programs.
+// Finds the services whose data a test should keep by default. In a project, their `lab program` says so.
 
 import { compareNames } from '../../lab/base/name-order.ts';
 import { dataMountsOf, describedData, needsOwnFiles } from '../../lab/observe/data/mounts.ts';

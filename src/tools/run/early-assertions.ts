@@ -10,15 +10,15 @@ import type { TestRun } from './test.ts';
 export const earlyAssertionsHint =
   'the assertions of the workload run before any fault: to test them under faults, put `lab faults begin` above them';
 
-/** Takes a run without faults. */
+/** Whether a workload without properties asserts only before faults would begin. Pass a run without faults. */
 export function hasEarlyAssertions({ session, addedProperties }: TestRun): boolean {
   const statesProperty = session.properties.results.some(({ text }) => !addedProperties.includes(text));
   return session.checks.assertedAt !== undefined && !session.faults.isDuringWorkload && !statesProperty;
 }
 
 /**
- * The assertions that came before the faults of a run, and were probably meant to see them: no property is about the
- * same thing, or the time of a fault falls before the last assertion, if it is counted from the start of the workload.
+ * The assertions that came before the faults of a run, but were probably meant to see them: either no property is about
+ * the same topic, or the first fault's time, counted from the start of the workload, is before the last assertion.
  */
 export function missedAssertions(session: Session): readonly Assertion[] {
   const { faults, properties } = session;
@@ -34,8 +34,8 @@ export function missedAssertions(session: Session): readonly Assertion[] {
 }
 
 /**
- * The assertions of a test runner cannot be seen. In a scenario without others, a query after its last change stands
- * for one, because its result has no other use.
+ * The query that counts as a scenario's assertion, because the assertions of a test runner cannot be seen. If the
+ * scenario has no other assertions, a query after its last change has no other use.
  */
 function checkedRead({ checks, faults, properties, swarm }: Session): Read | undefined {
   const { lastRead } = properties.assertions;
@@ -48,13 +48,13 @@ function checkedRead({ checks, faults, properties, swarm }: Session): Read | und
   return isUsed ? undefined : lastRead;
 }
 
-/** A service that responds also runs. */
+/** The topics that a property covers. A condition about requests also covers that its service runs. */
 function topicsOfProperty(condition: Condition | undefined): readonly string[] {
   const implied = condition && isAboutRequests(condition) ? [`running ${condition.service}`] : [];
   return [topicOf(condition), ...implied];
 }
 
-/** The same for conditions that a fault breaks in the same way. @param condition undefined in TypeScript */
+/** A key that is equal for conditions that a fault breaks in the same way. A condition in TypeScript is undefined. */
 function topicOf(condition: Condition | undefined): string {
   if (condition === undefined) return 'a value';
   if (isAboutManagers(condition)) return 'the managers';

@@ -1,4 +1,4 @@
-// Prepares a recording for other people: it loses the values that a report would hide, and is compared with the original.
+// Prepares a recording for sharing: removes the values that a report would hide, and checks that it runs alike.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -14,11 +14,11 @@ import { sessionWorkload } from './plan-workload.ts';
 
 export interface HiddenRecording {
   readonly text: string;
-  /** How its run differs from the original, as a clause; undefined if it does not. */
+  /** How the run of the masked recording differs from the original, as a clause; undefined if it does not. */
   readonly difference: string | undefined;
 }
 
-/** A run that stopped at a violation would not use the values of its later lines. */
+/** Keep going after a violation, or the run would not use, and so not hide, the values of its later lines. */
 const settings = { keepsGoing: true, hasStory: false };
 
 /**
@@ -51,7 +51,7 @@ async function hiddenSession(text: string): Promise<HiddenRecording> {
   const saved = new Session({ ...workload.setup, seed: '1' }, { hasStory: false });
   const { files = [] } = saved.load(text)?.workspace ?? {};
   const plan = saved.history && saved.plan;
-  // The commands have values that the saved world lacks, such as the input of `docker login`.
+  // Run the commands too, because they have values that the saved world lacks, such as the input of `docker login`.
   if (plan !== undefined) await findValues(plan);
   const original = await checkTest({ workload, seed: saved.beginning.seed }, settings);
   for (const file of files) original.run.session.valueWatcher?.input([], file.text);

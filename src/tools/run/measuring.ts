@@ -1,4 +1,4 @@
-// Adds measurements to a workload, and reads those of a run as plain data that other processes can send.
+// Adds measurements to a workload, and reads a run's measurements as plain data that can be sent between processes.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
@@ -27,15 +27,15 @@ export function parseMeasured(place: string, text: string): Property {
 }
 
 /**
- * The workload with measurements from its start on.
- * @param project the one that the workload deploys, whose services may have short names
+ * Returns the workload with these measurements running from its start.
+ * @param project the project that the workload deploys, whose services may have short names
  */
 export function measuring(
   workload: Workload,
-  given: readonly (Property | CustomProperty)[],
+  properties: readonly (Property | CustomProperty)[],
   project?: { measured(property: Property): Property },
 ): Workload {
-  const measured = given.map((each) => ('condition' in each && project ? project.measured(each) : each));
+  const measured = properties.map((each) => ('condition' in each && project ? project.measured(each) : each));
   return {
     ...workload,
     start: (session, io) => {
@@ -45,7 +45,7 @@ export function measuring(
   };
 }
 
-/** Each has its own `condition`. */
+/** The readings of a session's measurements. Each reading has a unique `condition`. */
 export function readingsOf({ properties }: Session): readonly Reading[] {
   return groupsOf(properties.meters, ({ stated }) => stated.property.text).flatMap((alike) => {
     const { property } = alike[0].stated;

@@ -1,5 +1,5 @@
-// The plan of a run that has failed on a refused command. A plan's lines are typed, and an error at a prompt fails
-// nothing, so the plan would pass without a note of the refusal.
+// Notes in a plan that its run has failed on a refused command. A plan's lines are typed at a prompt, where an error
+// fails nothing, so without this note the plan would pass.
 
 import {
   AssertionFailure,

@@ -106,7 +106,7 @@ function runScript(
   }
 }
 
-/** Reads the error of JavaScript, because a lab that had the guessed methods would mislead feature detection. */
+/** Suggests a method for a typo, from the error's text. Stubs for likely typos would mislead feature detection. */
 function methodAdvice(error: unknown, lab: object): string {
   const [, typed] = (isError(error) && /^lab\.(\w+) is not a function/.exec(error.message)) || [];
   const namesOf = (part: object | null): readonly string[] =>

@@ -53,7 +53,7 @@ export interface Script {
   /** Its path, for messages. */
   readonly file: string;
   readonly text: string;
-  /** The swarm until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
+  /** The machines of the swarm, until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
   readonly cluster?: ClusterRequest;
   /**
    * Where the script is on the first machine: the folder with its files, and its path in that folder.
@@ -266,7 +266,7 @@ class ScriptExecution implements Execution {
       ...(words?.[0] === 'docker' && message && { isRefused: true as const }),
     };
     this.#lastFailure = failure;
-    // A status without an error message is often an answer, as that of `grep -q` or `((n++))` is.
+    // A failure without an error message does not count, because it is often an answer, as from `grep -q` or `((n++))`.
     if (this.#lastStderr.commands === this.system.commands) this.#failedLines.add(location);
     // Report only a command's own error: not the bare status of a statement, and not an end by a signal.
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;

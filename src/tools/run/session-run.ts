@@ -9,7 +9,7 @@ import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { TestRun } from './test.ts';
 
-/** `seed` is that of the last world: `lab cluster --seed`, `lab seed` and `lab load-world` override the option. */
+/** `seed` is the last world's seed: `lab cluster --seed`, `lab seed` and `lab load-world` override the option. */
 export interface ScriptOutcome extends Outcome {
   /** The exit status that bash would report. */
   readonly exitCode: number;

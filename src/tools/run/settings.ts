@@ -24,7 +24,7 @@ import type { TestOptions, TestRun } from './test.ts';
 import type { Workload } from './workload.ts';
 
 /**
- * From now on, the process prints none of the passwords in these settings.
+ * Validates settings, and hides their passwords in all later output of the process.
  * @throws ScenarioFailure for a malformed setting or an unknown flag
  */
 export function readSettings(set: readonly string[]): void {
@@ -36,7 +36,7 @@ export function readSettings(set: readonly string[]): void {
   for (const text of set) for (const [name, value] of variablesIn([text])) hideValuesOfVariable(name, value);
 }
 
-/** @throws UsageError for a recording. A plan would end at its recorded time, before the commands that a setting delays */
+/** @throws UsageError if a recording gets settings: a plan would end at its recorded time, before delayed commands */
 export function requireEditable(workload: Workload, set: readonly string[] = []): void {
   if (set.length > 0 && workload.isRecording)
     throw new UsageError(
@@ -45,7 +45,7 @@ export function requireEditable(workload: Workload, set: readonly string[] = [])
 }
 
 /**
- * The workload as if its author had made these changes, after any that it has already.
+ * Returns the workload as if its author had made these changes, which follow any settings that it has already.
  * @throws ScenarioFailure for a malformed setting or an unknown flag
  */
 export function withSet(workload: Workload, set: readonly string[] = []): Workload {
@@ -81,7 +81,7 @@ export interface SettingsCheck {
 
 /** How the other runs of a test differ from the run of the check. */
 export interface OtherRuns {
-  /** They have neither faults nor other seeds. Default: false. */
+  /** Whether the other runs have neither faults nor other seeds. Default: false. */
   readonly areAlike?: boolean;
   /** The settings in which the variants of a comparison differ. */
   readonly varied?: readonly string[];
@@ -137,7 +137,7 @@ export function checkSettings(
 }
 
 /**
- * For a variable that the run of the check has not read.
+ * The note on a variable that the run of the check has not read.
  * @returns undefined if only the other variants of a comparison can tell whether it is a mistake
  * @throws UsageError if no other run can read it
  */
@@ -173,7 +173,7 @@ export function unreadVariable(name: string): UsageError {
   );
 }
 
-/** With and without its stack, a service has two names, and one setting would silently override the other. */
+/** Rejects two settings that name one service with and without its stack, as one would silently override the other. */
 function requireOneName(set: readonly string[], sessions: readonly Session[]): void {
   const names = set.flatMap((text) => {
     const setting = parseSetting(text);
@@ -190,7 +190,7 @@ function requireOneName(set: readonly string[], sessions: readonly Session[]): v
   }
 }
 
-/** Completes a sentence that begins with the setting. */
+/** What is wrong with a setting, as text that completes a sentence which begins with the setting. */
 function problemOf(
   text: string,
   effect: SettingEffect | undefined,
@@ -210,8 +210,8 @@ function problemOf(
     const meant =
       nearestWord(setting.service, names) ??
       names.find((name) => `_${name}`.endsWith(`_${setting.service.split('.')[0]}`));
-    const known = names.length === 0 ? 'it creates none' : `it has ${listOf(names, 10)}`;
-    return `names no service of the test: ${meant ? `did you mean ${meant}?` : known}`;
+    const existing = names.length === 0 ? 'it creates none' : `it has ${listOf(names, 10)}`;
+    return `names no service of the test: ${meant ? `did you mean ${meant}?` : existing}`;
   }
   // A machine outside all zones would survive the loss of each, and so let a test pass.
   const peers = sessions
@@ -233,7 +233,7 @@ function notesOn(
   ];
 }
 
-/** An added machine lacks the labels that commands give to only some of the others, which can make it useless. */
+/** Notes the labels that an added machine lacks because commands give them to only some machines of its role. */
 function notesOnLabels({ added = [] }: SettingEffect, [session]: readonly Session[]): readonly string[] {
   const machines = session === undefined || added.length === 0 ? [] : layoutOf(session.swarm).machines;
   const first = machines.find(({ name }) => name === added[0]?.name);
@@ -246,7 +246,7 @@ function notesOnLabels({ added = [] }: SettingEffect, [session]: readonly Sessio
     : [`added ${first?.role}s lack ${listOf(lacking, 3)}, which only some ${first?.role}s have`];
 }
 
-/** Such as `worker5 in zone=b and worker6 in zone=c, like worker4`. */
+/** Describes added machines, as in `worker5 in zone=b and worker6 in zone=c, with the other settings of worker4`. */
 function addedText(added: readonly AddedMachine[]): string {
   const places = groupsOf(added, ({ zone }) => zone).map((alike) => {
     const names = listOf(

@@ -22,10 +22,10 @@ import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from '
 
 export interface Test {
   readonly workload: Workload;
-  /** With `faults`, it is also the seed of every world that the workload creates. */
+  /** The seed of the run. With `faults`, it is also the seed of every world that the workload creates. */
   readonly seed: string;
   readonly faults?: FaultSource | undefined;
-  /** They apply from the start and to every world, in addition to those that the workload states. */
+  /** Properties that apply from the start and to every world, in addition to those that the workload states. */
   readonly properties?: readonly (string | CustomProperty)[] | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface TestOptions
    * machine on which the workload runs. The faults then continue, and the properties are judged. Default: no.
    */
   readonly excuses?: (ownMachine: string) => boolean;
-  /** The caller replaces the world by a copy of a lab's, and has copied that lab's hidden values. Default: false. */
+  /** Set if the caller replaces the world by a copy of a lab's, and has copied its hidden values. Default: false. */
   readonly isClone?: boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
@@ -55,10 +55,10 @@ export interface TestOptions
 }
 
 export interface TestRun {
-  /** In its final state, with the verdicts of its properties and assertions. */
+  /** The session in its final state, with the verdicts of its properties and assertions. */
   readonly session: Session;
   readonly failure: WorkloadFailure | undefined;
-  /** The workload's own machine, if its loss has ended the workload. That is then no `failure`. */
+  /** The workload's own machine, if its loss has ended the workload. `failure` is then undefined. */
   readonly lostOwnMachine: string | undefined;
   /** What the simulator has thrown, such as a violated invariant. */
   readonly error: unknown;
@@ -103,7 +103,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   return step.value;
 }
 
-/** As `runTest`, for a workload that is synchronous, as a scenario is. */
+/** Like `runTest`, for a synchronous workload such as a scenario. */
 export function runTestSync(test: Test, options: TestOptions): TestRun {
   return startTest(test, options)();
 }
@@ -168,7 +168,7 @@ function* stepsOf(
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
-    // A workload that a violation or a fault has ended may have been about to use the image.
+    // Skip this caveat if a violation or a fault has ended the workload, which may have been about to use the image.
     if (!wasCutShort && (failure === undefined || !session.faults.hasInjected))
       for (const entry of unusedImages(session)) session.notSimulated.add(entry);
     // Excuse a command or a wait that failed while its own machine was unreachable, unless an assertion failed too.
@@ -240,7 +240,7 @@ function addProperty(property: Property | CustomProperty, session: Session): voi
   if ('condition' in property) recordProperty(property.text, session);
 }
 
-/** Only the end of a workload shows that it states no property, and which of its services have data. */
+/** States the default properties. Only a workload's end shows that it has no property, and which services have data. */
 function keepDefaults(session: Session): readonly string[] {
   const { properties } = session;
   recordProperty(defaultProperty, session);

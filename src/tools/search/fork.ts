@@ -8,12 +8,13 @@ import type { Workload } from '../run/workload.ts';
 const empty = { cluster: { managers: 1 }, fresh: true } as const;
 
 export interface Fork extends Workload {
-  /** Whether faults had begun with `lab faults begin`, so that the copy lacks moments at which they could come. */
+  /** Whether the fork was made after `lab faults begin`, and so skips moments at which faults could come. */
   readonly isAfterWindow: boolean;
 }
 
 /**
- * Call it from a fault source or at the end of the workload, between two events, while no fault waits for its repair.
+ * Makes a fork. Call it from a fault source or at the end of the workload, between two events, while no fault waits for
+ * its repair.
  * @param faultFibers 0 unless a fault source is running
  * @returns undefined if a copy would behave differently
  */

@@ -40,7 +40,7 @@ export function withHarmfulSide(schedule: FaultSchedule, name: RaceName): FaultS
   return { ...schedule, races: [...(schedule.races ?? []), race] };
 }
 
-/** The meetings that `withHarmfulSide` can change. */
+/** The races that the run has met, and whose side `withHarmfulSide` can still change. */
 export function racesInReach({ metRaces, faults }: Session): readonly SideTaken[] {
   const last = faults.schedule.faults.at(-1);
   const since = last === undefined ? 0 : (faults.beganAt ?? 0) + last.start;

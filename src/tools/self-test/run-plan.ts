@@ -37,7 +37,7 @@ export async function runAndCheck(
     };
   } catch (error) {
     if (error instanceof ScenarioFailure || error instanceof RunAbandoned) throw error;
-    // The swarm has not even formed.
+    // The error came before the swarm had formed, so there is no run to report.
     return {
       plan,
       broken: failureOfError(error, 0),

@@ -1,4 +1,5 @@
-// The files that a workload names, writes and runs. Paths are absolute, as `resolved` makes them.
+// Tracks the files that an exported workload names, writes and runs, for the audit that decides whether it is safe on a
+// real computer. The workload runs there in a scratch folder. Paths are absolute, as `resolved` makes them.
 
 import { decodeFile } from '../../../lab/base/file-text.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
@@ -22,40 +23,40 @@ const wildcard = new RegExp(`[*?[(${anyName}${ownProcess}].*`, 's');
 
 export class ScratchFiles {
   readonly #originals: Pick<FileTree, 'find' | 'read'>;
-  /** What the scratch folder starts with, by relative path. A `folder` is made empty. */
+  /** The initial content of the scratch folder, by relative path. A `folder` is created empty. */
   readonly copies = new Map<string, 'copy' | 'folder'>();
-  /** The files whose content the audit relies on, by relative path. Undefined for one that must not exist. */
+  /** The contents that the audit relies on, by relative path. Undefined means that the file must not exist. */
   readonly checked = new Map<string, string | undefined>();
   /** The scripts whose copies have to lose their carriage returns or byte order mark, by relative path. */
   readonly windowsScripts = new Set<string>();
-  /** What the workload may have put into each path: the texts, with undefined for an unknown one. */
+  /** The texts that the workload may have written to each path. Undefined stands for an unknown text. */
   readonly #written = new Map<string, Set<string | undefined>>();
 
-  /** @param originals has the folder of the script */
+  /** @param originals the file tree that contains the script's folder */
   constructor(originals: Pick<FileTree, 'find' | 'read'>) {
     this.#originals = originals;
   }
 
-  /** Puts a file into the scratch folder, if the script's folder has it. @param isWhole also the content of a folder */
+  /** Adds a path to the scratch folder if the script's folder has it. @param isWhole also copy a folder's content */
   include(path: string, isWhole = false): void {
     const kind = this.#kindOf(path);
     if (kind === undefined || this.copies.get(relative(path)) === 'copy') return;
     this.copies.set(relative(path), kind === 'folder' && !isWhole ? 'folder' : 'copy');
   }
 
-  /** Whether `cd` cannot fail. */
+  /** Whether the path is certainly a folder, so that `cd` cannot fail. */
   isFolder(path: string): boolean {
     const isThere =
       [scratchFolder, homeFolder, temporaryFolder].includes(path) || this.#kindOf(path) === 'folder';
     return isThere && this.#writesTo(path).length === 0;
   }
 
-  /** @param text the new content; empty for a removal */
+  /** Records a write. @param text the new content: empty for a removal, undefined if it is unknown */
   write(path: string, text?: string): void {
     this.#written.set(path, (this.#written.get(path) ?? new Set<string | undefined>()).add(text));
   }
 
-  /** The texts that a file may have, or undefined if they are not known. The runner checks that it is unchanged. */
+  /** The texts that a file may have, or undefined if unknown. The runner checks that the original is unchanged. */
   textsOf(path: string | undefined): readonly string[] | undefined {
     if (path === undefined || !isWithin(scratchFolder, path) || wildcard.test(path)) return undefined;
     const written = this.#writesTo(path);
@@ -68,7 +69,7 @@ export class ScratchFiles {
     });
   }
 
-  /** Notes that a text of `textsOf` is run. The real bash has to read it as swarmlab's does. @throws Unsafe */
+  /** Notes that a text from `textsOf` is run as a script. @throws Unsafe if a real bash would read it differently */
   markAsScript(text: string): void {
     for (const [path, saved] of this.checked) {
       if (saved === undefined || decodeFile(saved) !== text) continue;
@@ -100,7 +101,7 @@ export function relative(path: string): string {
   return path.slice(startFolder.length + 1) || '.';
 }
 
-/** The path in each folder that the script may be in. */
+/** Resolves a path against each folder that may be the script's current folder. */
 export function pathsOf(path: string, { variables }: Context): readonly (string | undefined)[] {
   return variables.get('PWD').map((folder) => resolved(folder, path));
 }
@@ -123,7 +124,7 @@ export function requireInScratch(path: string, context: Context): readonly strin
   });
 }
 
-/** @param text what is written, if that is known. @throws Unsafe */
+/** Checks and records a write. @param text the content, if it is known. @throws Unsafe */
 export function checkWrite(path: string, context: Context, text?: string): void {
   if (/^\/dev\/(?:null|stdout|stderr|tty|fd\/[12])$/.test(path)) return;
   for (const each of requireInScratch(path, context)) {
@@ -132,7 +133,7 @@ export function checkWrite(path: string, context: Context, text?: string): void 
   }
 }
 
-/** Any argument may name a file, also as in `--file=NAME` or `@NAME`. */
+/** Adds the file that an argument may name, also as in `--file=NAME` or `@NAME`, to the scratch folder. */
 export function includeNamed(argument: string, context: Context): void {
   for (const path of pathsOf(plain(argument).replace(/^-.*?=|^@/, ''), context))
     if (path !== undefined) context.files.include(path);

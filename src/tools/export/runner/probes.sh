@@ -1,4 +1,4 @@
-## Probes
+## Probes: background jobs that poll the real swarm, and append what they see to the log
 
 list_containers() {
   local listing name status found=''
@@ -19,7 +19,7 @@ probe_containers() {
   else echo "$began silent $1 $began" >>"$dir/log"; fi
 }
 
-# The events of an engine date each change more exactly than the probes do.
+# Follows the events of an engine, which date each change more exactly than the probes do.
 follow_events() {
   local name action found
   while read -r name action; do
@@ -34,7 +34,7 @@ follow_events() {
   probe_containers "$1"
 }
 
-# A manager answers only by way of a leader, so its answer shows that the two are connected.
+# A manager can list nodes only through a leader, so its answer shows that the two are connected.
 probe_nodes() {
   local began=$now listing
   if listing=$(docker_on "$1" 2 node ls --format '{{.Hostname}},{{.Status}},{{.ManagerStatus}}'); then
@@ -63,7 +63,7 @@ probe_port() {
   if with_swarm_file request "$3" "$4" </dev/null; then report response "$1" "$2" "$began" yes; else report response "$1" "$2" "$began"; fi
 }
 
-# start_probe SOURCE IS_URGENT COMMAND...: at most one at a time, and one in each interval.
+# start_probe SOURCE IS_URGENT COMMAND...: runs at most one probe of a source at a time, and one in each interval.
 start_probe() {
   local interval=$long_interval
   if [[ -n $2 ]]; then interval=$short_interval; fi
@@ -84,7 +84,7 @@ start_probes() {
   done
 }
 
-# Takes the machines in turn, as an ideal load balancer would: it leaves out those that a fault has taken away.
+# Sends requests to the machines in turn, leaving out those that a fault has taken away, like an ideal load balancer.
 send_request() {
   local key="$1 $2" each protocol published target mode port='' host other
   local -a usable=() serving=()

@@ -57,8 +57,8 @@ is_true() {
   esac
 }
 
-# $state is empty until a property is stated, then `stated` or `watched`, and at last `ended`. While a watched
-# property is not met, $since says from when; a service that is still starting has no such time yet.
+# $state is empty until a property is stated, then `stated` or `watched`, and finally `ended`. While a watched property
+# is not met, $since has the start of its outage. A service that is still starting has no outage yet.
 evaluate() {
   local text is_met
   local -a words
@@ -108,7 +108,7 @@ state_property() {
   evaluate "$now"
 }
 
-# Once a fault has come, the limit counts for a service that has not started yet too.
+# After the first fault, a property's limit applies even if its service has not started yet.
 end_startups() {
   local text
   for text in "${properties[@]}"; do
@@ -116,7 +116,7 @@ end_startups() {
   done
 }
 
-# Whether a property is met, or has been unmet for longer than its limit and than it is followed.
+# Whether a property is met, or has been unmet for as long as it is followed, which by default is its limit.
 is_decided() {
   [[ ${state[$1]-} == watched && ${operator[$1]} != sometimes ]] || return 0
   if [[ -n ${since[$1]-} ]]; then ((now > ${since[$1]} + ${followed_for[$1]-${within[$1]}} + probe_delay))

@@ -1,4 +1,4 @@
-## What the jobs report. $at is the time of the line.
+## Reports: handlers for the lines that the background jobs append to the log. $at is the time of the line.
 
 # $is_off is `going` while a crash or pause is injected, then `gone`, and `returning` from its repair to the first
 # answer. A machine that stops answering for another reason is `silent`.
@@ -25,7 +25,7 @@ on_containers() {
   fi
 }
 
-# Doubt counts against a property: a machine that does not answer runs nothing.
+# A machine that does not answer counts as running nothing, so that doubt cannot make a property hold.
 on_silent() {
   busy[containers $1]='' seen_at[containers $1]=$2
   if (($2 < ${containers_at[$1]-0})); then return; fi
@@ -93,7 +93,7 @@ on_response() {
   elif [[ -n ${responding[$key]-} ]]; then responding[$key]=no; fi
 }
 
-# The log has the end of an injection or a repair: ID, its exit status, and the call.
+# Handles the end of an injection or a repair. The arguments are its ID, its exit status, and the call.
 on_called() {
   acted_at=$now
   if (($2 != 0)); then problems+=("\`${*:3}\` failed with status $2: $(tail -n 1 "$dir/output.$1")"); fi

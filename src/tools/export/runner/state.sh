@@ -8,7 +8,7 @@ if [[ -z ${EPOCHREALTIME-} ]]; then echo "This script needs bash 5 or later." >&
 # What a property depends on is probed at the short interval, and everything else at the long one.
 readonly short_interval=1100 long_interval=3300
 readonly quiet_period=30000 longest_unrest=300000
-# A probe that fails says so only after its timeout, so an outage is dated back by up to this much.
+# A failed probe reports only after its timeout, so an outage is dated back by up to this much.
 readonly probe_delay=3000
 # A fault waits at most this much longer than in swarmlab for its step of an update, or for a container to kill.
 readonly longest_aim=120000
@@ -37,7 +37,7 @@ declare -A responding=() turns=()
 declare -A busy=() asked_at=() seen_at=()
 leader='' has_view='' is_dirty='' changed_at=0
 
-# The faults. Those in force are keyed by their call, such as `crash worker1`.
+# The faults. A fault in force is keyed by its call, such as `crash worker1`.
 declare -a due=()
 # $missed has the services that a fault hit in swarmlab and not here, and `:all` if it hit no task at all.
 declare -A holders=() hold_id=() hold_job=() hit=() missed=() fault_state=() off_until=()
@@ -90,7 +90,7 @@ unmeasured() { properties+=("$1"); predicted[$1]=$2 why_not[$1]=$3; }
 
 ## Helpers
 
-# Of a duration such as 12.5s or 1m30s.
+# Converts a duration such as 12.5s or 1m30s to milliseconds.
 milliseconds() {
   local rest=$1 sum=0 part unit pattern='^([0-9]*)\.?([0-9]*)([^0-9.]+)(.*)'
   while [[ $rest =~ $pattern ]]; do
@@ -108,7 +108,7 @@ refuse() { printf '%s\n' "$*" >&2; exit 2; }
 # docker_on HOST SECONDS ARGUMENTS...
 docker_on() { timeout "$2" docker -H "${engine[$1]}" "${@:3}" </dev/null; }
 
-# Runs a command in a shell that has read the user's file, so that its names cannot collide with these.
+# Runs a command in a new shell that has read the user's swarm file, so that its names cannot collide with ours.
 with_swarm_file() {
   timeout 600 bash -c 'source "$1" && shift && "$@"' bash "$swarm_file" "$@"
 }

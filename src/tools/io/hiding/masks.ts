@@ -12,9 +12,9 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
    * describes the swarm, so reports show it even if a variable has the same value.
    */
   readonly kind: 'hidden' | 'ordinary' | 'name';
-  /** It is hidden because it looks generated, and may be harmless. */
+  /** Set if the value is hidden because it looks generated, although it may be harmless. */
   readonly isGuess?: true;
-  /** It is hidden only because it is a variable of a container. A project's stack file may show it. */
+  /** Set if the value is hidden only because it is a container's variable. A project's stack file may then show it. */
   readonly isVariable?: true;
 }
 
@@ -41,18 +41,18 @@ class Registry {
   readonly knownSecrets = new Set<string>();
   /** The values that are hidden even where a project's stack file has them. */
   readonly credentials = new Set<string>();
-  /** How often any other value has been replaced. */
+  /** How often a value that is hidden only for its shape has been replaced. */
   hiddenGuesses = 0;
 }
 
 let registry = new Registry();
 
-/** For a process that runs unrelated commands, one after the other. */
+/** Forgets all values, for a process that runs unrelated commands one after the other. */
 export function forgetValues(): void {
   registry = new Registry();
 }
 
-/** For a command that writes unrelated files into one output, which gets one `guessNote`. */
+/** Forgets all values, but keeps the count of guesses, so that the output for several files gets one `guessNote`. */
 export function startNextFile(): void {
   const { hiddenGuesses } = registry;
   forgetValues();
@@ -60,15 +60,15 @@ export function startNextFile(): void {
 }
 
 /**
- * For a created lab, which shares its process with unrelated labs. Returns a function that runs synchronous code
- * with values of its own: that code neither sees the values of the process, nor adds to them.
- * @param isClone it starts with the values of the lab whose code is running
+ * Isolates the values of a created lab, which shares its process with unrelated labs. Returns a function that runs
+ * synchronous code with separate values: that code neither sees the values of the process, nor adds to them.
+ * @param isClone whether to start with the values of the lab whose code is running
  */
 export function separateValues(isClone = false): <R>(action: () => R) => R {
-  const own = new Registry();
+  const separate = new Registry();
   const withOwnValues = <R>(action: () => R): R => {
     const outer = registry;
-    registry = own;
+    registry = separate;
     try {
       return action();
     } finally {
@@ -76,13 +76,13 @@ export function separateValues(isClone = false): <R>(action: () => R) => R {
     }
   };
   if (!isClone) return withOwnValues;
-  // A lab reads no further project, so these can be shared.
-  [own.projectMasks, own.projectTexts] = [registry.projectMasks, registry.projectTexts];
+  // A lab reads no further project, so the clone can share the project's masks and texts.
+  [separate.projectMasks, separate.projectTexts] = [registry.projectMasks, registry.projectTexts];
   for (const value of runValues()) withOwnValues(() => addRunValue(value));
   return withOwnValues;
 }
 
-/** @param shownText what reports show of the project anyway. No part of it is masked */
+/** Hides a project's values. @param shownText what reports show of the project anyway, so no part of it is masked */
 export function addProjectMasks(masks: readonly Mask[], shownText: string): void {
   const shown = shownText.toLowerCase();
   registry.projectTexts.add(shown);
@@ -102,7 +102,7 @@ export function addRunValue(value: RunValue): void {
   registry.runMasks.add({ text, replacement, ...(prefix !== undefined && { prefix, isExact: true }) });
 }
 
-/** In the order in which they were added. */
+/** The values that runs have used, in the order in which they were added. */
 export function runValues(): readonly RunValue[] {
   return [...registry.runValues.values()];
 }
@@ -182,7 +182,7 @@ function isShownAnyway({ text, prefix }: Mask, scope: MaskScope): boolean {
 export function mayHaveSecret(text: string): boolean {
   const { hiddenGuesses } = registry;
   const hasHidden = masked(text) !== text;
-  // The masked text is no output.
+  // Restore the count, because this masked text is never printed.
   registry.hiddenGuesses = hiddenGuesses;
   return hasHidden || ordinaryCredentials().some((each) => text.includes(each));
 }

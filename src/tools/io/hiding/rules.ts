@@ -18,7 +18,7 @@ export class Placeholders {
 export const secretName =
   /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG|(?:MASTER|PRIMARY)_?AUTH)$/i;
 
-/** A value consists of words, and of the signs of lists, URLs and command lines between them. */
+/** Matches the words of a value, which the punctuation of lists, URLs and command lines separates. */
 export const word = /[^\s,;=&?:/@"'`|()[\]]+/g;
 /** Words that say nothing about the user, and that programs and health checks act on. */
 export const commonWord = new RegExp(
@@ -45,12 +45,12 @@ export function isOrdinary(text: string): boolean {
 const ownWord =
   /^(?:secrets?|passw(?:or)?d|docker|(?:manager|worker)\d*|service|server|cluster|config|network|volume|registry|database|default|system|example|testing|hidden|leader|running|update|always)$/;
 
-/** Whether an ordinary word can be hidden wherever it stands alone. A number may be a figure of a report. */
+/** Whether an ordinary word can be hidden wherever it stands alone. A number cannot: it may be a figure in a report. */
 export function isTellable(text: string): boolean {
   return text.length > 5 && /\p{L}/u.test(text) && !ownWord.test(text);
 }
 
-/** No word of a report mixes its cases as a generated password does. */
+/** Whether a text mixes cases as a generated password does, and as no word of a report does. */
 export function isMixedCase(text: string): boolean {
   return text.length > 5 && /\p{Ll}/u.test(text) && /.\p{Lu}/u.test(text);
 }
@@ -105,7 +105,7 @@ function afterArguments(command: string, count: number): RegExp {
   );
 }
 
-/** Credentials whose names do not give them away. Group 1 is the text before the credential, and group 2 is the credential. */
+/** Credentials without a telling name. Group 1 is the text before the credential, and group 2 is the credential. */
 export const credentialForms: readonly RegExp[] = [
   /\b(?:mysql|mariadb)[^\n;&|]{0,200}?[\s"'](-p)["']?([^\s"',;\]]+)/g,
   afterFlag('(?:redis|valkey|keydb)-cli', '-a|AUTH|auth'),

@@ -1,4 +1,4 @@
-// Hides more in a trace than the masks do in other text, because a trace has every message whole.
+// Masks the lines of a trace. A trace contains whole messages, so it needs more than the masks for other text.
 
 import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import { masked, ordinaryCredentials } from './masks.ts';
@@ -8,10 +8,10 @@ import { placeholder } from './rules.ts';
 const encodedValue = /("(?:data|auth|registryAuth)":")[\w+/=-]+(?=")/g;
 /** A list of strings that a container receives. */
 const containerWords = /(?<="(?:command|args|cmd|entrypoint|argv|test|env)":\[)(?:"(?:[^"\\]|\\.)*",?)+/g;
-/** A shorter value is a part of too many other words. */
+/** Shorter credentials are not hidden, because they occur inside too many other words. */
 const minLength = 4;
 
-/** Among a container's arguments and variables, it also hides a credential that is a number or a plain word. */
+/** Masks a line. In a container's arguments and variables, it even hides credentials that are numbers or words. */
 export function maskedTraceLine(line: string): string {
   const credentials = ordinaryCredentials().filter(({ length }) => length >= minLength);
   return masked(line, 'replay')

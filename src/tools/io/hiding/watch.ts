@@ -29,7 +29,7 @@ import {
 
 /**
  * From now on, the process prints and writes none of the hidden values that this session uses.
- * @param isClone its next world is the copy of a lab's world, whose values `separateValues` has copied
+ * @param isClone whether the session's next world is a copy of a lab's, whose values `separateValues` has copied
  */
 export function hideValuesIn(session: Session, isClone = false): void {
   const finder = new ValueFinder(session);
@@ -47,12 +47,12 @@ export function hideValuesIn(session: Session, isClone = false): void {
   session.onWorldReplaced(watchWorld);
 }
 
-/** @param lines command lines of the session that may not have reached its world */
+/** Hides the values that a session has used so far. @param lines command lines that may not have reached its world */
 export function hidePastValuesIn(session: Session, lines: readonly string[] = []): void {
   const finder = new ValueFinder(session);
   const { world } = session.swarm;
   addNames(world.hostNames());
-  // A command that polls has many entries.
+  // Visit each command once, because a command that polls has many journal entries.
   for (const words of new Set(world.journal.map(({ sender }) => sender?.words)))
     if (words) finder.command(words);
   for (const { input } of world.journal) if (input.kind === 'command') finder.request(input.body);
@@ -62,17 +62,17 @@ export function hidePastValuesIn(session: Session, lines: readonly string[] = []
   }
 }
 
-/** For a flag of the docker command that no command line has, as in a setting. */
+/** Hides the values in a docker flag that comes from a setting, and so is in no command line. */
 export function hideValuesOfFlag(flag: string, value: string): void {
   new ValueFinder(undefined).command([flag, value]);
 }
 
-/** For the text of a project's stack file, which plans and the JSON of `check` contain. */
+/** Hides the values in a project's stack file, whose text appears in plans and in the JSON of `check`. */
 export function hideValuesInFile(text: string): void {
   new ValueFinder(undefined).input([], text);
 }
 
-/** For a variable that no env file has, as in a setting. */
+/** Hides the values in a variable that comes from a setting, and so is in no env file. */
 export function hideValuesOfVariable(name: string, value: string): void {
   new ValueFinder(undefined).variable(name, value, /* isFromFile */ true);
 }
@@ -249,7 +249,7 @@ function hideKnownForms(text: string): void {
   for (const form of credentialForms.filter((each) => text.search(each) >= 0))
     for (const [, prefix = '', value = ''] of text.matchAll(form))
       if (!isPath(value)) hideCredential(value, [prefix]);
-  // The short part of a hash is its cost.
+  // Skip the short parts of a hash, such as its cost factor.
   for (const part of (text.match(passwordHash) ?? []).flatMap((hash) => hash.split('$')))
     if (part.length > 5) hideCredential(part, ['$']);
 }

@@ -76,18 +76,18 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
   });
   const externals = externalsOf(stacks);
   const namesOf = (wanted: string) => machines.filter(({ role }) => role === wanted).map(({ name }) => name);
-  const own = machines.map(({ name }) => name).filter((name) => !/^(?:manager|worker)\d+$/.test(name));
+  const named = machines.map(({ name }) => name).filter((name) => !/^(?:manager|worker)\d+$/.test(name));
   return {
     cluster: {
       ...size,
       ...(settings.engine !== undefined && { engine: settings.engine }),
-      ...(own.length > 0 && { names: { managers: namesOf('manager'), workers: namesOf('worker') } }),
+      ...(named.length > 0 && { names: { managers: namesOf('manager'), workers: namesOf('worker') } }),
       ...(nodes.length > 0 && { nodes: Object.fromEntries(nodes) }),
     },
     lines: externals.lines,
     machineSize: resources.size,
     made: [
-      ...(own.length === 0 ? [] : [msg('namedMachines', own.length === 1, list(own))]),
+      ...(named.length === 0 ? [] : [msg('namedMachines', named.length === 1, list(named))]),
       ...[...new Set(platforms.values())].map((platform) => msg('platformMachines', platform)),
       ...resources.made,
       ...(plugins.length === 0 ? [] : [msg('plugins', list(plugins))]),
@@ -110,7 +110,7 @@ function placementOf(
     if (stringAt(mount, 'type') === 'bind') return pathScope(source, settings.storage, folder) === 'local';
     const volume = volumes.get(source);
     if (volume === undefined) return false;
-    // Only the rest of the service shows where a known image keeps its data.
+    // Skip this test for a known image, because only the rest of its service shows where it keeps its data.
     if (profile.kind === undefined && !isDataTarget(stringAt(mount, 'target'), profile)) return false;
     const options = new Map(pairsAt(volume, 'driver_opts'));
     return (
@@ -124,14 +124,14 @@ function placementOf(
     (port) => stringAt(port, 'mode') === 'host' && numberAt(port, 'published') !== undefined,
   );
   const constraints = stringsAt(placement, 'constraints');
-  // The label or hostname that places a proxy with the Docker socket is that of a manager.
+  // A proxy with the Docker socket needs a manager, so the label or hostname that places it belongs to a manager.
   const isOnManager =
     rowOf(profile).products !== undefined &&
     constraints.length > 0 &&
     mappingsAt(service, 'volumes').some((mount) => stringAt(mount, 'source').endsWith('/docker.sock'));
-  // A deploy script runs on a manager, and may give that one a label.
+  // A deploy script runs on a manager, and may give that manager a label.
   const hasManagerLabel = usableConstraints(constraints).some(({ label, operator, value }) => {
-    const nodes = nodeLabels.filter(([, own]) => operator === '==' && own === `${label}=${value}`);
+    const nodes = nodeLabels.filter(([, pair]) => operator === '==' && pair === `${label}=${value}`);
     return nodes.length > 0 && nodes.every(([node]) => isManagerName(node));
   });
   return {
@@ -141,7 +141,7 @@ function placementOf(
     ]),
     isBound,
     isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
-    // Many stacks bring their own server.
+    // Clusters are per stack, because many stacks bring their own server.
     cluster: profile.isClustered ? `${profile.kind} of ${stack}` : undefined,
     replicas,
     maxPerMachine: hasHostPort ? 1 : numberAt(placement, 'max_replicas_per_node') || undefined,
@@ -157,6 +157,6 @@ function pluginsFor({ services, volumes, networks }: Config): readonly string[] 
       (service) => ['Log', stringAt(mappingAt(service, 'logging') ?? new Map(), 'driver')] as const,
     ),
   ];
-  const own = drivers.filter(([, driver]) => driver !== '' && !builtInDrivers.has(driver));
-  return [...new Set(own.map(([type, driver]) => `${type}/${driver}`))];
+  const pluginDrivers = drivers.filter(([, driver]) => driver !== '' && !builtInDrivers.has(driver));
+  return [...new Set(pluginDrivers.map(([type, driver]) => `${type}/${driver}`))];
 }

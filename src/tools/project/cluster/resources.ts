@@ -20,9 +20,9 @@ import { settingsOfImage } from '../services/images.ts';
 /** The resources that each generated machine gets. */
 export interface MachineSize {
   readonly cpus: number;
-  /** In GiB. */
+  /** The memory in GiB. */
   readonly memory: number;
-  /** Those of which the services reserve more than a small machine has. */
+  /** The resources of which the services reserve more than a small machine has. */
   readonly scarce: readonly Resource[];
 }
 
@@ -34,10 +34,7 @@ const gibibyte = 1024 ** 3;
 const defaultSize = { cpus: 4, memory: 8 };
 const smallSize = { cpus: 2, memory: 4 };
 
-/**
- * Keeps the default size if the reservations fit. Otherwise doubles it until they also fit with one machine
- * down.
- */
+/** Keeps the default size if the reservations fit. Otherwise doubles it until they also fit with one machine down. */
 export function resourcesFor(
   services: readonly Mapping[],
   machines: number,
@@ -69,7 +66,7 @@ export function resourcesFor(
     while (size < largest || size * Math.max(1, machines - 1) < 1.5 * all) size *= 2;
     return size;
   };
-  // No container may be killed for a size that is only guessed: each machine holds all tasks, and their replacements.
+  // Make room for all tasks and their replacements on one machine, so that a guessed size never kills a container.
   const used = Math.ceil(
     (2 * services.reduce((sum, service) => sum + usedBytes(service, settings), 0)) / gibibyte,
   );
@@ -97,7 +94,7 @@ export function resourcesFor(
   };
 }
 
-/** What the tasks of a service use if they all run on one machine. */
+/** The bytes that the tasks of a service use if they all run on one machine. */
 function usedBytes(service: Mapping, { images }: Settings): number {
   const image = stringAt(service, 'image');
   const use = memoryUse(profileOf(image, settingsOfImage(image, images)), {

@@ -13,9 +13,9 @@ export interface Trouble {
   readonly obstacle?: Obstacle;
   /** Why the previous task ended, such as `unhealthy`. Absent if there was none. */
   readonly loss?: Loss['kind'];
-  /** Why its well-known server has exited. */
+  /** Why the service's well-known server has exited. */
   readonly refusal?: StartRefusal;
-  /** What that task is waiting for, if a setting decides how long. */
+  /** What the next task is waiting for, if a setting decides the length of the wait. */
   readonly wait?: Pick<Wait, 'kind' | 'setting' | 'value'>;
   /** The error of the waiting task, or else of the previous task. Empty if neither has an error. */
   readonly error: string;

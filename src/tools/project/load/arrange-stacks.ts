@@ -18,7 +18,7 @@ import type { OpenStack } from './stack-file.ts';
 
 type Stack = Opened | Rejected;
 
-/** Each stack comes after those that create its external networks, secrets and configs, if there is such an order. */
+/** Puts each stack after the stacks that create its external networks, secrets and configs, if that is possible. */
 export function inDeploymentOrder(stacks: readonly Stack[]): readonly Stack[] {
   const [ordered, seen] = [new Set<Stack>(), new Set<Stack>()];
   const add = (stack: Stack): void => {
@@ -36,9 +36,9 @@ function needs(user: Stack, creator: Stack): boolean {
 }
 
 /**
- * Scripts that deploy most files show what the swarm has. Of the others, it can only have those that these need:
- * one that creates their network, or the only one on the ports of the web. Any deploy command rules out the
- * files that are only for Compose, and the variants of the files that it deploys.
+ * Returns the stacks to leave out. If scripts deploy most files, they show what the swarm has, and any other stack is
+ * kept only if it creates their network, or publishes a web port while they publish none. Otherwise only the files that
+ * are just for Compose, and the variants of deployed files, are left out.
  */
 export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
   const others = stacks.filter(
@@ -59,7 +59,7 @@ export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
   return others.filter((stack) => isRuledOut(stack) && !isWanted(stack));
 }
 
-/** What only a variant of a stack would repeat: its Traefik routers, and the writable host paths of each service. */
+/** What only a variant of a stack would share with it: its Traefik routers, and each service's writable host paths. */
 function claimsOf(stack: Stack): readonly string[] {
   if (!('open' in stack)) return [];
   return [...stack.open.config.services].flatMap(([key, service]) => [
@@ -77,7 +77,7 @@ const webPorts = ['80/tcp', '443/tcp'];
 interface Port {
   readonly port: string;
   readonly isOnHost: boolean;
-  /** The key and the constraints of the service that publishes it. */
+  /** The key and the constraints of the service that publishes the port. */
   readonly publisher: string;
 }
 
@@ -86,7 +86,7 @@ interface StackPorts {
   readonly ports: readonly Port[];
 }
 
-/** Without the stand-ins, which differ once the stacks have their order. */
+/** The published ports of a stack, without those from stand-ins, which change once the stacks have their order. */
 function portsOf({ config, unset }: OpenStack): readonly Port[] {
   const standIns = unset.map(({ standIn }) => Number(standIn));
   return [...config.services].flatMap(([key, service]) => {
@@ -102,8 +102,8 @@ function portsOf({ config, unset }: OpenStack): readonly Port[] {
 }
 
 /**
- * Two stacks that publish one port are alternatives, unless one script deploys both. The one that a command deploys
- * is taken, or else the one that more of the other files mention.
+ * Returns the stacks to skip because they publish the same port as another, unless one script deploys both. The stack
+ * that a command deploys is kept, or else the stack that more of the other files mention.
  * @param unfit the paths of the proxies that cannot read the labels of the other files
  */
 export function alternatives(stacks: readonly Opened[], unfit: readonly string[]): readonly SkippedStack[] {
@@ -122,12 +122,12 @@ export function alternatives(stacks: readonly Opened[], unfit: readonly string[]
     if (rival === undefined) taken.push(each);
     else {
       const reason = msg('samePort', list(paths), rival.stack.file.stack, commonPort(each, rival) ?? '');
-      const own = [paths, ...rivals].map((files) => ({
+      const variants = [paths, ...rivals].map((files) => ({
         name,
         paths: files,
         replaces: rival.stack.file.stack,
       }));
-      skipped.push({ stack: name, kind: 'unused', place: {}, reason, alternatives: own });
+      skipped.push({ stack: name, kind: 'unused', place: {}, reason, alternatives: variants });
     }
   }
   return skipped;
@@ -141,7 +141,7 @@ function areDeployedTogether(one: Opened, other: Opened): boolean {
   return isScripted(one) && one.candidate.run === other.candidate.run;
 }
 
-/** Other stacks use the network of a proxy, and have labels that start with the name of its image. */
+/** Ranks a stack by its users: the stacks that need its network, or have labels that start with its image's name. */
 function rankOf(stack: Opened, all: readonly Opened[], unfit: readonly string[]): number {
   const products = [...stack.open.config.services.values()].flatMap(
     (service) => /([a-z]+)[^/]*$/.exec(stringAt(service, 'image'))?.[1] ?? [],
@@ -153,8 +153,9 @@ function rankOf(stack: Opened, all: readonly Opened[], unfit: readonly string[])
 }
 
 /**
- * Two stacks can publish one host port on different machines. It still makes them alternatives if it is a port of the
- * web, which means a second proxy, if commands name only one stack, or if they name neither and the service is the same.
+ * A port that makes two stacks alternatives. Two stacks can publish one host port on different machines, so such a port
+ * counts only if it is a web port, which means a second proxy, if commands name only one of the stacks, or if they name
+ * neither and the same service publishes it.
  */
 function commonPort(one: StackPorts, other: StackPorts): string | undefined {
   const named = [one, other]

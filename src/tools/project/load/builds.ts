@@ -10,10 +10,10 @@ import type { OpenStack } from './stack-file.ts';
 import { writtenImage } from './written.ts';
 
 export interface BuildSection {
-  /** As it is deployed. */
+  /** The image's name as it is deployed. */
   readonly image: string;
   readonly context: string;
-  /** Empty for the default, as is `target`. */
+  /** Empty for the default Dockerfile. `target` is empty for the last stage. */
   readonly dockerfile: string;
   readonly target: string;
 }
@@ -22,28 +22,28 @@ export function isComposeFileName(name: string): boolean {
   return /^(?:docker-)?compose(?:[.-][\w.-]+)?\.ya?ml$/.test(name);
 }
 
-/** @param composeTexts the compose files beside the stack file. Of two builds of an image, the first counts. */
+/** @param composeTexts the compose files beside the stack file. If an image has two builds, the first counts */
 export function buildSections(
   { config, contents, env }: OpenStack,
   composeTexts: readonly string[],
 ): readonly BuildSection[] {
   const others = composeTexts.flatMap((text) => composeBuilds(text, env));
-  // Without the stand-ins for unset variables, which the compose files do not get.
+  // Expand the name without the stand-ins for unset variables, because the compose files do not get those.
   const written = (name: string): string => expanded(writtenImage(contents, name), env);
   const images = new Set([...config.services.keys()].map(written));
   return [...config.services].flatMap(([name, service]): readonly BuildSection[] => {
     const image = stringAt(service, 'image');
-    const own = mappingAt(service, 'build');
-    if (own !== undefined)
+    const section = mappingAt(service, 'build');
+    if (section !== undefined)
       return [
         {
           image,
-          context: stringAt(own, 'context'),
-          dockerfile: stringAt(own, 'dockerfile'),
-          target: stringAt(own, 'target'),
+          context: stringAt(section, 'context'),
+          dockerfile: stringAt(section, 'dockerfile'),
+          target: stringAt(section, 'target'),
         },
       ];
-    // Some repositories hold a different program under each tag.
+    // Ignore the tag only if that is unambiguous, because some repositories hold a different program under each tag.
     const isSameRepository = (other: string): boolean => untagged(other) === untagged(written(name));
     const similar = others.filter((other) => isSameRepository(other.image));
     const isUnambiguous =

@@ -1,4 +1,4 @@
-// What a Dockerfile says about the image that it builds.
+// Reads the base image, the health check and the programs of an image from its Dockerfile.
 
 import {
   type Dockerfile,
@@ -49,7 +49,7 @@ function withInstruction(stage: Stage, { keyword, argument }: Instruction): Stag
   if (keyword === 'HEALTHCHECK') return { ...stage, hasHealthCheck: argument.toUpperCase() !== 'NONE' };
   if (keyword !== 'CMD' && keyword !== 'ENTRYPOINT') return stage;
   const [path = ''] = /[^\s"'[\],]+/.exec(argument) ?? [];
-  // Options are for the entrypoint.
+  // A first word that starts with a dash is an option for the entrypoint, not a program.
   const program = path === '' || path.startsWith('-') ? [] : path.split('/').slice(-1);
   return { ...stage, programs: [...(stage.programs ?? []), ...program] };
 }

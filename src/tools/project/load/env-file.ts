@@ -6,7 +6,7 @@ import { StackRejection } from './rejection.ts';
 /**
  * @param file the file name, for error messages
  * @param env the variables so far, which values may refer to
- * @param given the variables of settings, which win over the file
+ * @param fromSettings the variables of settings, which win over the file
  * @returns `env` with the file's variables added or replaced
  * @throws StackRejection with the number of the first invalid line. It omits the line, which may be a secret.
  */
@@ -14,12 +14,12 @@ export function readEnvFile(
   content: string,
   file: string,
   env: ReadonlyMap<string, string>,
-  given: ReadonlyMap<string, string> = new Map(),
+  fromSettings: ReadonlyMap<string, string> = new Map(),
 ): ReadonlyMap<string, string> {
-  const variables = new Map([...env, ...given]);
+  const variables = new Map([...env, ...fromSettings]);
   const assignments = parseEnvFile(content, (line, reason) => new StackRejection({ file, line }, reason));
   for (const { name, value, isLiteral } of assignments)
-    variables.set(name, given.get(name) ?? (isLiteral ? value : expanded(value, variables)));
+    variables.set(name, fromSettings.get(name) ?? (isLiteral ? value : expanded(value, variables)));
   return variables;
 }
 

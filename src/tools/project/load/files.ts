@@ -1,4 +1,4 @@
-// The user's disk and variables, as the loader reads them.
+// The project loader's access to the user's real disk and environment variables, and the options that select files.
 
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -73,7 +73,7 @@ export function isProject(file: string): boolean {
   return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
 }
 
-/** Call it for a file that is not a stack file. @throws ScenarioFailure if a stack option is given */
+/** Rejects stack options for a file that is not a stack file. @throws ScenarioFailure if one is given */
 export function rejectStackOptions({ swarm, name, envFile }: StackOptions): void {
   if ((swarm ?? name ?? envFile) !== undefined)
     throw new ScenarioFailure(

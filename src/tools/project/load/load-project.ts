@@ -1,4 +1,4 @@
-// The one loader: from a stack file, a folder or a `swarmlab.yml` to a project.
+// Loads a project from a stack file, a folder or a `swarmlab.yml`. Every command and test loads projects here.
 
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { isIn } from '../../../lab/observe/data/storage.ts';
@@ -21,16 +21,16 @@ import type { Source } from './written.ts';
 export interface LoadOptions {
   /** Reads a stack file. Default: from the tree. */
   readonly read?: (path: string) => Required<Source>;
-  /** The real folder that stands for the project's folder on the first manager. Default: that of the project. */
+  /** The real folder that appears as the project's folder on the first manager. Default: the project's own folder. */
   readonly root?: string;
   /**
-   * The user may deploy the real files again. Docker refuses that if a config has another content, so those
-   * are read.
+   * Set if the user's test may deploy the real files again. Docker refuses that if a config's content has changed, so
+   * the real contents are then read.
    */
   readonly isRedeployed?: boolean;
-  /** A script of the folder is under test, so what its commands deploy must not be there before it starts. */
+  /** Set if a script of the folder is under test, so that its deploy commands are not applied before it starts. */
   readonly ignoresCommands?: boolean;
-  /** Whether the tree would have a file, by its path below the root, if it existed. Default: yes. */
+  /** Whether the tree would list a file, given by its path below the root, if the file existed. Default: yes. */
   readonly wouldHave?: (path: string) => boolean;
   /** The real swarm that `swarm` describes. */
   readonly cluster?: ClusterRequest;
@@ -57,10 +57,10 @@ export function loadProject(
   const { files, skipped, mounted } = stacksAt(tree, paths, given, { ...how, root });
   let { cluster } = how;
   const loaded: { readonly file: StackFile; readonly open: OpenStack }[] = [];
-  for (const own of files) {
-    const placed = cluster && inSwarm(own, cluster);
+  for (const found of files) {
+    const placed = cluster && inSwarm(found, cluster);
     cluster = placed?.cluster;
-    const file = placed?.file ?? own;
+    const file = placed?.file ?? found;
     loaded.push({ file, open: openStack(file) });
   }
   const all = loaded.map(({ open }) => open);
@@ -83,14 +83,14 @@ export function loadProject(
   return { options, settings, stacks, ...(skipped.length > 0 && { skipped }), ...(cluster && { cluster }) };
 }
 
-/** @param steps from the project's folder, which may start with `..` */
+/** A folder's path on the first manager. @param steps its path from the project's folder, which may start with `..` */
 function simulatedFolder(steps: readonly string[]): string {
   const enter = (path: string, step: string) =>
     step === '..' ? path.replace(/\/[^/]*$/, '') : `${path}/${step}`;
   return steps.reduce(enter, folder) || '/';
 }
 
-/** Only those in the project's folder, which are all that a script can read. */
+/** The real texts of the files, but only of those in the project's folder, because a script can read no others. */
 function realFiles(
   tree: FileTree,
   paths: readonly string[],
@@ -122,12 +122,12 @@ function stacksAt(
     }));
     return { files, skipped: [], mounted: new MountedFiles(tree, root) };
   }
-  const own = folderIn(tree, whole);
+  const home = folderIn(tree, whole);
   const listed = listedStacks(tree, whole);
   const loader: FolderLoader = {
-    tree: confined(tree, own),
-    folder: new ProjectFolder(tree, own),
-    read: (path) => read(tree.join(own, path)),
+    tree: confined(tree, home),
+    folder: new ProjectFolder(tree, home),
+    read: (path) => read(tree.join(home, path)),
     folderOnManager,
     variables: variablesOf(tree, envFile, set),
     stated: variablesOf({ ...tree, variables: () => new Map() }, envFile, set),
@@ -136,7 +136,7 @@ function stacksAt(
     onChoice: how.onChoice,
   };
   const { configs, ...found } = listed === undefined ? searchedFolder(loader) : listedFolder(listed, loader);
-  return { ...found, mounted: new MountedFiles(tree, root, { root: own, folder: loader.folder, configs }) };
+  return { ...found, mounted: new MountedFiles(tree, root, { root: home, folder: loader.folder, configs }) };
 }
 
 /** The folder or the `swarmlab.yml` among the paths. */

@@ -37,17 +37,17 @@ export function stackFileOf(
   return { ...file, builds: buildsOf(tree, file, folder) };
 }
 
-/** The user's own `HOME` or `HOSTNAME` is not that of the swarm, but one from a file is meant for it. */
+/** The variables of a stack. Inherited ones such as `HOME` are dropped, because they do not describe the swarm. */
 export function variablesOf(
   tree: FileTree,
   envFiles: readonly string[],
   set?: readonly string[],
 ): ReadonlyMap<string, string> {
   const inherited = tree.variables();
-  const given = variablesIn(set);
+  const fromSettings = variablesIn(set);
   const all = envFiles.reduce<ReadonlyMap<string, string>>(
-    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables, given),
-    new Map([...inherited, ...given]),
+    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables, fromSettings),
+    new Map([...inherited, ...fromSettings]),
   );
   return new Map(
     [...all].filter(([name, value]) => !shellVariables.has(name) || value !== inherited.get(name)),
@@ -66,7 +66,7 @@ export function buildsBeside(tree: FileTree, stack: OpenStack, folder: string): 
   return buildSections(stack, composeTexts);
 }
 
-/** A Dockerfile that is not among the files, such as that of a git URL, says nothing. */
+/** Reads each image's Dockerfile. A Dockerfile that is not among the files, as with a git URL, is skipped. */
 function buildsOf(tree: FileTree, file: StackFile, folder: string): NonNullable<StackFile['builds']> {
   return buildsBeside(tree, openStack(file), folder).flatMap(({ image, context, dockerfile, target }) => {
     const text = textIfFile(tree, tree.join(tree.join(folder, context), dockerfile || 'Dockerfile'));

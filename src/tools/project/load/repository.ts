@@ -28,7 +28,7 @@ export function withRepository<S extends Settings>(settings: S, stacks: readonly
   const built = new Map(stacks.flatMap(({ builds = [] }) => builds));
   const images = new Set(services.map((service) => stringAt(service, 'image')));
   const settingsOf = (image: string): ImageSettings => {
-    const given = {
+    const explicit = {
       ...built.get(image),
       ...settings.images.get(imageVariableOf(image, stacks) ?? ''),
       ...settingsOfImage(image, settings.images),
@@ -36,9 +36,9 @@ export function withRepository<S extends Settings>(settings: S, stacks: readonly
     const checks = services
       .filter((service) => stringAt(service, 'image') === image)
       .map((service) => mappingAt(service, 'healthcheck'));
-    const stated = { ...given, ...impliedStartup(profileOf(image, given), checks) };
+    const stated = { ...explicit, ...impliedStartup(profileOf(image, explicit), checks) };
     if (checks.every((check) => check && isDisabled(check))) return { ...stated, hasHealthCheck: false };
-    // Times without a test only make sense for a check of the image.
+    // A health check with times but no test implies that the image has a `HEALTHCHECK`.
     const isImplied = checks.some(
       (check) => check && check.size > 0 && !isDisabled(check) && stringsAt(check, 'test').length === 0,
     );
@@ -52,15 +52,15 @@ export function withRepository<S extends Settings>(settings: S, stacks: readonly
   };
 }
 
-/** `swarmlab.yml` overrides the commands too. */
+/** Adds the labels and the ingress subnet from the project's commands. `swarmlab.yml` overrides them too. */
 function withCommands<S extends Settings>(
   settings: S,
   { nodeLabels = [], subnets }: Pick<OpenStack, 'nodeLabels' | 'subnets'>,
 ): S {
   const certain = nodeLabels.filter(([, , source]) => source !== 'example');
-  const counts = groupsOf(certain, ([, label]) => label).map((own) => {
-    const nodes = own.map(([node], i) => node || i);
-    return [own[0][1], new Set(nodes).size] as const;
+  const counts = groupsOf(certain, ([, label]) => label).map((uses) => {
+    const nodes = uses.map(([node], i) => node || i);
+    return [uses[0][1], new Set(nodes).size] as const;
   });
   const ingress = new Map(subnets).get('ingress');
   return {
@@ -70,7 +70,7 @@ function withCommands<S extends Settings>(
   };
 }
 
-/** The author's health check says more about the startup of an image than an assumed time does. */
+/** Limits an assumed startup time to what the stack file's health check allows, because the author knows the image. */
 function impliedStartup(
   { stated, respondsAfter, hasHealthCheck }: ImageProfile,
   checks: readonly (Mapping | undefined)[],

@@ -30,7 +30,7 @@ import { invisibleMistake, StackRejection } from './rejection.ts';
 import { checkAddresses, type NeedSetting, readNeed } from './route-settings.ts';
 
 export interface Settings {
-  /** What the configs of a saved swarm say about routes, by service. It is no key of `swarmlab.yml`. */
+  /** The routes in the configs of a saved swarm, by service. This is not a key of `swarmlab.yml`. */
   readonly proxyFiles?: readonly (readonly [service: string, files: ProxyFiles])[] | undefined;
   /** The files of each stack, relative to `swarmlab.yml`, in the order of deployment. */
   readonly stacks?: Readonly<Record<string, string | readonly string[]>>;
@@ -50,9 +50,9 @@ export interface Settings {
   readonly boot?: string;
   /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
   readonly ingress?: string;
-  /** By image name without tag, as the stack file has it. */
+  /** The settings of each image, by its name without the tag, as the stack file has it. */
   readonly images: ReadonlyMap<string, ImageSettings>;
-  /** By service name. */
+  /** The role of each service, by its name. */
   readonly roles: ReadonlyMap<string, Role>;
   readonly storage: StorageSettings;
   /** The number of machines that have a label, by `KEY=VALUE`. */
@@ -67,9 +67,9 @@ export interface Settings {
 
 /** An entry under `accept:` for a caveat. */
 export interface CaveatAcceptance {
-  /** Its ID. */
+  /** The ID of the caveat. */
   readonly caveat: string;
-  /** Absent: every subject. */
+  /** Default: every subject. */
   readonly subject?: string;
   readonly reason: string;
 }
@@ -77,9 +77,9 @@ export interface CaveatAcceptance {
 export interface Acceptance {
   /** `not-tested` accepts the cells that could not be tested. `one-machine` was a finding, and is now a note. */
   readonly finding: FindingName | 'one-machine' | 'not-tested';
-  /** Absent: every service. */
+  /** Default: every service. */
   readonly service?: string;
-  /** The highest severity that it accepts. Default: `error`. */
+  /** The highest severity that the entry accepts. Default: `error`. */
   readonly severity?: Severity;
   readonly reason: string;
 }
@@ -242,7 +242,7 @@ export function readSettings(content: string, path: string): Settings {
   const [error] = document.errors;
   if (error !== undefined) throw reject(error.linePos?.[0].line, error.message.split(/:?\n/)[0] ?? '');
   const written: SettingsYaml = document.toJS() ?? {};
-  // A key with nothing below it, such as an `accept:` whose last entry was removed.
+  // Treat an `accept:` with nothing below it as an empty list, because its last entry may have been removed.
   const yaml: SettingsYaml =
     document.get('accept') === undefined && document.has('accept') ? { ...written, accept: [] } : written;
   const name = path.replace(/^.*[/\\]/, '');
@@ -253,7 +253,7 @@ export function readSettings(content: string, path: string): Settings {
   throw reject(locator([source])(keys)?.place.line, settings);
 }
 
-/** The keys of the first entry with which a value is wrong: the entries before it do not cause that yet. */
+/** The key path of the entry that makes a value wrong: the first entry whose addition causes the error. */
 function culprit(value: unknown, isWrong: (part: unknown) => boolean): KeyPath {
   if (!isRecord(value) && !Array.isArray(value)) return [];
   const entries: readonly (readonly [string | number, unknown])[] = Array.isArray(value)
@@ -265,12 +265,12 @@ function culprit(value: unknown, isWrong: (part: unknown) => boolean): KeyPath {
   };
   const i = entries.findIndex(([, child], j) => isWrong(upTo(j, child)));
   const [key, child] = entries[i] ?? [];
-  // A key that is unknown is wrong with any value.
+  // If the entry is wrong even without its value, the key itself is unknown.
   if (key === undefined || isWrong(upTo(i, undefined))) return key === undefined ? [] : [key];
   return [key, ...culprit(child, (part) => isWrong(upTo(i, part)))];
 }
 
-/** @returns the message if they are invalid */
+/** Returns the settings, or the error message if they are invalid. */
 function attemptSettings(yaml: unknown, file: string): Settings | string {
   try {
     assertSettings(yaml, file);

@@ -1,5 +1,5 @@
-// What may be shown of the values of a project's variables. The simulation has the real values. Plans and queued
-// jobs get these forms, and all other text is masked. `docs/reference/files.md` states the rules for users.
+// Derives the masked form of each variable of a project. The simulation uses the real values, plans and queued jobs get
+// these forms, and all other text is masked. `docs/reference/files.md` states the rules for users.
 
 import type { Mask } from '../../io/hiding/mask-list.ts';
 import {
@@ -30,7 +30,7 @@ export class ShownValues {
   readonly #secrets: readonly string[];
 
   constructor(stacks: readonly OpenStack[]) {
-    this.#written = new Set(stacks.flatMap(wordsOf));
+    this.#written = new Set(stacks.flatMap(writtenWordsOf));
     this.#secrets = stacks
       .flatMap(({ variables }) => [...variables])
       .filter(([name, value]) => secretName.test(name) && this.#isUnmistakable(value) && !isPath(value))
@@ -63,7 +63,7 @@ export class ShownValues {
     return shown;
   }
 
-  /** @param contexts the text before each use of the value */
+  /** Hides each word that is neither a setting nor in the stack files. @param contexts the text before each use */
   #onlySettings(value: string, contexts: readonly string[]): string {
     return value.replace(word, (text, at: number) => {
       const [before, after] = [value.slice(0, at), value.slice(at + text.length)];
@@ -114,7 +114,7 @@ export class ShownValues {
   }
 }
 
-function wordsOf({ stack, contents }: OpenStack): readonly string[] {
+function writtenWordsOf({ stack, contents }: OpenStack): readonly string[] {
   const names = [...namesIn(contents, 'services'), ...namesIn(contents, 'networks')];
   const values = usesIn(contents).text.match(word) ?? [];
   return [stack, ...names, ...names.map((name) => `${stack}_${name}`), ...values];

@@ -22,17 +22,17 @@ import { namesIn, type Source } from './written.ts';
 export interface StackFile extends Source {
   /** The name of the stack, as `docker stack deploy` gets it. */
   readonly stack: string;
-  /** The user has not given that name. */
+  /** Set if the stack's name is derived from the file, because the user has not given one. */
   readonly isNameGuessed?: true;
-  /** It is not the user's, but stands for a proxy that is deployed elsewhere. */
+  /** Set if the stack is not the user's, but stands for a proxy that is deployed elsewhere. */
   readonly isAssumed?: true;
-  /** The images that the project's commands build, and do not pass on. */
+  /** The images that the project's commands build, but do not pass on to other machines. */
   readonly localImages?: readonly string[];
   /** Further files, which docker merges into this one in order. */
   readonly overrides?: readonly Source[];
-  /** Among the stacks of its project. Default: 0. */
+  /** The stack's position among the stacks of its project. Default: 0. */
   readonly position?: number;
-  /** Its folder on the first manager. Default: that of the project. */
+  /** The stack's folder on the first manager. Default: the project's folder. */
   readonly folder?: string;
   /** The real texts of its configs, secrets and env files, by their paths there. Default: placeholders. */
   readonly realFiles?: readonly (readonly [path: string, text: string])[];
@@ -43,11 +43,11 @@ export interface StackFile extends Source {
   /** What the mounted settings of its proxies say, by the key of each service. */
   readonly proxyFiles?: readonly (readonly [service: string, files: ProxyFiles])[];
   /**
-   * Why a mistake in it may not be the user's: another program rewrites the files, the project's commands deploy only
-   * others, or it seems to be for Docker Compose.
+   * Why a mistake in the file may not be the user's: another program rewrites the file, the project's commands deploy
+   * only other files, or the file seems to be for Docker Compose.
    */
   readonly doubt?: 'rendered' | 'undeployed' | 'compose';
-  /** The files of the folder from which it has variables, although the user has not named them. */
+  /** The folder's env files from which the stack takes variables, although the user has not named them. */
   readonly envFiles?: readonly string[];
   /** The unset variables whose stand-ins differ from those of other stacks. */
   readonly ownVariables?: readonly string[];
@@ -59,7 +59,7 @@ export interface StackFile extends Source {
   readonly env: ReadonlyMap<string, string>;
 }
 
-/** The node is empty if it is not known. An example does not show how many nodes have the label. */
+/** A label that a command gives to a node (empty if unknown). An `example` does not show how many nodes have it. */
 export type NodeLabel = readonly [node: string, label: string, source?: 'example'];
 
 export interface OpenStack extends StackFile {
@@ -94,7 +94,7 @@ export function sourcesOf({
   return [{ ...(path !== undefined && { path }), text }, ...overrides];
 }
 
-/** @param texts one for each source */
+/** Replaces the texts of a stack file and its overrides. @param texts one for each of `sourcesOf(file)` */
 export function withTexts<F extends StackFile>(file: F, texts: readonly string[]): F {
   const overrides = file.overrides?.map((source, i) => ({ ...source, text: texts[i + 1] ?? source.text }));
   return { ...file, text: texts[0] ?? file.text, ...(overrides && { overrides }) };
@@ -117,7 +117,7 @@ export function openStack(file: StackFile): OpenStack {
   };
   const first = loadWith(contents, unset);
   if (typeof first !== 'string') return first;
-  // A stand-in can make a valid file invalid. Docker itself substitutes an empty string.
+  // Retry with empty strings, as Docker substitutes them, because a stand-in can make a valid file invalid.
   const second = loadWith(
     contents,
     unset.map((each) => (each.standIn === undefined ? each : { ...each, standIn: '' })),
@@ -134,7 +134,7 @@ export function openStack(file: StackFile): OpenStack {
   throw new StackRejection(step.value, withoutSecrets(first, values, contents), unset);
 }
 
-/** Docker quotes the value that it rejects, and a project that does not load has no masks yet. */
+/** Removes secrets from Docker's error, which quotes the rejected value. A project that fails to load has no masks. */
 function withoutSecrets(
   error: string,
   values: ReadonlyMap<string, string>,
@@ -167,17 +167,17 @@ function orClientError<Result extends object>(step: () => Result): Result | stri
 }
 
 function load(
-  { stack, folder: own = folder }: StackFile,
+  { stack, folder: stackFolder = folder }: StackFile,
   contents: readonly Mapping[],
   variables: ReadonlyMap<string, string>,
 ): Pick<OpenStack, 'config' | 'variables' | 'files'> {
   const read = new Set<string>();
-  const host = client(new Map([...shellVariables, ['PWD', own], ...variables]), (path) => {
+  const host = client(new Map([...shellVariables, ['PWD', stackFolder], ...variables]), (path) => {
     read.add(path);
     return placeholder;
   });
   const files = contents.map((content) => ({ name: '', content }));
-  const config = loadConfig({ files, folder: own }, host, false, () => {});
+  const config = loadConfig({ files, folder: stackFolder }, host, false, () => {});
   for (const [key, service] of config.services) {
     const image = stringAt(service, 'image');
     try {

@@ -5,7 +5,7 @@ import { type ImageProfile, profileOf, rowOf } from '../../../simulation/model/i
 
 export type Format = 'traefik' | 'nginx' | 'caddy' | 'other';
 
-/** Undefined for an image that is no proxy, or one whose files are not about routes. */
+/** The format of a proxy's route files. Undefined if the image is no proxy, or takes its routes from labels. */
 export function formatOf(image: string, profile: ImageProfile): Format | undefined {
   const kind = profile.kind ?? profileOf(profile.stated.base ?? image).kind;
   if (kind === 'traefik' || kind === 'nginx' || kind === 'caddy') return kind;
@@ -13,7 +13,7 @@ export function formatOf(image: string, profile: ImageProfile): Format | undefin
   return profile.isProxy || kind === 'httpd' || isGateway(image) ? 'other' : undefined;
 }
 
-/** A program that does nothing but pass requests on, by rules that are not in the stack file. */
+/** Whether an image only forwards requests, by rules that are not in the stack file. */
 export function isGateway(image: string): boolean {
   return /(?:^|\/)(?:haproxy|envoy|kong|kong-gateway|varnish|krakend|apisix|tyk-gateway|nginx-proxy-manager)$/.test(
     untagged(image),

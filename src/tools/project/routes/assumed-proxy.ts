@@ -31,7 +31,7 @@ const plans: readonly (readonly [RegExp, (labels: string, network: string) => Pr
 
 const key = 'assumed-proxy';
 
-/** Returns the same project if it has a proxy that reads labels, if no label names a site, or if its swarm is real. */
+/** Adds the stack of an assumed proxy, unless the project has a proxy, no label names a site, or its swarm is real. */
 export function withAssumedProxy<P extends OpenProject>(project: P, all: readonly StackService[]): P {
   const hasProxy = all.some((each) => rowOf(each.profile).routes !== undefined || looksLikeProxy(each, all));
   if (project.isReal || hasProxy) return project;
@@ -75,7 +75,7 @@ export function withAssumedProxy<P extends OpenProject>(project: P, all: readonl
   return { ...project, stacks: [...project.stacks, stack], settings: { ...project.settings, images } };
 }
 
-/** The network that its labels name, or else its external networks, or else all of its networks. */
+/** The networks that a service's labels name, or else its external networks, or else all of its networks. */
 function proxyNetworks({ networks, spec }: StackService, { stacks }: OpenProject): readonly string[] {
   const named = valuesOf(
     labelLines(spec),

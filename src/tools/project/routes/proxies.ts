@@ -49,9 +49,9 @@ export interface ProjectProxy {
     readonly settings: ProxySettings;
     readonly definitions: Definitions;
   };
-  /** The Engine API version that it insists on, or `none` if it has no access. Default: it negotiates. */
+  /** The Engine API version that the proxy insists on, or `none` if it has no access. Default: it negotiates. */
   readonly api?: string | undefined;
-  /** The service through which it asks the swarm, in place of the local socket. */
+  /** The service through which the proxy queries the swarm, instead of the local socket. */
   readonly socketProxy?: string | undefined;
   /** A mounted folder that was not read. A main settings file in it would override the proxy's flags. */
   readonly unreadFolder?: string | undefined;
@@ -61,7 +61,7 @@ export interface ProjectProxy {
 
 interface LinkAddress extends RouteFacts {
   readonly address: WebAddress;
-  /** The proxy answers it itself. */
+  /** Whether the proxy answers the address itself. */
   readonly isOwn: boolean;
   readonly priority: number;
 }
@@ -73,7 +73,7 @@ export interface ProxyLink {
   readonly addresses: readonly LinkAddress[];
   /** Why the simulated proxy just calls the service by its DNS name, as a clause. */
   readonly byName?: string;
-  /** Its labels are on its containers, and the proxy reads those of its own machine. */
+  /** Whether the labels are on the service's containers, so that the proxy sees only those on its own machine. */
   readonly isSeenLocally?: boolean;
   readonly proxyNetworks: readonly string[];
   readonly sharedNetworks: readonly string[];
@@ -356,13 +356,13 @@ function refusalOf(api: string | undefined, state: Reader): NonNullable<ProxyLin
   return api !== undefined && engines.every((each) => isApiRefused(api, each)) ? { api, engine } : undefined;
 }
 
-/** Whether `name` could be one of the networks in `own`, given the real stack name or variable values. */
-function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenStack[]): boolean {
+/** Whether `name` could be one of the networks in `networks`, given the real stack name or variable values. */
+function mayBeOwn(name: string, networks: readonly string[], stacks: readonly OpenStack[]): boolean {
   return stacks.some(
     ({ stack, isNameGuessed, unset }) =>
       (isNameGuessed &&
-        own.some((each) => each.startsWith(`${stack}_`) && name.endsWith(each.slice(stack.length)))) ||
-      unset.some(({ standIn }) => standIn && [name, ...own].some((each) => each.includes(standIn))),
+        networks.some((each) => each.startsWith(`${stack}_`) && name.endsWith(each.slice(stack.length)))) ||
+      unset.some(({ standIn }) => standIn && [name, ...networks].some((each) => each.includes(standIn))),
   );
 }
 

@@ -1,4 +1,4 @@
-// Turns what is concluded about a service into its program in the world, which every command then sees.
+// Turns what is inferred about a service into the settings of `lab program`, which describe its program to the world.
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
@@ -43,7 +43,7 @@ export function standIns(all: readonly StackService[]): ReadonlySet<string> {
   return new Set(all.filter(needsStandIn).map(({ image }) => image));
 }
 
-/** The lock with which its simulated server keeps a second one off its volume. A stand-in takes none. */
+/** The lock with which a service's simulated server keeps a second server off its volume. A stand-in takes no lock. */
 export function dataLockOf(service: StackService): DataLock | undefined {
   const { profile, spec, storage } = service;
   const { lock } = profile.build ?? {};
@@ -63,8 +63,8 @@ function needsStandIn(service: StackService): boolean {
 }
 
 /**
- * After an engine restart, `on-failure` leaves a program stopped only if all on its machine exit within about 0.6 s
- * (R-N24). A guess of 1 s must not hide this.
+ * The stop time of a service's program. After an engine restart, `on-failure` leaves a program stopped only if all
+ * programs on its machine exit within about 0.6 s (R-N24). A guess of 1 s would hide that risk, so it is lowered.
  */
 function stopTimeOf({ profile }: StackService, all: readonly StackService[]): string {
   const isGuessed = profile.stated.stopsIn === undefined && profile.stopsIn === '1s';
@@ -75,7 +75,7 @@ function needsFailureToRestart(service: StackService): boolean {
   return isLongRunning(service) && service.spec.task.restart?.condition === 'on-failure';
 }
 
-/** Whether an engine restart can leave it stopped. That depends on a race, and on the other programs of its machine. */
+/** Whether an engine restart can leave a service stopped. A race and its machine's other programs decide that. */
 export function mayStayStopped(service: StackService, all: readonly StackService[]): boolean {
   const stop = stopTimeOf(service, all);
   const isFast = stop !== 'ignores' && parseDuration(stop) < second;
@@ -86,10 +86,7 @@ export function ends({ role, profile }: StackService): boolean {
   return role === 'job' && profile.ends;
 }
 
-/**
- * The paths whose files a service needs, and does not have on every machine. That includes those that it only
- * reads.
- */
+/** The paths whose files a service needs but does not have on every machine, including paths that it only reads. */
 export function dataPaths(service: StackService, all: readonly StackService[]): readonly string[] {
   if (certainRefusal(service) !== undefined && !service.profile.stated.alwaysWorks) return [];
   const unkept = hasOldDataMount(service) ? undefined : unkeptPath(service);

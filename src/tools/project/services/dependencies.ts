@@ -15,12 +15,10 @@ export interface Dependency {
   readonly service: string;
   /** The path of the stack file key that names it, such as `['environment', 'DATABASE_URL']`. */
   readonly cause: readonly string[];
-  /** The name by which it is called. */
+  /** The host name by which the other service is called. */
   readonly host: string;
   readonly sharesNetwork: boolean;
-  /**
-   * Set if `host` resolves to a service of another stack, in addition to the intended one or instead of it.
-   */
+  /** Set if `host` resolves to a service of another stack, in addition to the intended one or instead of it. */
   readonly ambiguity?: Ambiguity;
 }
 
@@ -30,7 +28,7 @@ export interface Ambiguity {
   readonly services: readonly string[];
 }
 
-interface Candidate extends ServiceNames {
+interface NamedSpec extends ServiceNames {
   readonly spec: ServiceSpec;
 }
 
@@ -40,10 +38,10 @@ interface Candidate extends ServiceNames {
  * @returns a function that finds the dependencies of a service, given its `depends_on`
  */
 export function dependencyFinder(
-  services: readonly Candidate[],
+  services: readonly NamedSpec[],
   networks: readonly Network[] = [],
-): (service: Candidate, dependsOn: readonly string[]) => readonly Dependency[] {
-  const byHost = new Map<string, Candidate[]>();
+): (service: NamedSpec, dependsOn: readonly string[]) => readonly Dependency[] {
+  const byHost = new Map<string, NamedSpec[]>();
   for (const service of services) {
     for (const host of hostNamesOf(service)) byHost.set(host, [...(byHost.get(host) ?? []), service]);
   }
@@ -72,7 +70,7 @@ export function dependencyFinder(
 }
 
 /** The names that resolve to a service. */
-export function hostNamesOf({ key, spec }: Candidate): ReadonlySet<string> {
+export function hostNamesOf({ key, spec }: NamedSpec): ReadonlySet<string> {
   return new Set([key, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]);
 }
 
@@ -103,11 +101,11 @@ export function referencesOf(
 function ambiguityOf(
   host: string,
   client: ServiceSpec,
-  meant: Candidate,
-  named: readonly Candidate[],
+  meant: NamedSpec,
+  named: readonly NamedSpec[],
   networks: readonly Network[],
 ): Ambiguity | undefined {
-  // An alias that several stacks give on purpose spreads the requests over them.
+  // Only a service's key can be ambiguous: several stacks may share an explicit alias on purpose, to spread requests.
   if (!named.some(({ key }) => key === host)) return undefined;
   const order = ({ spec }: Network): string => `${Number(spec.internal)}${spec.name}`;
   const clientNetworks = networks.filter(({ id }) =>

@@ -10,7 +10,7 @@ export function memoryOf({ role, profile, spec }: StackService): MemoryUse | und
   return isStatedJob ? undefined : serviceMemory(profile, spec.task.container);
 }
 
-/** @param since a virtual time */
+/** The first memory kill of a service with a known memory use. @param since a virtual time */
 export function memoryKillOf(service: StackService, swarm: Swarm, since = 0): MemoryKill | undefined {
   return memoryOf(service) && memoryKillsSince(swarm, since).find(({ owner }) => owner === service.fullName);
 }

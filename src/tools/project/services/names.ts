@@ -15,7 +15,7 @@ export interface ServiceNames {
 
 export type NamedService = ServiceNames & { readonly stack?: OpenStack };
 
-/** In the order of the files. */
+/** The names of all services of the stacks, in the order of the files. */
 export function serviceNamesIn(stacks: readonly OpenStack[]): readonly NamedService[] {
   const areSeveral = stacks.filter(({ isAssumed }) => !isAssumed).length > 1;
   return stacks.flatMap((stack) =>
@@ -26,17 +26,17 @@ export function serviceNamesIn(stacks: readonly OpenStack[]): readonly NamedServ
   );
 }
 
-/** A user may leave out the stack if only one stack has such a service. */
-export function serviceCalled<S extends ServiceNames>(given: string, all: readonly S[]): S | undefined {
-  const [only, other] = all.filter(({ key }) => key === given);
+/** Finds a service by a name that the user gives, who may leave out the stack if only one stack has such a service. */
+export function serviceCalled<S extends ServiceNames>(wanted: string, all: readonly S[]): S | undefined {
+  const [only, other] = all.filter(({ key }) => key === wanted);
   return (
-    all.find(({ name }) => name === given) ??
-    all.find(({ fullName }) => fullName === given) ??
+    all.find(({ name }) => name === wanted) ??
+    all.find(({ fullName }) => fullName === wanted) ??
     (other === undefined ? only : undefined)
   );
 }
 
-/** Such as `${IMAGE}`, if the image's name is the placeholder of that variable. Settings may use it as the name. */
+/** The unset variable, such as `${IMAGE}`, whose placeholder is the image's name. Settings may name the image by it. */
 export function imageVariableOf(image: string, stacks: readonly OpenStack[]): string | undefined {
   const variable = stacks.flatMap(({ unset }) => unset).find(({ standIn }) => standIn === untagged(image));
   return variable && `\${${variable.name}}`;

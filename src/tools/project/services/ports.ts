@@ -4,7 +4,7 @@ import { openPorts } from '../../../simulation/model/images/open-ports.ts';
 import { type ClosedPort, startSettings } from '../../../simulation/model/images/refusals.ts';
 import type { StackService } from './services.ts';
 
-/** Undefined for an unknown image, or if something may configure its ports. */
+/** The ports on which a service's image listens. Undefined for an unknown image, or if something may configure them. */
 export function usualPorts(service: StackService): readonly number[] | undefined {
   const { profile, spec, hasEnvFile, hasLocalImage } = service;
   const { container } = spec.task;
@@ -16,7 +16,7 @@ export function usualPorts(service: StackService): readonly number[] | undefined
   });
 }
 
-/** The port to which its test requests go, if it refuses them all. */
+/** The port to which a service's test requests go, if its image does not listen on that port. */
 export function closedProbePort(service: StackService): ClosedPort | undefined {
   const { probe } = service;
   const isTcp = probe?.kind !== 'published port' || probe.port.protocol === 'tcp';

@@ -16,7 +16,7 @@ export type Refusal = (
       readonly mistake: SettingsMistake;
     })
 ) & {
-  /** The name of a mount. If that has data from an earlier run, the image starts. */
+  /** The name of a mount that lets the image start if it has data from an earlier run. */
   readonly unlessDataIn: string | undefined;
 };
 
@@ -87,7 +87,7 @@ export function certainRefusal({ refusal }: { readonly refusal: Refusal | undefi
   return refusal?.unlessDataIn === undefined ? refusal : undefined;
 }
 
-/** Such a mount keeps the server from starting, which is the one cause to report, although it also misses the data. */
+/** Whether a mount at the old data directory stops the server. Reports name only that cause, not the missed data. */
 export function hasOldDataMount(service: { readonly refusal: Refusal | undefined }): boolean {
   return certainRefusal(service)?.reason === 'old data directory';
 }

@@ -41,7 +41,7 @@ export function roleBy(role: Role, roleMessage: Message): InferredRole {
 export interface Cluster {
   /** Such as `etcd cluster`. */
   readonly type: string;
-  /** Tells clusters of one type apart. Undefined if the stack file does not give it. */
+  /** The name that tells clusters of one type apart. Undefined if the stack file does not give it. */
   readonly name: string | undefined;
 }
 
@@ -58,9 +58,9 @@ export function clusterIdentity(profile: ImageProfile, { task: { container } }: 
 export interface RoleEvidence {
   readonly spec: ServiceSpec;
   readonly profile: ServiceProfile;
-  /** The target of a mount that it writes data to, if any. */
+  /** The target of a mount to which the service writes data, if any. */
   readonly writesTo: string | undefined;
-  /** The number of replicas in the stack that could form a cluster with it, including its own. */
+  /** The number of replicas in the stack that could form a cluster with the service, including its own. */
   readonly members: number;
 }
 

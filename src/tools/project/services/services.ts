@@ -38,7 +38,7 @@ import { clusterIdentity, type InferredRole, inferRole, type Role, roleBy } from
 export interface StackService extends InferredRole, ServiceNames {
   readonly id: string;
   readonly spec: ServiceSpec;
-  /** As written in the stack file. */
+  /** The image as the stack file names it. */
   readonly image: string;
   /** What is known or assumed about its program, such as its startup time and its data directories. */
   readonly profile: ServiceProfile;
@@ -46,22 +46,22 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly replicas: number;
   /** The first published port, preferably TCP. */
   readonly port: PortConfig | undefined;
-  /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
+  /** How requests reach the service. Undefined if it gets none, and then only its ready replicas are counted. */
   readonly probe: Probe | undefined;
-  /** It stands for a proxy that is deployed elsewhere, and is neither judged nor blamed. */
+  /** Set if the service stands for a proxy that is deployed elsewhere. It is neither judged nor blamed. */
   readonly isAssumed?: true;
-  /** Its image is built on one machine, and nothing shows that others get it. */
+  /** Set if the image is built on one machine, and nothing shows that other machines get it. */
   readonly hasLocalImage?: true;
-  /** Such as `${IMAGE}`, if an unset variable is the name of its image. */
+  /** The unset variable, such as `${IMAGE}`, that is the name of the image, if there is one. */
   readonly imageVariable?: string | undefined;
-  /** By their names in the swarm. */
+  /** The service's networks, by their names in the swarm. */
   readonly networks: readonly string[];
   readonly usesHostNetwork: boolean;
   /** Whether the name of one of its networks contains the placeholder for an unset variable. */
   readonly hasGuessedNetwork: boolean;
   /** Its `container_name`, which Swarm ignores. Empty if it has none. */
   readonly containerName: string;
-  /** Whether it has variables in a file, which is not read. */
+  /** Whether the service has an `env_file`, whose variables are not read. */
   readonly hasEnvFile: boolean;
   /** For a proxy: what its configuration files say about routing. Absent if the loader looked for none. */
   readonly proxyFiles?: ProxyFiles | undefined;
@@ -71,7 +71,7 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly needsZeroDowntime: boolean;
   /** Its named volumes and bind mounts. */
   readonly storage: readonly Storage[];
-  /** The services of the stack that it names. */
+  /** The services that this service names in its variables, its command or `depends_on`. */
   readonly dependencies: readonly Dependency[];
   /** Its routes and needs. `routedServices` adds them later, as they depend on all the other services. */
   readonly routing?: Routing;
@@ -82,9 +82,9 @@ export interface StackService extends InferredRole, ServiceNames {
 }
 
 export type Probe =
-  /** Requests from outside the swarm. */
+  /** Requests come from outside the swarm. */
   | { readonly kind: 'published port'; readonly port: PortConfig }
-  /** Requests to its name, from a container on one of its networks. `port` is absent if the file has none. */
+  /** Requests go to the service's name, from a container on its network. `port` is absent if the file has none. */
   | { readonly kind: 'proxy' | 'dependency'; readonly port?: number };
 
 /** @param stacks without any, all services of the swarm are returned, under their full names */
@@ -198,10 +198,10 @@ type Member = Pick<StackService, 'name' | 'profile' | 'spec' | 'dependencies'>;
 /** The services that can form a cluster with this one, including itself. */
 export function clusterOf<S extends Member>(service: S, all: readonly S[]): readonly S[] {
   if (!service.profile.isClustered) return [service];
-  const own = clusterIdentity(service.profile, service.spec);
+  const identity = clusterIdentity(service.profile, service.spec);
   const alike = all.filter(({ profile, spec }) => {
     const { type, name } = clusterIdentity(profile, spec);
-    return profile.isClustered && type === own.type && name === own.name;
+    return profile.isClustered && type === identity.type && name === identity.name;
   });
   const members = new Set(alike.filter(({ name }) => name === service.name));
   for (const member of members) for (const other of alike) if (arePeers(member, other)) members.add(other);
@@ -217,7 +217,7 @@ function arePeers(one: Member, other: Member): boolean {
 
 const proxyRoutes = columnOf('routes');
 
-/** Its labels and variables, one in each line. */
+/** The labels and variables of a service, one per line. */
 export function labelLines({ labels, task }: ServiceSpec): string {
   return [
     ...[...labels, ...task.container.labels].map(([key, value]) => `${key}=${value}`),
@@ -225,7 +225,7 @@ export function labelLines({ labels, task }: ServiceSpec): string {
   ].join('\n');
 }
 
-/** @param isNeeded whether another service names it */
+/** How requests reach a service without a published port. @param isNeeded whether another service names it */
 function internalProbe(state: Reader, spec: ServiceSpec, isNeeded: boolean): Probe | undefined {
   if (!spec.task.networks.some(({ target }) => state.get('network', target)?.spec.driver === 'overlay'))
     return undefined;
@@ -241,7 +241,7 @@ export function isLongRunning({ role, replicas }: StackService): boolean {
   return role !== 'job' && replicas > 0;
 }
 
-/** Whether the stack file gives it a health check. */
+/** Whether the stack file gives the service a health check. */
 export function definesHealthCheck({ spec }: StackService): boolean {
   const [first] = spec.task.container.healthCheck?.test ?? [];
   return first !== undefined && first !== 'NONE';
@@ -303,13 +303,13 @@ export function canOverlap(service: StackService): boolean {
   return toleratesOverlap(service) && !hasHostPort(service);
 }
 
-/** Its volumes that hold data and stay on a machine. The tasks of a global service never leave theirs. */
+/** The volumes that hold a service's data and stay on one machine. A global service's tasks never leave theirs. */
 export function localData({ spec, storage }: StackService): readonly Storage[] {
   if (spec.mode.kind !== 'replicated') return [];
   return storage.filter(({ type, scope, holdsData }) => type === 'volume' && scope === 'local' && holdsData);
 }
 
-/** Without an assumed proxy. */
+/** The user's own services, without an assumed proxy. */
 export function ownServices(all: readonly StackService[]): readonly StackService[] {
   return all.filter(({ isAssumed }) => !isAssumed);
 }

@@ -1,4 +1,5 @@
-// The `docker` of a dry run. It has no engine: it records what a swarm would get, and answers as a manager.
+// The `docker` command for a dry run of a project's deploy scripts. It has no engine: it records the stacks, networks,
+// labels and configs that a swarm would get, and answers queries as a manager would.
 
 import type { Call, ShellProgram } from '../../../../lab/bash/shell.ts';
 import type { Fiber } from '../../../../simulation/engine/fiber.ts';
@@ -12,28 +13,28 @@ import { scriptHost } from '../stack-file.ts';
 import type { FolderCopy } from './copy.ts';
 
 export interface DeployCommand {
-  /** Undefined if it comes from an argument or a variable that is not known. */
+  /** The stack's name. Undefined if it comes from an argument or a variable that is not known. */
   readonly name: string | undefined;
-  /** Below the project's folder. */
+  /** The stack files, relative to the project's folder. */
   readonly paths: readonly string[];
   readonly variables: ReadonlyMap<string, string>;
-  /** Docker gets what another program, such as `envsubst`, makes of the files. */
+  /** Whether Docker gets the output of another program, such as `envsubst`, instead of the files. */
   readonly isRendered: boolean;
 }
 
 export interface Recording {
   readonly deploys: DeployCommand[];
-  /** By the name of each overlay network that has one. */
+  /** The subnet of each overlay network that has one, by network name. */
   readonly subnets: Map<string, string>;
-  /** The node is empty if it is not known. */
+  /** The labels that commands give to nodes. The node is empty if it is not known. */
   readonly labels: (readonly [node: string, label: string])[];
   /** The file of each config, by its name. */
   readonly configs: Map<string, string>;
-  /** The images that it builds, without their tags. */
+  /** The images that the script builds, without their tags. */
   readonly built: string[];
-  /** It saves an image, which other machines may load. */
+  /** Set if the script saves an image, which other machines may load. */
   sharesImages?: true;
-  /** It has called `lab`, so it is a test of swarmlab, which deploys into a simulated swarm. */
+  /** Set if the script has called `lab`. It is then a swarmlab test, which deploys into a simulated swarm. */
   isTest?: true;
 }
 
@@ -47,7 +48,7 @@ const tables = {
   config: 'l,label= template-driver=',
 };
 
-/** Empty for a command line with an unknown option. */
+/** Parses a command line. The result is empty if the line has an unknown option. */
 function optionsOf(args: readonly string[], table: keyof typeof tables): Options {
   const stopsAtOperand = table === 'docker' || table === 'compose';
   // Docker also takes `-c=FILE`.
@@ -74,12 +75,12 @@ export class DockerRecorder {
     configs: new Map(),
     built: [],
   };
-  /** The variables of the last program that has filled in a file, and the files if it has named them. */
+  /** The variables of the last program that has rendered a file, and the files if the program has named them. */
   rendering: { readonly env: Call['env']; readonly paths?: readonly string[] } | undefined;
   readonly #copy: FolderCopy;
   readonly #stackFiles: ReadonlyMap<string, string>;
 
-  /** @param stackFiles the text of each, by its path */
+  /** @param stackFiles the text of each stack file, by its path */
   constructor(copy: FolderCopy, stackFiles: ReadonlyMap<string, string>) {
     this.#copy = copy;
     this.#stackFiles = stackFiles;
@@ -95,7 +96,7 @@ export class DockerRecorder {
   *#docker(call: Call, words: readonly string[]): Fiber<number> {
     const [command, action, ...args] = words;
     const line = words.join(' ');
-    // A swarm for practice runs in containers: `docker exec manager docker stack deploy`.
+    // A practice swarm may run in containers, as in `docker exec manager docker stack deploy`.
     if (/^(?:container )?exec /.test(line) && words.includes('docker'))
       return yield* this.#docker(call, words.slice(words.indexOf('docker') + 1));
     if (words.includes('save')) this.recording.sharesImages = true;
@@ -111,7 +112,7 @@ export class DockerRecorder {
     else if (line.startsWith('node update ')) this.#label(optionsOf(args, 'node'));
     else if (/^(?:(?:system )?info|node inspect)/.test(line))
       call.output.print(`${infoFields.find(([pattern]) => pattern.test(line))?.[1] ?? ''}\n`);
-    // The user has created the secrets. What the script creates is not there yet.
+    // Inspecting a network, service or config fails, so that the script creates it. Secrets are assumed to exist.
     return Number(action === 'inspect' && /^(?:network|service|config) /.test(line));
   }
 
@@ -120,9 +121,9 @@ export class DockerRecorder {
     let isRendered = false;
     for (const word of options.values('c').flatMap((each) => each.split(','))) {
       const text = word === '-' || word === '/dev/stdin' ? yield* call.input.all() : textAt(call, word);
-      const own = this.#stackFileAt(call, word);
-      const isMade = text !== undefined && own === undefined;
-      paths.push(...(isMade ? (this.rendering?.paths ?? [this.#mostAlike(text)]) : [own]));
+      const stackFile = this.#stackFileAt(call, word);
+      const isMade = text !== undefined && stackFile === undefined;
+      paths.push(...(isMade ? (this.rendering?.paths ?? [this.#mostAlike(text)]) : [stackFile]));
       isRendered ||= isMade;
     }
     const variables = new Map([...call.env, ...((isRendered && this.rendering?.env) || [])]);
@@ -164,7 +165,7 @@ export class DockerRecorder {
       if (/^[\w.-]+=[\w.-]+$/.test(label)) this.recording.labels.push([options.operands[0] ?? '', label]);
   }
 
-  /** A file that is missing may have been copied to the server, or be named from another folder. */
+  /** The stack file that a word names. A missing file is matched by its end: it may be named from another folder. */
   #stackFileAt({ shell }: Call, word: string): string | undefined {
     const absolute = shell.path(word);
     if (shell.files.find(absolute) === undefined) return withSameEnd(word, [...this.#stackFiles.keys()]);
@@ -172,7 +173,7 @@ export class DockerRecorder {
     return this.#stackFiles.has(path) ? path : undefined;
   }
 
-  /** The stack file from which a text was made. Most of its lines are still there. */
+  /** The stack file from which a text was rendered: the most similar one, if they share at least half their lines. */
   #mostAlike(text: string): string | undefined {
     const made = new Set(text.split('\n').map((line) => line.trim()));
     const shares = [...this.#stackFiles].map(([path, original]) => {
