@@ -12,9 +12,8 @@ import {
   type Shape,
 } from '../../lab/base/validate.ts';
 import { cloneSession } from '../../lab/operations/clone.ts';
-import { defaultCluster } from '../../lab/session/plan/read.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
+import { type ClusterRequest, clusterChecks, defaultCluster } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { separateValues } from '../../tools/io/hiding/masks.ts';

@@ -6,8 +6,13 @@ import * as fc from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { distinctBy } from '../../lab/base/groups.ts';
 import type { Seed } from '../../lab/base/validate.ts';
-import { defaultCluster } from '../../lab/session/plan/read.ts';
-import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
+import {
+  type ClusterRequest,
+  clusterShape,
+  defaultCluster,
+  withEngine,
+  withMachines,
+} from '../../lab/setup/cluster.ts';
 import { clusterWith } from '../../lab/setup/settings.ts';
 import { isWholeProject } from '../../tools/project/load/files.ts';
 import type { ChosenSwarm } from '../../tools/project/project.ts';

@@ -9,14 +9,14 @@ import { defaultAddress } from '../../simulation/docker/address.ts';
 import { type ApiClient, createClient } from '../../simulation/docker/client.ts';
 import { docker } from '../../simulation/docker/docker.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
-import { credentialsOf, emptyConfig, FileError } from '../../simulation/docker/process.ts';
+import { clientStartupTime, credentialsOf, emptyConfig, FileError } from '../../simulation/docker/process.ts';
 import { registryOf } from '../../simulation/docker/service/auth.ts';
 import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
-import { millisecond, second } from '../../simulation/model/duration.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { NotReadOnly, Rejection } from '../base/failure.ts';
@@ -34,8 +34,6 @@ import { listedStates, servicesWithListedReplicas } from './listed-replicas.ts';
 import { withWatchedStates } from './task-reads.ts';
 import { TypedServices } from './typed-services.ts';
 
-/** The startup time of the docker client. It spaces a script's commands as a shell would. */
-const clientStartupTime = 50 * millisecond;
 /** A frozen machine accepts a connection but never responds. The command fails after this timeout. */
 const frozenHostTimeout = 21 * second;
 

@@ -101,6 +101,9 @@ export interface ClusterRequest extends TickOptions {
 }
 
 /** @internal */
+/** The machines of a swarm whose size the user has not chosen. */
+export const defaultCluster = { managers: 3, workers: 3 } as const satisfies ClusterRequest;
+
 export const clusterChecks = {
   managers: number,
   workers: number,

@@ -3,10 +3,14 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
+import { millisecond } from '../model/duration.ts';
 import type { Release } from '../model/engine-versions.ts';
 import { type Omission, omissionText } from '../model/not-simulated.ts';
 import type { Remark } from '../sim/event.ts';
 import type { TarMember } from '../text/tar-format.ts';
+
+/** The time that the docker client takes before its first request. It spaces a script's commands as in a real shell. */
+export const clientStartupTime = 50 * millisecond;
 
 export interface DockerHost {
   /** The release of the docker client. Default: `defaultRelease`. */

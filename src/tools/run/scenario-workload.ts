@@ -15,9 +15,9 @@ import {
   rejectMisspelt,
 } from '../../lab/base/validate.ts';
 import { FailedExpectations } from '../../lab/session/plan/failed-expectations.ts';
-import { defaultCluster } from '../../lab/session/plan/read.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
+import { defaultCluster } from '../../lab/setup/cluster.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';

@@ -19,6 +19,7 @@ import type { Session } from '../../lab/session/session.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
 import { watchForEndlessWait, withWaits } from '../../lab/session/waiting.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { defaultCluster } from '../../lab/setup/cluster.ts';
 import { isLineByLine, runMainScript } from '../../lab/shell/line-by-line.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
 import { commandLine } from '../../lab/shell/programs/docker.ts';
@@ -77,7 +78,7 @@ export interface Script {
 }
 
 export function scriptWorkload(script: Script, fill: Fill): Workload {
-  const { cluster = { managers: 3, workers: 3 }, fresh = false } = script;
+  const { cluster = defaultCluster, fresh = false } = script;
   const races = recordedRaces(script.text);
   return {
     setup: { cluster, fresh, ...(races && { races }) },

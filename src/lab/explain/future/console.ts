@@ -6,18 +6,16 @@ import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
 import { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { docker } from '../../../simulation/docker/docker.ts';
-import { emptyConfig } from '../../../simulation/docker/process.ts';
+import { clientStartupTime, emptyConfig } from '../../../simulation/docker/process.ts';
 import { createEngine } from '../../../simulation/engine/engine.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
-import { millisecond, second } from '../../../simulation/model/duration.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { releaseOf } from '../../../simulation/model/engine-versions.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { startDaemon, waitForUnit } from '../../base/daemon.ts';
 import { splitCommandLine } from '../../base/shell-words.ts';
 import { standardEpoch } from '../../base/time.ts';
 
-/** The startup time of the docker client, as in a shell. */
-const clientStartupTime = 50 * millisecond;
 /** Each poll of a waiting command lists all tasks of its service, so the client polls less often than in a shell. */
 const shortestSleep = second;
 /** Above the IDs of the operator's commands, some of which may still wait for their answers. */

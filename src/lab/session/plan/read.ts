@@ -11,7 +11,7 @@ import { release } from '../../base/release.ts';
 import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { checkFlag } from '../../fixes/service-setting.ts';
-import { type ClusterRequest, clusterShape, isCluster } from '../../setup/cluster.ts';
+import { clusterShape, defaultCluster, isCluster } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
 import { parseSetting } from '../../setup/settings.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../seed-format.ts';
@@ -30,9 +30,6 @@ const maxLenientLength = 1024 * 1024;
 export const maxPlanTime = 24 * 60 * minute;
 /** The latest virtual time that a plan may name. It exceeds the day after which Swarm orphans a lost node's tasks. */
 const maxMoment = 2 * maxPlanTime;
-
-/** The same default as for scripts. */
-export const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
 /** A plan before validation: fields may be omitted, and the seed may be a number. */
 type RawPlan = {

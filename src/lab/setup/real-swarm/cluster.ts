@@ -11,6 +11,7 @@ import { listOf } from '../../base/wording.ts';
 import {
   type ClusterRequest,
   clusterShape,
+  defaultCluster,
   isCluster,
   type MachineRequest,
   reservedNames,
@@ -61,8 +62,6 @@ function swarmOf(inspected: InspectOutput): RealSwarm {
   clusterShape(cluster);
   return { cluster, notes };
 }
-
-const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
 /** Parses a `ClusterRequest`, as stored in a plan or an exported script. Undefined for any other format. */
 function parseClusterRequest(file: string): ClusterRequest | undefined {

@@ -3,9 +3,9 @@
 import { oneOffCaveat } from '../../../simulation/agent/commands/one-off.ts';
 import { docker } from '../../../simulation/docker/docker.ts';
 import type { FolderEntry } from '../../../simulation/docker/process.ts';
+import { clientStartupTime } from '../../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../../simulation/engine/http.ts';
-import { millisecond } from '../../../simulation/model/duration.ts';
 import { type Omission, omissionOf } from '../../../simulation/model/not-simulated.ts';
 import { noteCapturedListing } from '../../api/task-reads.ts';
 import { activateBySocket } from '../../base/daemon.ts';
@@ -32,9 +32,6 @@ import { inWorld, type ProgramContext } from '../program-context.ts';
 import { watchForRefusal } from '../refusals.ts';
 import type { LabSystem } from '../system.ts';
 import { attempt } from '../wait-until.ts';
-
-/** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
-const clientStartupTime = 50 * millisecond;
 
 const formedSwarm = {
   kind: 'simplification',

@@ -1,6 +1,7 @@
 // What the placement of the services shows about the number of machines.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { defaultCluster } from '../../../lab/setup/cluster.ts';
 import { type Constraint, usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { NodeRole } from '../../../simulation/model/state.ts';
 import type { Settings } from '../load/settings.ts';
@@ -10,7 +11,6 @@ import { isManagerName, namesMachine, type Placement, type Size } from './machin
 type Demand = Pick<Placement, 'constraints' | 'replicas' | 'maxPerMachine'>;
 type StatedSize = Pick<Settings, 'managers' | 'workers' | 'labels'>;
 
-const defaultSize: Size = { managers: 3, workers: 3 };
 /** A file that needs more workers than this probably has a mistake, which the check then shows. */
 const maxWorkers = 20;
 
@@ -22,8 +22,8 @@ export function sizeFor(placed: readonly Demand[], stacks: number, settings: Sta
   const isOnManager = placed.every(isOnAnyManager) || placed.every(isOnNamedManager);
   if (stacks > 1 && isOnManager && isOneMachine(smallestSize(placed, settings)))
     return { managers: 1, workers: 0 };
-  const { managers = defaultSize.managers } = settings;
-  const { workers = Math.max(defaultSize.workers, workersNeeded(placed, managers)) } = settings;
+  const { managers = defaultCluster.managers } = settings;
+  const { workers = Math.max(defaultCluster.workers, workersNeeded(placed, managers)) } = settings;
   return { managers, workers };
 }
 

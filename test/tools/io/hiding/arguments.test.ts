@@ -1,8 +1,8 @@
 // Passwords among the arguments of a container, and values that are hidden in one place and used in another.
 
 import { expect, test } from 'vitest';
-import { defaultCluster } from '../../../../src/lab/session/plan/read.ts';
 import { Session } from '../../../../src/lab/session/session.ts';
+import { defaultCluster } from '../../../../src/lab/setup/cluster.ts';
 import { masked, separateValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { hidePastValuesIn } from '../../../../src/tools/io/hiding/watch.ts';
 
