@@ -39,7 +39,7 @@ export const managers: readonly Mutant[] = [
     file: 'src/simulation/manager/round.ts',
     anchor: 'index: applied,',
     replacement: 'index: applied - 1,',
-    caughtIn: 'test/tools/self-test/recovery.slow.test.ts',
+    caughtIn: 'test/simulation/cluster/edge/snapshots.test.ts',
   },
   {
     id: 'M-48',
