@@ -131,6 +131,16 @@ const cases: readonly Case[] = [
     says: /tasks of web on worker1 elsewhere[^.]+\.\s+Containers of web: 2 on worker2. Before the fault: 1 on worker1 and 1 on worker2/,
   },
   {
+    name: 'an update that ends a long outage is not its cause',
+    frontEnd: 'report',
+    flags: { '--replicas': '2', '--constraint': 'node.role==worker' },
+    condition: 'spread',
+    limit: 120,
+    steps: ['drain worker1 at 20s for 8s', '200 service update -d --force web'],
+    checks: 'length',
+    says: /^ *"enough" does not hold.*moves no task back/s,
+  },
+  {
     name: 'the outage of an invariant ends',
     frontEnd: 'report',
     flags: pinned,

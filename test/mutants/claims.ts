@@ -20,7 +20,7 @@ const faults: readonly Omit<Mutant, 'id' | 'caughtIn'>[] = [
   {
     title: 'any brief state is the cause of a long outage',
     file: 'src/lab/observe/cause/outage-causes.ts',
-    anchor: '(isPast ? calm : readings)',
+    anchor: '(isMostlyCalm ? calm : readings)',
     replacement: 'readings',
   },
   {

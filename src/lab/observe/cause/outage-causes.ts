@@ -16,7 +16,7 @@ export type Reading = Cause | undefined;
  * @param all the readings of the whole outage
  */
 export function longestCause(given: readonly Reading[], all = given): Cause | undefined {
-  const readings = withoutPastStates(given);
+  const readings = withoutBriefStates(given);
   const hasFailedRequests = readings.some(({ kind }) => kind === 'not serving');
   const [longest] = groupsOf(readings.toReversed(), phaseOf).toSorted(
     byDescending(
@@ -50,15 +50,19 @@ export function longestCause(given: readonly Reading[], all = given): Cause | un
 }
 
 /**
- * A state that has ended is no cause if the condition then stays false for longer, without anything wrong. The
- * exception is a condition that counts requests, whose window goes on seeing that state.
+ * A brief state is no cause if the condition is false for most of the outage, before or after that state, without
+ * anything wrong. The exception is a condition that counts requests, whose window goes on seeing that state.
  */
-function withoutPastStates(readings: readonly Reading[]): readonly Cause[] {
+function withoutBriefStates(readings: readonly Reading[]): readonly Cause[] {
   const isTrouble = (each: Reading): boolean =>
     each !== undefined && each.kind !== 'unknown' && each.kind !== 'replaced';
-  const calm = readings.slice(readings.findLastIndex(isTrouble) + 1);
-  const isPast = 2 * calm.length > readings.length && !calm.some((each) => each && 'hasWindow' in each);
-  return (isPast ? calm : readings).filter((each) => each !== undefined);
+  // A calm period that is longer than half of the outage includes its middle.
+  const middle = Math.floor(readings.length / 2);
+  const start = readings.slice(0, middle).findLastIndex(isTrouble) + 1;
+  const end = readings.findIndex((each, i) => i >= middle && isTrouble(each));
+  const calm = readings.slice(start, end < 0 ? undefined : end);
+  const isMostlyCalm = 2 * calm.length > readings.length && !calm.some((each) => each && 'hasWindow' in each);
+  return (isMostlyCalm ? calm : readings).filter((each) => each !== undefined);
 }
 
 /** Without an update, a task would still run although the registry is down. Swarm soon deletes that task's record. */
