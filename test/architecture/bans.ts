@@ -120,6 +120,7 @@ export const mayAwait: readonly string[] = [
   'src/apps/web/worker/questions.ts',
   'src/apps/web/worker/run.ts',
   'src/apps/web/worker/steps.ts',
+  'src/apps/web/worker/typing.ts',
   'src/apps/web/worker/what-if.ts',
   'src/apps/web/worker/why.ts',
   'src/apps/web/worker/worlds.ts',

@@ -28,9 +28,12 @@ export class Pace {
   #violationsSeen = 0;
   /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
   #remainder = 0;
+  /** The wall-clock time of the last turn. */
+  #lastTurnAt: number;
 
   constructor(clock: () => number) {
     this.#clock = clock;
+    this.#lastTurnAt = clock();
   }
 
   /** The chosen speed, or less during slow motion. */
@@ -38,6 +41,18 @@ export class Pace {
     return this.#clock() < Math.max(this.#electionShownUntil, this.#losses.shownUntil)
       ? Math.min(slowMotion, this.speed)
       : this.speed;
+  }
+
+  /** The wall-clock milliseconds from the last turn to the turn that starts at `now`. */
+  takeElapsed(now: number): number {
+    const elapsed = now - this.#lastTurnAt;
+    this.#lastTurnAt = now;
+    return elapsed;
+  }
+
+  /** No virtual time becomes due for the wall-clock time since the last turn. */
+  skipElapsed(): void {
+    this.#lastTurnAt = this.#clock();
   }
 
   /** The whole microseconds of virtual time that are due after `elapsed` wall-clock milliseconds at `speed`. */
