@@ -167,6 +167,11 @@ export function labProgram(context: ProgramContext): ShellProgram {
   };
 }
 
+/** `lab` for a query of the playground. Unlike `labProgram`, it records no failure in the session. */
+export function plainLabProgram(context: ProgramContext): ShellProgram {
+  return terminalProgram(context, (args, terminal) => lab(args, context.session, withWordWrap(terminal)));
+}
+
 /**
  * Wraps a command so that its failure is reported with its error message, even where the shell would drop the
  * exit code: in a pipeline, or before `&&`.
