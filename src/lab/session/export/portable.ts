@@ -50,7 +50,7 @@ export function effectsOf(text: string): Effects | undefined {
 const setOf = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));
 
 const neverReadInput =
-  setOf(`: true false echo printf test [ pwd ls mkdir touch chmod date hostname uname whoami id nproc ip getent
+  setOf(`: true false echo printf test [ pwd ls mkdir touch mv rm chmod date hostname uname whoami id nproc ip getent
   seq basename dirname sleep ping systemctl service help clear`);
 const shellChangers = setOf('cd export unset');
 /** They read standard input unless they are given a file. */
