@@ -1,5 +1,5 @@
 // Runs a read-only command line in a throwaway copy of the world, the shell and the files. The run itself is
-// never touched, so its digest and plan do not depend on what was queried.
+// never changed, so its digest and plan do not depend on what was queried.
 
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { builtins } from '../../../lab/bash/builtins/builtins.ts';
@@ -7,17 +7,21 @@ import { FileNode, type FileTree, Folder, type Node } from '../../../lab/bash/fi
 import { isUnfinished, Keyboard } from '../../../lab/bash/interact.ts';
 import { evaluateText, runShellToExit } from '../../../lab/bash/lifecycle.ts';
 import { createShell } from '../../../lab/bash/programs.ts';
-import type { Shell } from '../../../lab/bash/shell.ts';
+import type { Shell, ShellProgram } from '../../../lab/bash/shell.ts';
 import { Descriptors, Printer } from '../../../lab/bash/streams.ts';
 import { type CommandNode, parseBash, ShellSyntaxError, type WordNode } from '../../../lab/bash/syntax.ts';
 import { Tools } from '../../../lab/bash/tools/tools.ts';
+import { expect } from '../../../lab/commands/checks.ts';
+import { readOnlyCommands } from '../../../lab/commands/inspect.ts';
 import { Session } from '../../../lab/session/session.ts';
-import { Interrupt } from '../../../lab/shell/program-context.ts';
+import { Interrupt, type ProgramContext } from '../../../lab/shell/program-context.ts';
+import { plainLabProgram } from '../../../lab/shell/programs/docker.ts';
 import { LabSystem, loginEnvironment, promptAt } from '../../../lab/shell/system.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { copyPlain } from '../../../simulation/sim/copy.ts';
 import type { Run } from './run.ts';
 
-/** Commands that leave the shell unchanged. Changes to the swarm or to files are detected while they run. */
+/** Commands that leave the shell unchanged. Changes to the swarm, to files or to docker's settings are detected while they run. */
 const readers = new Set(
   'docker lab help clear cat ls pwd echo date hostname whoami grep egrep fgrep head tail wc sort uniq cut tr column sed awk jq diff'.split(
     ' ',
@@ -36,19 +40,15 @@ export function query(run: Run, machine: string, line: string): string | undefin
   const session = copyOf(run.session);
   const tools = new Tools();
   const keyboard = new Keyboard();
-  const lab = new LabSystem({
-    session,
-    tools,
-    interrupt: new Interrupt(),
-    typing: { keyboard, promptOf: promptAt },
-  });
+  const context = { session, tools, interrupt: new Interrupt(), typing: { keyboard, promptOf: promptAt } };
+  const lab = new LabSystem({ ...context, programs: [['lab', labProgramFor(run.session, context)]] });
   const files = lab.filesOf(host);
   const programs = files.find('/usr/bin');
   for (const [name, node] of userFiles(run.terminals.filesOf(host)))
     files.root.entries.set(name, clone(node));
   // The original lacks the interactive programs until its first terminal has been opened.
   if (programs !== undefined) files.put('/usr/bin', programs);
-  const filesBefore = fingerprint(files);
+  const before = fingerprint(files, session);
 
   let output = '';
   let isRejected = false;
@@ -84,7 +84,21 @@ export function query(run: Run, machine: string, line: string): string | undefin
     if (tools.isWaiting) tools.runNext();
     else session.fibers.step(deadline);
   }
-  return isRejected || fingerprint(files) !== filesBefore ? undefined : output;
+  return isRejected || fingerprint(files, session) !== before ? undefined : output;
+}
+
+/**
+ * The copy lacks what the session has observed, such as measurements and waiting commands. The questions of `lab`
+ * change nothing and take no time, so they read the original.
+ */
+function labProgramFor(original: Session, context: ProgramContext): ShellProgram {
+  const [onOriginal, onCopy] = [plainLabProgram({ ...context, session: original }), plainLabProgram(context)];
+  return (call) => {
+    const isQuestion = readOnlyCommands.some(
+      (command) => command !== expect && command.name === call.args[0],
+    );
+    return isQuestion ? onOriginal(call) : onCopy(call);
+  };
 }
 
 /** Whether a line consists only of simple commands that are readers or do not exist. */
@@ -128,10 +142,7 @@ function literalOf({ parts: [part, ...more] }: WordNode): string | undefined {
 function copyOf(original: Session): Session {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   session.copy(original);
-  const { currentContext, contexts, formats } = original.docker;
-  session.docker.currentContext = currentContext;
-  for (const [name, context] of contexts) session.docker.contexts.set(name, context);
-  for (const [name, format] of formats) session.docker.formats.set(name, format);
+  Object.assign(session.docker, copyPlain(original.docker));
   return session;
 }
 
@@ -150,10 +161,12 @@ function clone(node: Node): Node {
   return folder;
 }
 
-function fingerprint(files: FileTree): string {
+/** What a line can change besides the swarm: the files, and the contexts and logins of the docker client. */
+function fingerprint(files: FileTree, { docker }: Session): string {
   const contentOf = (node: Node): unknown => {
     if (node.kind === 'folder') return [...node.entries].map(([name, entry]) => [name, contentOf(entry)]);
     return node.kind === 'file' ? node.text : node.target;
   };
-  return JSON.stringify(userFiles(files).map(([name, node]) => [name, contentOf(node)]));
+  const contents = userFiles(files).map(([name, node]) => [name, contentOf(node)]);
+  return JSON.stringify([contents, docker], (_key, value) => (value instanceof Map ? [...value] : value));
 }
