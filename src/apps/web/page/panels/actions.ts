@@ -184,9 +184,11 @@ export function serviceActions(id: string): readonly (Action | Choice)[] {
             : []),
         ]
       : []),
-    update === undefined
-      ? { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` }
-      : { what: actions.rollback(name), line: `docker service rollback ${name}` },
+    { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` },
+    // An automatic rollback leaves no previous spec, and after a manual one it is the spec that was taken back.
+    ...(update === undefined || update.startsWith('rollback')
+      ? []
+      : [{ what: actions.rollback(name), line: `docker service rollback ${name}` }]),
     ...failingUpdates(service),
     ...loadActions(service),
     { what: actions.tasks, line: `docker service ps ${name}` },
