@@ -33,6 +33,8 @@ export type ToWorker =
       /** Leaves the branches as they are if they have work of the user's. */
       readonly keepsWork?: boolean;
     }
+  /** The answer to `may-discard`. */
+  | { readonly kind: 'discard'; readonly discards: boolean }
   /** The user typed a line at a machine. In the past, a line that is not read-only starts a branch. */
   | {
       readonly kind: 'line';
@@ -242,6 +244,8 @@ export interface Answers {
 export type ToPage =
   | { readonly kind: 'frame'; readonly frame: Frame }
   | { readonly kind: 'begun'; readonly outcome: BeginOutcome }
+  /** A typed command starts another world in place of the user's work. The worker stands still until `discard`. */
+  | { readonly kind: 'may-discard' }
   /**
    * Terminal output of the shown branch. With `all` it replaces the earlier output. It includes submitted lines
    * with their prompts, so the page adds only the line being typed. `clickMark` precedes the prompt of a line that

@@ -21,6 +21,7 @@ import { followNetwork, network } from './state/network.ts';
 import { notify } from './state/notices.ts';
 import { takeOutcome } from './state/open-world.ts';
 import { followChoices, language, terminal } from './state/preferences.ts';
+import { mayDiscard } from './state/replace.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
 import { answered, connect, tell, type WorkerPort } from './state/worker-link.ts';
@@ -69,6 +70,9 @@ export function take(message: ToPage): void {
       break;
     case 'begun':
       takeOutcome(message.outcome);
+      break;
+    case 'may-discard':
+      void mayDiscard({ what: 'commands' }).then((discards) => tell({ kind: 'discard', discards }));
       break;
     case 'answer':
       answered(message);

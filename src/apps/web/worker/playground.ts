@@ -9,6 +9,7 @@ import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
 import { Comparison } from './comparison.ts';
+import { DiscardGuard } from './discard-guard.ts';
 import { Frames, objectCount } from './frames.ts';
 import type { FrameMasks } from './hidden-values.ts';
 import { Lessons } from './lessons.ts';
@@ -20,6 +21,7 @@ import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { focusOf, startOf } from './trial.ts';
 import { Typing } from './typing.ts';
+import { restoreDiscarded } from './what-if.ts';
 import { type Why, whyHere } from './why.ts';
 import { hasWork, trialIndex } from './work.ts';
 import { openWorld, type PageBranch, runOf } from './worlds.ts';
@@ -47,6 +49,7 @@ export class Playground {
   readonly #lessons: Lessons;
   readonly #pastPlayer: PastPlayer;
   readonly #typing: Typing;
+  readonly #discardGuard: DiscardGuard;
   /** Whether the simulation cannot keep up with the chosen speed. */
   #isTooSlow = false;
   /**
@@ -92,11 +95,13 @@ export class Playground {
       pastPlayer: this.#pastPlayer,
       terminals: this.#terminals,
     });
+    this.#discardGuard = new DiscardGuard(this.#branches, this.#lessons, post);
     this.#maxObjects = maxObjects;
   }
 
   /** Handles a message from the page. */
   async take(message: ToWorker): Promise<void> {
+    if (message.kind !== 'discard' && this.#discardGuard.askIfDue()) return this.#discardGuard.hold(message);
     if (message.kind === 'begin') {
       let outcome: BeginOutcome = 'failed';
       try {
@@ -126,6 +131,9 @@ export class Playground {
         await (message.beside === undefined
           ? this.#typing.type(message)
           : this.#comparison.type(message, message.beside));
+        break;
+      case 'discard':
+        await this.#answerDiscard(message.discards);
         break;
       case 'interrupt':
         this.#typing.interrupt(message);
@@ -195,7 +203,7 @@ export class Playground {
   async turn(budget: number): Promise<void> {
     const started = this.#clock();
     const elapsed = this.#pace.takeElapsed(started);
-    if (this.#branches.all.length === 0) return;
+    if (this.#branches.all.length === 0 || this.#discardGuard.askIfDue()) return;
     const { served } = this.#branches.run;
     const player = this.#lessons.shown ?? this.#branches.run;
     // Compared branches advance together.
@@ -301,6 +309,20 @@ export class Playground {
     this.#pace.skipElapsed();
   }
 
+  /** If the user declines, the lines that have followed the command are dropped, because they meant the new world. */
+  async #answerDiscard(discards: boolean): Promise<void> {
+    const question = this.#discardGuard.close();
+    if (question === undefined) return;
+    if (!discards) {
+      const { all, shown, branch } = this.#branches;
+      all[shown] = { ...branch, run: await restoreDiscarded(question.world) };
+      this.#show(shown);
+      // The replay has taken wall-clock time, which must not count as watched.
+      this.#pace.skipElapsed();
+    }
+    for (const message of question.held) if (discards || message.kind !== 'line') await this.take(message);
+  }
+
   /** Shows the comparison branch, with the shown branch beside it. */
   #swapCompared(branch: number): void {
     const { shown, now } = this.#branches;
@@ -314,8 +336,9 @@ export class Playground {
     this.#branches.show(branch);
     this.#pastPlayer.reset();
     this.#pace.switchTo(this.#branches.run);
-    // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
+    // Restoring the branch may have run its `swarmlab run` or `lab cluster` command again, which needs no reaction.
     this.#branches.run.replay = undefined;
+    this.#branches.run.discarded = undefined;
     this.#frames.startOver();
   }
 
@@ -333,7 +356,7 @@ export class Playground {
   };
 
   #sendFrame(): void {
-    if (this.#lessons.recorder.isRepeating) return;
+    if (this.#lessons.recorder.isRepeating || this.#discardGuard.askIfDue()) return;
     const started = this.#clock();
     const run = this.#branches.run;
     this.#pace.detectViolation(run);

@@ -12,6 +12,7 @@ import { RequestTraces } from '../../../lab/observe/view-model/network/request-t
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
+import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import type { PlaygroundState } from '../../../lab/session/saved-session.ts';
 import { Session } from '../../../lab/session/session.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
@@ -50,6 +51,15 @@ export interface TypedLine {
   readonly clicked: boolean;
   /** A `command` of a lesson is not shown, nor is its output. `end` is no command: it ends a hidden setup. */
   readonly hidden?: 'command' | 'end';
+}
+
+/** What repeats a world that a command has replaced, up to that moment. */
+export interface DiscardedWorld {
+  readonly base: Base;
+  readonly lines: readonly TypedLine[];
+  /** How many of the first lines were carried over from the world before it. */
+  readonly carriedCount: number;
+  readonly end: number;
 }
 
 const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
@@ -111,6 +121,10 @@ export class Run {
   /** What the playground has added to the session of `base`. */
   saved: PlaygroundState | undefined;
   lines: TypedLine[] = [];
+  /** The plan lines that have led to the session of `base`, if the playground has saved them all. */
+  savedLines: readonly PlanLine[] = [];
+  /** The world that a command has just replaced. Asking the user about it is up to the caller. */
+  discarded: DiscardedWorld | undefined;
   /** Set if this run only mirrors the run of a server. */
   served: ServerRun | undefined;
   /** Receives the output of commands, without the typed lines. */
@@ -134,6 +148,7 @@ export class Run {
     const first: WorldSetup = { seed: '1', cluster: { managers: 1 }, fresh: true };
     this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
     if (base.kind === 'session') this.saved = this.session.load(base.text);
+    if (this.saved?.hasAllLines) this.savedLines = this.session.plan.lines;
     this.properties = new PropertyHistory(this.session);
     this.terminals = new Terminals({
       session: this.session,
@@ -153,15 +168,22 @@ export class Run {
     });
     [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
     if (base.kind === 'session' && base.isFile) restoreSession(this);
+    let { world } = this.swarm;
+    let carriedCount = 0;
     // `lab cluster` and similar commands switch to another world, whose time starts again.
     this.session.onWorldReplaced(() => {
       const { session } = this;
+      if (this.lines.length > carriedCount)
+        this.discarded = { base: this.base, lines: this.lines, carriedCount, end: world.now };
+      world = session.swarm.world;
       this.saved = undefined;
+      this.savedLines = [];
       this.base =
-        session.swarm.world.origin === undefined
+        world.origin === undefined
           ? { kind: 'cluster', beginning: session.beginning }
           : { kind: 'session', text: session.save() };
       this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
+      carriedCount = this.lines.length;
       for (const transcript of this.transcripts.values()) transcript.restartClock();
       [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
     });

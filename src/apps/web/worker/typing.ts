@@ -63,8 +63,14 @@ export class Typing {
         await run.freeTerminal(machine);
       }
       run.type(machine, text, clicked);
+      const { swarm, now } = run;
       // A program that runs its own simulations continues in later turns, so the page can show and stop it.
-      await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
+      const mayContinue = (): boolean => !run.terminals.isComputing;
+      if (lesson !== undefined) await lesson.advance(now, mayContinue);
+      // The time of a new world starts again, so it must not advance to the time of the old one.
+      else await run.advance(now, () => mayContinue() && run.swarm === swarm);
+      // The parent of a new branch keeps its world.
+      if (!isPresent) run.discarded = undefined;
       return;
     }
     const { formatTime, formatOutput } = this.#branches.run;

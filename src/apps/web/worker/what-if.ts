@@ -1,14 +1,32 @@
 // Derives a run from an existing one: the same up to a moment, or with a variation.
 
 import { resized } from '../../../lab/setup/cluster.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
 import type { Variation } from '../protocol.ts';
-import { type Base, Run, type TypedLine } from './run.ts';
+import { type Base, type DiscardedWorld, Run, type TypedLine } from './run.ts';
 
 /** Replays a run up to a moment. */
 export async function sameUntil(run: Run, at: number): Promise<Run> {
   const same = beginSame(run, at);
   await same.repeat(run.lines, at);
   return same;
+}
+
+/**
+ * Replays a world without the line that has discarded it, and without the lines typed ahead at that terminal.
+ * That line is nearly always the last one, so the search starts there.
+ */
+export async function restoreDiscarded({ base, lines, carriedCount, end }: DiscardedWorld): Promise<Run> {
+  for (let suspect = lines.length - 1; ; suspect--) {
+    assert(suspect >= 0, 'a typed line has discarded the world');
+    const run = new Run(base);
+    await run.repeat(
+      lines.filter(({ machine }, i) => i < suspect || machine !== lines[suspect]?.machine),
+      end,
+    );
+    // The lines that were carried over start the same world again, which discards nothing.
+    if ((run.discarded?.lines.length ?? 0) <= carriedCount) return run;
+  }
 }
 
 /** The copy of a served run starts from its state at `at`, because other clients' commands cannot be typed again. */

@@ -1,14 +1,14 @@
 // Distinguishes the user's own commands from those of a link, a file or a replay, which can be opened again.
 
 import { interruptLine } from '../../../lab/session/plan/command-history.ts';
-import type { Run } from './run.ts';
+import type { DiscardedWorld, Run } from './run.ts';
 import type { PageBranch } from './worlds.ts';
 
 /**
  * Changes with every command, also with one that starts a new world, such as `lab cluster`. The page itself types
  * Ctrl-C, so that does not count.
  */
-function versionOf({ base, lines }: Run): string {
+function versionOf({ base, lines }: Run | DiscardedWorld): string {
   const last = lines.findLastIndex(({ text }) => text !== interruptLine);
   return JSON.stringify([base.kind === 'cluster' ? base.beginning : base.text.length, last, lines[last]?.at]);
 }
@@ -29,6 +29,13 @@ function hasOwnCommands({ run, givenVersion }: PageBranch): boolean {
 
 export function hasWork(branches: readonly PageBranch[]): boolean {
   return branches.some((branch) => branch.parted !== undefined || branch.isLesson || hasOwnCommands(branch));
+}
+
+/** Whether the user had typed a command in a world before the one that has discarded it. */
+export function hadWork({ givenVersion }: PageBranch, world: DiscardedWorld): boolean {
+  const last = world.lines.findLastIndex(({ text }) => text !== interruptLine);
+  const before = { ...world, lines: world.lines.slice(0, last) };
+  return last > 0 && versionOf(before) !== givenVersion && versionOf(world) !== givenVersion;
 }
 
 /** The index for the replay of a trial. It replaces an earlier replay, unless the user has continued that one. */

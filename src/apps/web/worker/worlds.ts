@@ -343,22 +343,27 @@ function whyNoPlan({ base, saved, served, session }: Run): string | undefined {
   return 'the commands that have led to this world are not known, so it has no link and no plan: save it as a session';
 }
 
-/** @throws ScenarioFailure if its commands are hidden or not known */
+/**
+ * Unlike the session's own plan, it also has the lines that a terminal has not read yet, as in a pause.
+ * @throws ScenarioFailure if its commands are hidden or not known
+ */
 function planOf(run: Run): Plan {
-  const { base, lines, now, session } = run;
+  const { savedLines, lines, now, session } = run;
   const refusal = whyNoPlan(run);
   if (refusal !== undefined) throw new ScenarioFailure(refusal);
-  if (base.kind === 'session') return session.plan;
-  const { seed, cluster, fresh }: WorldSetup = base.beginning;
+  const { seed, cluster, fresh }: WorldSetup = session.beginning;
   return {
     swarmlab: 'plan',
     version: 1,
     ...recordedSeed(seed),
     cluster,
     ...(fresh && { fresh }),
-    ...racesMember(base.beginning),
-    ...setMember(base.beginning),
-    lines: lines.map(({ at, machine, text }) => ({ at: formatDuration(at), on: machine, type: text })),
+    ...racesMember(session.beginning),
+    ...setMember(session.beginning),
+    lines: [
+      ...savedLines,
+      ...lines.map(({ at, machine, text }) => ({ at: formatDuration(at), on: machine, type: text })),
+    ],
     until: formatDuration(now),
   };
 }

@@ -50,6 +50,94 @@ describe('a new world', () => {
   });
 });
 
+describe('a typed command that starts another world', () => {
+  const crash = 'lab crash worker1';
+
+  test.each([
+    [[], 'lab cluster --managers 2'],
+    [[], 'lab seed 2'],
+    [['lab fork a'], 'lab load-world a'],
+    [['echo lab cluster --managers 2 > new.sh'], 'bash new.sh'],
+    [[], '(sleep 3; lab seed 2) &'],
+  ])('asks first, and changes nothing if the user declines: %j %s', async (setup, line) => {
+    const visit = await visitWith(...setup, crash);
+    await visit.type(line);
+    await visit.wait(0.2);
+    expect([visit.questionCount, visit.machines[1]?.truth]).toEqual([1, 'off']);
+    await visit.type('touch pasted');
+    await visit.tell({ kind: 'discard', discards: false });
+    await visit.wait(0.2);
+    expect(commandsOf(visit)).toEqual([...setup, crash]);
+    expect([visit.questionCount, visit.machines[1]?.truth]).toEqual([1, 'off']);
+  });
+
+  test('starts that world at its own time if the user agrees, and the lines that follow run there', async () => {
+    const visit = await visitWith(crash);
+    await visit.type('lab cluster --managers 2 --workers 0');
+    await visit.type('touch pasted');
+    await visit.tell({ kind: 'discard', discards: true });
+    expect([visit.frame.machineCount, visit.files]).toEqual([2, ['pasted']]);
+    expect(visit.frame.now).toBeLessThan(10 * second);
+  });
+
+  test('keeps what other terminals have done meanwhile, and the start of the world, if the user declines', async () => {
+    const visit = await visitWith(
+      'lab cluster --managers 2 --workers 1; touch first',
+      'sleep 20; lab seed 2',
+    );
+    await visit.tell({ kind: 'line', machine: 'manager2', text: crash, clicked: false });
+    await visit.wait(0.2);
+    await visit.tell({ kind: 'discard', discards: false });
+    expect([visit.questionCount, commandsOf(visit)]).toEqual([1, [crash]]);
+    expect(visit.machines.map(({ truth }) => truth)).toEqual(['on', 'on', 'off']);
+  });
+
+  test('does not ask if nothing is lost: in a world without work, or on a new branch', async () => {
+    const visit = await Visit.of({ kind: 'plan', plan: firstPlan });
+    for (const line of ['lab cluster --managers 1', 'lab cluster --managers 2', 'touch notes', 'lab seed']) {
+      await visit.type(line);
+      await visit.wait(0.1);
+    }
+    await visit.tell({ kind: 'seek', to: (visit.frame.now ?? 0) - second });
+    await visit.type('lab seed 2');
+    await visit.wait(0.1);
+    expect([visit.questionCount, visit.branches]).toEqual([0, ['main', 'lab seed 2']]);
+  });
+});
+
+describe.each(['a pause', 'the past'])('a line that is typed in %s', (moment) => {
+  async function typeThen(visit: Visit, line: string): Promise<string> {
+    await visit.tell({ kind: 'speed', speed: 0 });
+    if (moment === 'the past') await visit.tell({ kind: 'seek', to: (visit.frame.now ?? 0) - second });
+    visit.output = '';
+    await visit.type(line);
+    return visit.output;
+  }
+
+  test('reads the measurements, the waiting commands and the contexts of its session', async () => {
+    const visit = await visitWith(
+      'docker context create prod --docker host=ssh://worker1; docker service create -d --name web nginx',
+      "lab measure 'web.running >= 1'",
+      'docker service scale -d web=0',
+      'docker service create --name stuck --constraint node.hostname==none nginx > /dev/null &',
+    );
+    const { lines } = JSON.parse(await visit.save('plan'));
+    expect(await typeThen(visit, 'lab outages')).toMatch(/ no +web.running >= 1\n/);
+    expect(await typeThen(visit, 'lab explain stuck')).toContain('waits for stuck to converge');
+    expect(await typeThen(visit, 'docker context ls')).toMatch(/^prod /m);
+    expect([visit.branches, JSON.parse(await visit.save('plan')).lines]).toEqual([['main'], lines]);
+  });
+
+  test.each(['docker context create logs --docker host=ssh://worker1', 'docker context use info'])(
+    'is in the plan if it changes the settings of the client: %s',
+    async (line) => {
+      const visit = await visitWith('docker context create info --docker host=ssh://worker1');
+      await typeThen(visit, line);
+      expect(JSON.parse(await visit.save('plan')).lines.at(-1).type).toBe(line);
+    },
+  );
+});
+
 test('the replay of a cell replaces an earlier one only if the user has not continued it', async () => {
   const visit = await visitWith();
   const plan = { ...small, until: '30s' };
@@ -122,13 +210,24 @@ describe('a saved session', () => {
     await expectWorkspace(await Visit.of(file(await visit.save('session'))));
   });
 
-  test('has its past and its shells, and the files of an earlier world', async () => {
-    const visit = await visitWith(
-      'echo a > notes',
-      'lab cluster --managers 2',
-      'name=web',
-      'lab crash manager2',
+  test('that is loaded without a replay has the lines in its plan that wait in a pause', async () => {
+    const { content }: { content: SessionContent } = JSON.parse(stored);
+    const visit = await Visit.of(
+      file(sessionText({ ...content, beginning: { ...content.beginning, seed: 'b' } })),
     );
+    const lines = ['docker network create a', 'docker context create prod --docker host=ssh://manager1'];
+    for (const line of lines) await visit.type(line);
+    const plan: Plan = JSON.parse(await visit.save('plan'));
+    expect(plan.lines.slice(3).map(({ type }) => type)).toEqual(lines);
+  });
+
+  test('has its past and its shells, and the files of an earlier world', async () => {
+    const visit = await visitWith('echo a > notes', 'lab cluster --managers 2');
+    await visit.tell({ kind: 'discard', discards: true });
+    for (const line of ['name=web', 'lab crash manager2']) {
+      await visit.type(line);
+      await visit.wait(0.2);
+    }
     const opened = await Visit.of(file(await visit.save('session')));
     // The first event writes the file again.
     expect(opened.frame.marks?.timelineEvents.slice(1)).toEqual(visit.frame.marks?.timelineEvents);

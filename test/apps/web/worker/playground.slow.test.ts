@@ -347,6 +347,7 @@ test.each([
 ])('the rest of a line that starts another world is replayed: %s', async (line) => {
   const visitor = await visit();
   await visitor.type(line);
+  await visitor.tell({ kind: 'discard', discards: true });
   await visitor.wait(10);
   expect(visitor.tasks()).toContainEqual(expect.stringMatching(/^late.1 running/));
   const { text, digest } = await visitor.ask({ about: 'file', as: 'page' });
@@ -477,6 +478,7 @@ test('files and a script that starts a new world are replayed from a link', asyn
   const script = 'lab cluster --managers 1 --workers 1\ndocker service create -d --name late nginx\n';
   await visitor.type(`cat > new.sh <<'END'\n${script}END`);
   await visitor.type('bash new.sh');
+  await visitor.tell({ kind: 'discard', discards: true });
   await visitor.wait(8);
   expect(visitor.tasks()).toEqual([expect.stringMatching(/^late.1 running/)]);
   const other = new Visitor();

@@ -13,6 +13,8 @@ import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import type { MachineViewModel } from '../../../../src/lab/observe/view-model/view-model.ts';
 
 export class Visit {
+  /** Receives each message of the worker. */
+  onMessage: ((message: ToPage) => void) | undefined;
   #clock = 0;
   readonly #playground = new Playground(
     (message) => this.#receive(message),
@@ -25,6 +27,8 @@ export class Visit {
   /** That of the branch that is shown. */
   trial: TrialFocus | undefined;
   files: readonly string[] = [];
+  /** How often the worker has asked whether a command may discard the world. */
+  questionCount = 0;
   readonly prompts = new Map<string, string | undefined>();
   /** The latest one. */
   answer: Extract<ToPage, { kind: 'answer' }>['answer'] | undefined;
@@ -41,6 +45,7 @@ export class Visit {
   }
 
   #receive(message: ToPage): void {
+    this.onMessage?.(message);
     if (message.kind === 'frame') {
       const { beside, ...kept } = this.frame;
       this.frame = { ...kept, ...message.frame };
@@ -53,6 +58,7 @@ export class Visit {
     else if (message.kind === 'prompt') this.prompts.set(message.machine, message.prompt);
     else if (message.kind === 'answer') this.answer = message.answer;
     else if (message.kind === 'notice') this.notices.push(message.notice);
+    else if (message.kind === 'may-discard') this.questionCount++;
     else if (message.kind === 'begun') this.outcome = message.outcome;
   }
 
@@ -65,7 +71,7 @@ export class Visit {
   }
 
   /** Pauses, and saves or shares. Rejects if the worker refuses. */
-  async save(as: 'plan' | 'link' | 'session' | 'page'): Promise<string> {
+  async save(as: 'plan' | 'script' | 'link' | 'session' | 'page'): Promise<string> {
     await this.tell({ kind: 'speed', speed: 0 });
     await this.tell({ kind: 'ask', id: 0, question: { about: 'file', as, isPaused: true } });
     if (this.answer !== undefined && 'digest' in this.answer) return this.answer.text;

@@ -6,8 +6,8 @@ import { branches } from './world.ts';
 
 /** The work that a replacement discards. */
 export type Loss =
-  | { readonly what: 'swarm' | 'check' }
-  | { readonly what: 'files' | 'edits'; readonly names: readonly string[] };
+  | { readonly what: 'swarm' | 'commands' | 'check' }
+  | { readonly what: 'files' | 'deletion' | 'edits'; readonly names: readonly string[] };
 
 /** New content that has been read and checked. */
 export interface Replacement {
@@ -47,8 +47,8 @@ export async function replace(read: () => Content | Promise<Content>): Promise<b
   return true;
 }
 
-/** A new question cancels an open one. */
-function mayDiscard(loss: Loss): Promise<boolean> {
+/** Asks the user. A new question cancels an open one. */
+export function mayDiscard(loss: Loss): Promise<boolean> {
   question.peek()?.answer(false);
   return new Promise((resolve) => {
     const answer = (discards: boolean): void => {
