@@ -1,4 +1,4 @@
-// The swarm that a first-time user sees.
+// The swarms with which the page starts: the one that a first-time user sees, an empty one, and bare machines.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { recordedSeed } from '../../lab/session/seed-format.ts';
@@ -12,6 +12,23 @@ export const emptyPlan: Plan = {
   cluster: { managers: 3, workers: 3 },
   lines: [],
 };
+
+export const zoneNames = 'abcde';
+
+/**
+ * Machines that are in no swarm yet. Those of each role are dealt to the zones a, b, c ... in turn. A zone is an
+ * engine label, because only a member of a swarm can have node labels.
+ */
+export function barePlan(managers: number, workers: number, zones: number): Plan {
+  const inZones = (role: string, count: number) =>
+    Array.from(
+      { length: count },
+      (_, i) => [`${role}${i + 1}`, { engineLabels: { zone: zoneNames.charAt(i % zones) } }] as const,
+    );
+  const nodes =
+    zones > 0 && Object.fromEntries([...inZones('manager', managers), ...inZones('worker', workers)]);
+  return { ...emptyPlan, cluster: { managers, workers, ...(nodes && { nodes }) }, fresh: true };
+}
 
 /** The name and port are unusual, so that they do not clash with the user's own services. */
 const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.28' } as const;

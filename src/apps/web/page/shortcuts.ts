@@ -1,6 +1,6 @@
 // Keyboard shortcuts. They are off in text fields, menus and dialogs.
 
-import { showKeys } from './panels/dialogs.tsx';
+import { isDialogOpen, showKeys } from './panels/dialogs.tsx';
 import { goToChapter, narration } from './state/chapters.ts';
 import { editNewest } from './state/editor.ts';
 import { tab } from './state/preferences.ts';
@@ -57,10 +57,10 @@ function actionOf(event: KeyboardEvent): (() => void) | undefined {
 
 export function listenToKeys(): void {
   addEventListener('keydown', (event) => {
+    if (isDialogOpen()) return;
     const { target, key } = event;
     const types =
-      target instanceof HTMLElement &&
-      target.closest('input, textarea, dialog, [role="menu"], .xterm') !== null;
+      target instanceof HTMLElement && target.closest('input, textarea, [role="menu"], .xterm') !== null;
     // Space presses a button that has the focus.
     const presses =
       key === ' ' && target instanceof HTMLElement && target.closest('button, summary, a') !== null;

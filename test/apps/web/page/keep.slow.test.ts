@@ -109,6 +109,42 @@ describePage('keeping work', 'vite.web.config.ts', (open) => {
     await isOff(page, 'worker1');
   });
 
+  test('a dialog takes the keys, a session names its branch, and `lab cluster` asks first', async () => {
+    const page = await open(await crashLink(), laptop);
+    const typeLine = async (line: string): Promise<void> => {
+      await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+      await page.keyboard.insertText(line);
+      await page.keyboard.press('Enter');
+    };
+    await isOff(page, 'worker1');
+    await page.getByRole('slider').press('ArrowLeft');
+    await typeLine('lab crash worker2');
+    await isOff(page, 'worker2');
+    const moment = await momentOf(page);
+
+    await page.getByRole('button', { name: `${t.branch} lab crash` }).click();
+    await page.getByRole('menuitem', { name: t.rename }).click();
+    await page.keyboard.type('no n\n');
+    await button(page, `${t.branch} no n`).and(page.locator(':focus')).waitFor();
+    await button(page, t.save).click();
+    await page.getByRole('menuitem', { name: t.saveSessionOf('no n') }).press('Escape');
+
+    await typeLine('lab cluster --managers 1');
+    await page.getByRole('dialog').waitFor();
+    await page.keyboard.type('n ');
+    // The focus falls to the body when the element that has it is removed.
+    await page.getByRole('dialog').blur();
+    await page.keyboard.type('n ');
+    await answer(page, { what: 'commands' }, false);
+    await typeLine('lab crash worker3');
+    await isOff(page, 'worker3');
+    await isOff(page, 'worker2');
+    expect(await momentOf(page)).toBe(moment);
+    await typeLine('lab cluster --managers 1');
+    await answer(page, { what: 'commands' }, true);
+    await page.getByRole('tab', { name: 'manager2' }).waitFor({ state: 'detached' });
+  });
+
   test('a file replaces another only after a question', inFullRun, async () => {
     const page = await open(await crashLink(), laptop);
     await isOff(page, 'worker1');

@@ -179,6 +179,9 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await audit(page, 'first visit');
 
     await button(page, t.buildSwarm).click();
+    await page.getByLabel(t.machineCounts.workers, { exact: true }).fill('3');
+    await audit(page, 'build a swarm');
+    await button(page, t.createMachines).click();
     await page.getByRole('button', { name: t.actions.initSwarm }).click();
     await page.getByRole('button', { name: t.actions.join('worker1', 'worker') }).click();
     await shows(page, /This node joined a swarm as a worker/);
@@ -191,9 +194,9 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
       await page.getByRole('dialog', { name: question }).getByRole('button', { name: answer }).click();
     };
     await startOver(t.cancel);
-    expect(await page.getByRole('article').count()).toBe(3);
+    expect(await page.getByRole('article').count()).toBe(4);
     await startOver(discard);
-    await page.getByRole('article', { name: 'worker3' }).waitFor();
+    await page.getByRole('article', { name: 'manager3' }).waitFor();
   });
 
   test(

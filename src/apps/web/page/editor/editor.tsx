@@ -10,12 +10,14 @@ import { Modal } from '../panels/dialogs.tsx';
 import {
   commandFor,
   type Draft,
+  deleteFile,
   draft,
   edit,
   isChanged,
   kindOf,
   run,
   saveDraft,
+  savedName,
   unusedName,
 } from '../state/editor.ts';
 import { chooseFile } from '../state/files.ts';
@@ -37,7 +39,9 @@ export function Editor({ file }: { readonly file: Draft }): JSX.Element {
   const kind = kindOf(file);
   const command = commandFor(file);
   const isNamed = file.name !== '';
-  const all = [...files.value.filter(({ name }) => name !== file.name), file];
+  const oldName = savedName(file);
+  const others = files.value.filter(({ name }) => name !== file.name && name !== oldName);
+  const all = [...others, file];
   const check = (path: string) => saveAnd(() => newCheck({ folder: 'stack', files: all, path }));
   const switchTo = (name: string) => saveAnd(() => edit(name));
   return (
@@ -60,16 +64,19 @@ export function Editor({ file }: { readonly file: Draft }): JSX.Element {
             }}
           />
         </label>
-        {files.value
-          .filter(({ name }) => name !== file.name)
-          .map(({ name }) => (
-            <button key={name} type="button" class="quiet" onClick={() => switchTo(name)}>
-              <code>{name}</code>
-            </button>
-          ))}
+        {others.map(({ name }) => (
+          <button key={name} type="button" class="quiet" onClick={() => switchTo(name)}>
+            <code>{name}</code>
+          </button>
+        ))}
         <button type="button" class="quiet" onClick={() => switchTo(unusedName('stack', 'yml'))}>
           {t.newFile}
         </button>
+        {oldName !== undefined && (
+          <button type="button" class="quiet" onClick={() => void deleteFile(oldName)}>
+            {t.deleteFile}
+          </button>
+        )}
         <button type="button" class="quiet" onClick={chooseFile}>
           {t.openFile}
         </button>

@@ -1,9 +1,9 @@
-// Modal dialogs: the shortcuts, a link to copy, renaming a branch, and the question before work is discarded.
-// Esc closes them.
+// Modal dialogs: the shortcuts, a link to copy, renaming a branch, building a swarm, and the question before
+// work is discarded. Esc closes them.
 
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
 import { embedded } from '../one-file/contents.ts';
 import { isLocalPage, saveOneFile } from '../one-file/save.ts';
@@ -12,10 +12,12 @@ import { part, tab } from '../state/preferences.ts';
 import { question } from '../state/replace.ts';
 import { tell } from '../state/worker-link.ts';
 import { texts } from '../texts/texts.ts';
+import { BuildSwarm } from './build-swarm.tsx';
 import { ScenarioList } from './scenario-list.tsx';
 
 type Dialog =
   | { readonly what: 'keys' }
+  | { readonly what: 'build' }
   | { readonly what: 'scenarios'; readonly chosen?: string }
   | { readonly what: 'link'; readonly link: string; readonly lesson: string | undefined }
   | { readonly what: 'rename'; readonly branch: Branch };
@@ -43,6 +45,15 @@ export function openScenario(world: WorldSource): void {
   });
 }
 
+export function showBuildSwarm(): void {
+  dialog.value = { what: 'build' };
+}
+
+function openMachines(world: WorldSource): void {
+  close();
+  void openWorld(world);
+}
+
 export function showLink(link: string, lesson: string | undefined): void {
   dialog.value = { what: 'link', link, lesson };
 }
@@ -62,6 +73,7 @@ export function Dialogs(): JSX.Element | null {
   const title = {
     keys: t.keys,
     scenarios: t.scenarios.title,
+    build: t.buildSwarm,
     link: t.share,
     rename: t.rename,
   }[open.what];
@@ -74,6 +86,8 @@ export function Dialogs(): JSX.Element | null {
         </>
       ) : open.what === 'scenarios' ? (
         <ScenarioList chosen={open.chosen} onChoose={openScenario} />
+      ) : open.what === 'build' ? (
+        <BuildSwarm onChoose={openMachines} />
       ) : open.what === 'link' ? (
         <Link {...open} />
       ) : (
@@ -94,24 +108,21 @@ interface ModalProps {
 
 export function Modal({ title, class: kind = '', closeLabel, onClose, children }: ModalProps): JSX.Element {
   const box = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    const opener = document.activeElement;
-    return () => {
-      // The browser restores the focus only when a dialog is closed, not when it is removed.
-      if (opener instanceof HTMLElement) queueMicrotask(() => opener.focus());
-    };
-  }, []);
+  // The browser restores the focus only when a dialog is closed, not when it is removed.
+  useLayoutEffect(() => () => box.current?.close(), []);
   // The dialog that opens last is on top, so one that appears during the question waits for the answer.
   const mayOpen = question.value === undefined || kind === 'question';
-  useEffect(() => {
-    if (mayOpen && box.current?.open === false) box.current.showModal();
+  // A layout effect runs before the next key arrives.
+  useLayoutEffect(() => {
+    if (mayOpen && box.current?.open === false) showFocused(box.current);
   }, [mayOpen]);
   const onEscape = (): void => {
-    if (box.current?.isConnected) box.current.showModal();
+    if (!box.current?.isConnected) return;
+    showFocused(box.current);
     onClose();
   };
   return (
-    <dialog ref={box} class={`dialog ${kind}`} aria-label={title} onClose={onEscape}>
+    <dialog ref={box} class={`dialog ${kind}`} aria-label={title} tabIndex={-1} onClose={onEscape}>
       <header class="row">
         <h2>{title}</h2>
         <button type="button" class="quiet" onClick={onClose}>
@@ -123,7 +134,24 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
   );
 }
 
-/** It opens above any other dialog, and also during a presentation. */
+/**
+ * The focus goes to the element with `autofocus`, or else to the first field, whose text is selected. A dialog without
+ * a field takes the focus itself, because a space would press its close button.
+ */
+function showFocused(box: HTMLDialogElement): void {
+  box.showModal();
+  if (box.querySelector('[autofocus]') !== null) return;
+  const field = box.querySelector<HTMLInputElement | HTMLTextAreaElement>('.field > :is(input, textarea)');
+  (field ?? box).focus();
+  field?.select();
+}
+
+/** Keys then belong to the dialog, even if the element that had the focus has been removed. */
+export function isDialogOpen(): boolean {
+  return document.querySelector('dialog[open]') !== null;
+}
+
+/** The question opens above any other dialog, and also during a presentation. */
 export function DiscardQuestion(): JSX.Element | null {
   if (question.value === undefined) return null;
   const { loss, answer } = question.value;
@@ -198,7 +226,6 @@ function Keys(): JSX.Element {
 function Rename({ branch }: { readonly branch: Branch }): JSX.Element {
   const t = texts.value;
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => input.current?.select(), []);
   return (
     <form
       class="stack"
@@ -211,7 +238,7 @@ function Rename({ branch }: { readonly branch: Branch }): JSX.Element {
     >
       <label class="field">
         {t.nameOfBranch}
-        <input ref={input} maxLength={60} value={branch.name} />
+        <input ref={input} maxLength={60} defaultValue={branch.name} />
       </label>
       <button type="submit" class="button">
         {t.rename}

@@ -2,11 +2,10 @@
 
 import type { JSX } from 'preact';
 import { editNewest } from '../state/editor.ts';
-import { bareMachines } from '../state/first-world.ts';
 import { withLessons } from '../state/lesson.ts';
-import { openWorld } from '../state/open-world.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { showBuildSwarm } from './dialogs.tsx';
 import { TourButton } from './first-step.tsx';
 import { Term } from './term.tsx';
 
@@ -37,7 +36,7 @@ export function Intro(): JSX.Element {
         </button>
         {machines.value.some(({ role }) => role !== 'none') && (
           <>
-            <button type="button" class="button second" onClick={() => void openWorld(bareMachines)}>
+            <button type="button" class="button second" onClick={showBuildSwarm}>
               {t.buildSwarm}
             </button>
             <button type="button" class="button second" onClick={editNewest}>

@@ -6,7 +6,7 @@ import { checkDialog } from '../state/check.ts';
 import { compareWith, other } from '../state/comparison.ts';
 import { editNewest } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
-import { bareMachines, emptySwarm } from '../state/first-world.ts';
+import { emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
 import { openWorld } from '../state/open-world.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
@@ -14,7 +14,7 @@ import { present } from '../state/presentation.ts';
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { renameBranch, showKeys, showScenarios } from './dialogs.tsx';
+import { renameBranch, showBuildSwarm, showKeys, showScenarios } from './dialogs.tsx';
 import { type Choice, menuOpener } from './menu.tsx';
 
 /** The site that hosts the page, relative to it. The site's build sets it. */
@@ -76,7 +76,7 @@ function Branches(): JSX.Element | null {
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
     { what: t.startOver, more: t.startOverMore, choose: () => void openWorld(emptySwarm) },
-    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => void openWorld(bareMachines) },
+    { what: t.buildSwarm, more: t.buildSwarmMore, choose: showBuildSwarm },
   ];
   return (
     <>
@@ -99,10 +99,16 @@ function Branches(): JSX.Element | null {
 
 function saveChoices(): readonly Choice[] {
   const t = texts.value;
+  const all = branches.value;
+  const branch = all.length > 1 ? all[shown.value]?.name : undefined;
   return [
     { what: t.savePlan, more: t.savePlanMore, choose: () => void save('plan') },
     { what: t.saveScript, more: t.saveScriptMore, choose: () => void save('script') },
-    { what: t.saveSession, more: t.saveSessionMore, choose: () => void save('session') },
+    {
+      what: branch === undefined ? t.saveSession : t.saveSessionOf(branch),
+      more: t.saveSessionMore,
+      choose: () => void save('session'),
+    },
     { what: t.saveOneFile, more: t.saveOneFileMore, choose: () => void saveOneFile() },
     { what: t.saveSvg, more: t.savePictureMore, choose: () => void savePicture('svg') },
     { what: t.savePng, more: t.savePictureMore, choose: () => void savePicture('png') },

@@ -17,7 +17,7 @@ import { branches, end, files, now, shown, swarm } from './world.ts';
 const draftKey = 'swarmlab.draft';
 
 export interface Draft extends UserFile {
-  /** The name of the file that is being edited. Saving under another file's name discards that file. */
+  /** The name of the file that is being edited. Saving it under another name renames it. */
   readonly of?: string;
 }
 
@@ -105,9 +105,15 @@ export function isSaved({ name, text }: UserFile): boolean {
   return files.value.some((file) => file.name === name && file.text === withFinalNewline(text));
 }
 
+/** The name under which a draft's file exists; undefined for a new file. */
+export function savedName({ of }: Draft): string | undefined {
+  return files.value.find(({ name }) => name === of)?.name;
+}
+
 /** A new file that is still empty does not count as changed. */
 export function isChanged(file: Draft): boolean {
-  return !isSaved(file) && (file.text !== '' || files.value.some(({ name }) => name === file.of));
+  const name = savedName(file);
+  return name === undefined ? !isSaved(file) && file.text !== '' : name !== file.name || !isSaved(file);
 }
 
 function withFinalNewline(text: string): string {
@@ -127,8 +133,20 @@ function pathAt(machine: string | undefined, name: string): string {
 }
 
 /** Writes a file by typing a command. That makes it part of the plan, and so of reloads and links. */
-function write({ name, text }: UserFile, machine = machinesFor('cat')[0]): void {
-  typeLine(withInput(`cat > ${pathAt(machine, name)}`, withFinalNewline(text)), machine);
+function write(file: Draft, machine = machinesFor('cat')[0]): void {
+  const [oldName = file.name, path] = [savedName(file), pathAt(machine, file.name)];
+  if (oldName !== file.name) typeLine(`mv ${pathAt(machine, oldName)} ${path}`, machine);
+  typeLine(withInput(`cat > ${path}`, withFinalNewline(file.text)), machine);
+}
+
+/** Asks the user, deletes a file by typing a command, and closes the editor. @returns whether the user has agreed */
+export function deleteFile(name: string): Promise<boolean> {
+  const apply = (): void => {
+    const [machine] = machinesFor('rm');
+    typeLine(`rm ${pathAt(machine, name)}`, machine);
+    draft.value = undefined;
+  };
+  return replace(() => ({ loss: { what: 'deletion', names: [name] }, apply }));
 }
 
 /** Writes files, and asks first if they replace others. @returns whether they were written */
@@ -149,7 +167,7 @@ export function writeFiles(written: readonly Draft[], machine?: string): Promise
 export async function saveDraft(): Promise<boolean> {
   const file = draft.value;
   if (file === undefined || !isChanged(file)) return true;
-  const name = file.name || unusedName('stack', 'yml');
+  const name = file.name || file.of || unusedName('stack', 'yml');
   if (!(await writeFiles([{ ...file, name }]))) return false;
   draft.value = { ...file, name, of: name };
   return true;
@@ -160,7 +178,8 @@ export async function run(file: Draft): Promise<void> {
   const [machine] = machinesFor('docker');
   const command = commandFor(file, pathAt(machine, file.name));
   // The file may not have existed yet at a moment in the past.
-  const isWritten = (isSaved(file) && now.value >= end.value) || (await writeFiles([file], machine));
+  const isCurrent = isSaved(file) && !isChanged(file) && now.value >= end.value;
+  const isWritten = isCurrent || (await writeFiles([file], machine));
   if (command === undefined || !isWritten) return;
   typeLine(command, machine);
   draft.value = undefined;

@@ -4,7 +4,7 @@ import { fileText } from '../../../../lab/base/file-text.ts';
 import { maxFileLength, type UserFile } from '../../protocol.ts';
 import { pictureSvg, toPng } from '../diagram/export-image.ts';
 import { isLocalPage } from '../one-file/save.ts';
-import { showLink } from '../panels/dialogs.tsx';
+import { isDialogOpen, showLink } from '../panels/dialogs.tsx';
 import { texts } from '../texts/texts.ts';
 import { chapterText } from './chapters.ts';
 import { download } from './download.ts';
@@ -117,7 +117,7 @@ export function openPasted(): void {
   const onPaste = (event: ClipboardEvent) => {
     const within = (selector: string) =>
       event.target instanceof Element && event.target.closest(selector) !== null;
-    if (within('.xterm') ? !isIdle(terminal.value) : within('input, textarea, dialog')) return;
+    if (within('.xterm') ? !isIdle(terminal.value) : isDialogOpen() || within('input, textarea')) return;
     if (!editPasted(event.clipboardData?.getData('text/plain') ?? '')) return;
     event.preventDefault();
     event.stopPropagation();

@@ -7,17 +7,11 @@ import type { WorldSource } from '../../protocol.ts';
 import { lessonView } from './lesson.ts';
 import { isIdle } from './terminals.ts';
 import { tell } from './worker-link.ts';
-import { marks } from './world.ts';
+import { end, marks } from './world.ts';
 
 export const firstWorld: WorldSource = { kind: 'plan', plan: firstPlan };
 
 export const emptySwarm: WorldSource = { kind: 'plan', plan: emptyPlan };
-
-/** Three machines that are in no swarm yet. */
-export const bareMachines: WorldSource = {
-  kind: 'plan',
-  plan: { ...emptyPlan, cluster: { managers: 1, workers: 2 }, fresh: true },
-};
 
 const lines = computed(() => marks.value.timelineEvents.filter((event) => event.what === 'line'));
 
@@ -34,13 +28,17 @@ export const isFirstExperiment = computed(
   () => isFirstScreen.value || (userLineCount.value === 1 && lines.value.at(-1)?.clicked === true),
 );
 
-/** Stops the requests of `firstWorld` after the first experiment, because they would hide the user's own. */
+/**
+ * Stops the requests of `firstWorld` after the first experiment, because they would hide the user's own. It waits for
+ * time to pass, because a script cannot repeat what two terminals do in the same microsecond.
+ */
 export function followFirstLoad(): void {
   const shouldStopLoad = computed(
     () =>
       userLineCount.value > 0 &&
       !isFirstExperiment.value &&
       !isIdle(firstLoad.on) &&
+      lines.value.every(({ at }) => at < end.value) &&
       lines.value.findLast(({ machine }) => machine === firstLoad.on)?.line === firstLoad.type,
   );
   effect(() => {

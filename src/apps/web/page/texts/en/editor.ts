@@ -6,6 +6,7 @@ export const editorTexts = {
   fileContent: 'File content',
   filePlaceholder: 'Type or paste a stack file or a script.',
   newFile: 'New file',
+  deleteFile: 'Delete file',
   saveAndClose: 'Save and close',
   discard: 'Discard changes',
   deploy: 'Deploy',

@@ -46,7 +46,11 @@ export const pageTexts = {
   startOver: 'Start over',
   startOverMore: 'Three managers, three workers, no services',
   buildSwarm: 'Build a swarm',
-  buildSwarmMore: 'Three machines without a swarm: run init and join yourself',
+  buildSwarmMore: 'Machines without a swarm: run init and join yourself',
+  machineCounts: { managers: 'Managers', workers: 'Workers', zones: 'Zones' },
+  zonesNote:
+    'You run init and join yourself. With zones, each machine gets an engine label such as zone=a, which a constraint reads as engine.labels.zone.',
+  createMachines: 'Create the machines',
   loss: (loss: Loss): readonly [question: string, warning: string, confirm: string] => {
     const discard = 'Discard and continue';
     switch (loss.what) {
@@ -56,6 +60,14 @@ export const pageTexts = {
           'Its commands, branches and files will be lost. To keep the current branch, save or share it first.',
           discard,
         ];
+      case 'commands':
+        return [
+          'Discard this swarm?',
+          'Your command starts another swarm, so the commands and the past of this branch will be lost. Files and other branches stay.',
+          discard,
+        ];
+      case 'deletion':
+        return [`Delete ${list(loss.names)}?`, 'Its content will be lost.', 'Delete'];
       case 'check':
         return [
           'Discard the failure grid?',
@@ -79,9 +91,10 @@ export const pageTexts = {
   savePlan: 'Plan',
   savePlanMore: 'Your commands with their times, to edit and replay',
   saveScript: 'Script',
-  saveScriptMore: 'The same commands as a bash script',
+  saveScriptMore: 'The same commands for bash, or wrapped as a plan if they need a terminal',
   saveSession: 'Session',
-  saveSessionMore: 'The complete current state',
+  saveSessionOf: (branch: string) => `Session of the branch “${branch}”`,
+  saveSessionMore: 'The complete state of this branch, without other branches',
   saveOneFile: 'Playground, HTML',
   saveOneFileMore: 'Works offline. Has all that you typed, also passwords',
   saveSvg: 'Picture, SVG',

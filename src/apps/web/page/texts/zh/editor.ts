@@ -8,6 +8,7 @@ export const editorTexts: typeof english = {
   fileContent: '文件内容',
   filePlaceholder: '输入或粘贴堆栈文件或脚本。',
   newFile: '新建文件',
+  deleteFile: '删除文件',
   saveAndClose: '保存并关闭',
   discard: '放弃修改',
   deploy: '部署',

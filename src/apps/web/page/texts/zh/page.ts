@@ -36,7 +36,11 @@ export const pageTexts: typeof english = {
   startOverMore: '三个管理节点，三个工作节点，什么都没有运行',
   partedAt: (at) => `在 ${moment(at, 1)} 分开`,
   buildSwarm: '搭建集群',
-  buildSwarmMore: '三台还没有集群的机器：自己运行 init 和 join',
+  buildSwarmMore: '还没有集群的机器：自己运行 init 和 join',
+  machineCounts: { managers: '管理节点', workers: '工作节点', zones: '区域' },
+  zonesNote:
+    '由你自己运行 init 和 join。如果有区域，每台机器会得到一个引擎标签，例如 zone=a，在约束中写作 engine.labels.zone。',
+  createMachines: '创建机器',
   loss: (loss) => {
     const discard = '放弃并继续';
     switch (loss.what) {
@@ -46,6 +50,14 @@ export const pageTexts: typeof english = {
           '它的命令、分支和文件都会丢失。如需保留当前分支，请先保存或分享。',
           discard,
         ];
+      case 'commands':
+        return [
+          '放弃这个集群？',
+          '你的命令会启动另一个集群，这个分支的命令和历史都会丢失。文件和其他分支会保留。',
+          discard,
+        ];
+      case 'deletion':
+        return [`删除 ${loss.names.join('、')}？`, '它的内容会丢失。', '删除'];
       case 'check':
         return [
           '放弃这张故障表？',
@@ -92,9 +104,10 @@ export const pageTexts: typeof english = {
   savePlan: '计划',
   savePlanMore: '输入了什么、在什么时候：可以阅读、修改并再次播放',
   saveScript: '脚本',
-  saveScriptMore: '同样的命令，用于 bash',
+  saveScriptMore: '同样的命令，用于 bash；需要终端时则以计划的形式嵌入',
   saveSession: '会话',
-  saveSessionMore: '现在的整个世界',
+  saveSessionOf: (branch) => `分支“${branch}”的会话`,
+  saveSessionMore: '这个分支的完整状态，不含其他分支',
   saveOneFile: '整个页面，HTML',
   saveOneFileMore: '可离线打开，包含输入过的全部内容（含密码）',
   saveSvg: '图片，SVG',
