@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { machinesOf, requestsOf, type Step } from '../../../../tools/chapters/steps/step.ts';
 import type { Answers } from '../../protocol.ts';
-import { showScenarios } from '../panels/dialogs.tsx';
+import { isDialogOpen, showScenarios } from '../panels/dialogs.tsx';
 import { Notices } from '../panels/notices.tsx';
 import { narration, nextScenario, showScenario, stepSubjects } from '../state/chapters.ts';
 import { compareWith } from '../state/comparison.ts';
@@ -149,6 +149,7 @@ function show(position: Position, previous?: Step): Position {
 function useKeys(move: (by: number) => void, leave: () => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
+      if (isDialogOpen()) return;
       const { key, target, ctrlKey, metaKey, altKey } = event;
       const by = moves[key];
       event.stopPropagation();
