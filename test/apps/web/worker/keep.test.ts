@@ -76,7 +76,7 @@ describe('a typed command that starts another world', () => {
     await visit.type('lab cluster --managers 2 --workers 0');
     await visit.type('touch pasted');
     await visit.tell({ kind: 'discard', discards: true });
-    expect([visit.frame.machineCount, visit.files]).toEqual([2, ['pasted']]);
+    expect([visit.questionCount, visit.frame.machineCount, visit.files]).toEqual([1, 2, ['pasted']]);
     expect(visit.frame.now).toBeLessThan(10 * second);
   });
 
