@@ -31,11 +31,18 @@ export function hasWork(branches: readonly PageBranch[]): boolean {
   return branches.some((branch) => branch.parted !== undefined || branch.isLesson || hasOwnCommands(branch));
 }
 
-/** Whether the user had typed a command in a world before the one that has discarded it. */
+/** The first row of a line with which the editor saves a file. Files outlive their world. */
+const onlyWritesFile = /^cat > [^;&|\n]*(?:\n|$)/;
+
+/** Whether the user had work in a world before the command that has discarded it. */
 export function hadWork({ givenVersion }: PageBranch, world: DiscardedWorld): boolean {
-  const last = world.lines.findLastIndex(({ text }) => text !== interruptLine);
-  const before = { ...world, lines: world.lines.slice(0, last) };
-  return last > 0 && versionOf(before) !== givenVersion && versionOf(world) !== givenVersion;
+  const workBefore = (end: number): number =>
+    world.lines
+      .slice(0, end)
+      .findLastIndex(({ text }) => text !== interruptLine && !onlyWritesFile.test(text));
+  const lastWork = workBefore(workBefore(world.lines.length));
+  const before = { ...world, lines: world.lines.slice(0, lastWork + 1) };
+  return lastWork >= 0 && versionOf(before) !== givenVersion && versionOf(world) !== givenVersion;
 }
 
 /** The index for the replay of a trial. It replaces an earlier replay, unless the user has continued that one. */

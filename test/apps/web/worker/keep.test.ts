@@ -92,9 +92,10 @@ describe('a typed command that starts another world', () => {
     expect(visit.machines.map(({ truth }) => truth)).toEqual(['on', 'on', 'off']);
   });
 
-  test('does not ask if nothing is lost: in a world without work, or on a new branch', async () => {
+  test('does not ask if nothing is lost: in a world with only files, or on a new branch', async () => {
     const visit = await Visit.of({ kind: 'plan', plan: firstPlan });
-    for (const line of ['lab cluster --managers 1', 'lab cluster --managers 2', 'touch notes', 'lab seed']) {
+    const write = 'cat > new.sh <<END\nlab cluster --managers 1\nEND';
+    for (const line of [write, 'bash new.sh', 'lab seed']) {
       await visit.type(line);
       await visit.wait(0.1);
     }
