@@ -107,12 +107,14 @@ export function tradeOffsOf(before: Survey, after: Survey): TradeOff[] {
       ...portTradeOffs(old.service.spec, now.service.spec),
     ];
   });
-  return [
+  const tradeOffs = [
     ...machineTradeOffs(before, after),
     ...managerTradeOffs(before, after),
     ...nodeTradeOffs(before, after),
     ...serviceTradeOffs,
   ];
+  // Two settings can have the same trade-off, such as two published ports with one target port.
+  return [...new Map(tradeOffs.map((tradeOff) => [JSON.stringify(tradeOff), tradeOff])).values()];
 }
 
 /** Reports each new machine, and each firewall that blocked unused ports and no longer does. */

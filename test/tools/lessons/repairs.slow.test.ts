@@ -184,7 +184,7 @@ const moreRepairs: readonly Repair[] = [
   [
     'e12',
     '3',
-    `${update} --publish-rm mode=host,target=80 --publish-add 80:80 --update-parallelism 0 web`,
+    `${update} --publish-rm mode=host,target=80 --publish-add 80:80 --publish-add 8080:80 --update-parallelism 0 web`,
     ['mesh port'],
   ],
 ];
