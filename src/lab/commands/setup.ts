@@ -19,7 +19,7 @@ import { withFact } from '../base/error-fact.ts';
 import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
-import { addLoadBalancer, addMachine, joinRoles, removeMachine } from '../operations/setup.ts';
+import { addMachine, joinRoles, removeMachine, setLoadBalancer } from '../operations/setup.ts';
 import { flagLimits } from '../session/export/cluster-line.ts';
 import type { Terminal } from '../session/terminal.ts';
 import { type ClusterRequest, type MachineRequest, withEngine, withMachines } from '../setup/cluster.ts';
@@ -323,7 +323,7 @@ const balancer = {
   name: 'balancer',
   usage: 'NAME NODE:PORT [NODE:PORT...]',
   short: 'Add an external load balancer in front of published ports',
-  long: 'The load balancer runs health checks on its backends. It listens on NAME:80 by default.',
+  long: 'The load balancer runs health checks on its backends. It listens on NAME:80 by default. A load balancer that already has this name is replaced.',
   arity: atLeast(2),
   flags: [
     { name: 'port', kind: integerRange(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
@@ -367,7 +367,7 @@ const balancer = {
   run: ({ args, flags, session }) => {
     const [name = '', ...backends] = args;
     const connectTimeout = flags.ifGiven('connect-timeout', flags.text);
-    addLoadBalancer(session, name, {
+    setLoadBalancer(session, name, {
       port: flags.number('port'),
       backends,
       healthEvery: flags.text('health-interval'),

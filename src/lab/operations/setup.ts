@@ -115,8 +115,15 @@ export function removeMachine(session: Session, name: string): void {
 }
 
 export function addLoadBalancer(session: Session, name: string, given: LoadBalancerOptions): LoadBalancer {
+  checkNewMachine(session.swarm, name);
+  return setLoadBalancer(session, name, given);
+}
+
+/** Adds a load balancer, or replaces the one that has this name. */
+export function setLoadBalancer(session: Session, name: string, given: LoadBalancerOptions): LoadBalancer {
   const { swarm } = session;
-  checkNewMachine(swarm, name);
+  if (!swarm.world.hasHost(name) || swarm.world.configOf(name).role !== 'load-balancer')
+    checkNewMachine(swarm, name);
   const config = balancerConfig(given);
   for (const backend of given.backends) checkPort(backend);
   session.hosts(config.backends.map(({ host }) => host));

@@ -275,10 +275,19 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'add', host: name, config: { role: 'client', addr: this.#outsideAddress(1) } });
   }
 
+  /** A load balancer that already has this name restarts with the new config, and keeps its address. */
   addLoadBalancer(name: string, config: Omit<LoadBalancerConfig, 'role' | 'addr'>): void {
+    const old = this.world.hasHost(name) ? this.world.configOf(name) : undefined;
     // The first address is left for the client, which a watcher may add earlier than the workload would.
-    const fullConfig = { role: 'load-balancer', addr: this.#outsideAddress(2), ...config } as const;
-    this.#apply({ kind: 'add', host: name, config: this.amendBalancer?.(fullConfig) ?? fullConfig });
+    const addr = old?.role === 'load-balancer' ? old.addr : this.#outsideAddress(2);
+    const fullConfig = { role: 'load-balancer', addr, ...config } as const;
+    const amended = this.amendBalancer?.(fullConfig) ?? fullConfig;
+    if (old === undefined) this.#apply({ kind: 'add', host: name, config: amended });
+    else {
+      this.#apply({ kind: 'crash', host: name });
+      this.#apply({ kind: 'configure', host: name, config: amended });
+      this.#apply({ kind: 'restart', host: name });
+    }
   }
 
   /** The next address for a machine. It skips addresses that another machine has changed to. */

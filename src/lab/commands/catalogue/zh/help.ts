@@ -66,7 +66,7 @@ export const commandHelp: LabHelp = {
   lab: { short: '设置模拟的机器、注入故障、推进时间并查看结果' },
   'lab balancer': {
     short: '在发布端口前面添加一个外部负载均衡器',
-    long: '负载均衡器会对后端做健康检查，默认监听 NAME:80。',
+    long: '负载均衡器会对后端做健康检查，默认监听 NAME:80。同名的负载均衡器会被替换。',
     flags: {
       'connect-timeout': '每次连接尝试的超时（默认为 --timeout 的四分之一）',
       fall: '健康检查连续失败多少次后，把后端标记为不可用',
