@@ -11,7 +11,9 @@ import {
   type Choice,
   type CommandBlock,
   type Inline,
+  inlinesIn,
   isExercise,
+  type Language,
   type Lesson,
   type Prose,
   plainText,
@@ -69,6 +71,22 @@ function normalized(source: string): string {
 
 function lineBreaks(text: string): number {
   return text.split('\n').length - 1;
+}
+
+/**
+ * The language of most of the words in the headings and the text. Code does not count. A Chinese character counts
+ * as a word, so a Chinese lesson may have many English terms.
+ */
+function languageOfText(sections: readonly Draft[]): Language {
+  const prose = sections.flatMap((section): Prose[] => [
+    { kind: 'paragraph', content: section.title },
+    ...blocksIn(section).flatMap((block) => (block.kind === 'prose' ? block.prose : [])),
+  ]);
+  const text = inlinesIn(prose)
+    .map((inline) => (inline.kind === 'text' ? inline.text : ''))
+    .join(' ');
+  const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+  return count(/\p{Script=Han}/gu) > count(/[a-z]+/gi) ? 'zh' : 'en';
 }
 
 /** What the playground shows. A section without a `subject` or `view` block has that of its parent. */
@@ -152,13 +170,11 @@ class Parser {
     const intro = this.#intro ?? this.fail(1, 'a lesson must start with its title: `# Title`');
     if (this.#steps.length === 0)
       this.fail(intro.line, 'the lesson has no steps; start each with `## Heading`');
-    const title = plainText(intro.title);
-    const prose = JSON.stringify(intro.before.filter(({ kind }) => kind === 'prose'));
     const view = viewMentions.find(([, name]) => name.test(text))?.[0] ?? 'machines';
     const picture = intro.picture ?? { view, subjects: [] };
     const lesson: Lesson = {
-      title,
-      language: /\p{Script=Han}/u.test(title + prose) ? 'zh' : 'en',
+      title: plainText(intro.title),
+      language: languageOfText([intro, ...this.#steps]),
       intro: intro.before,
       steps: this.#steps.map((step) => this.#step(step, step.picture ?? picture)),
       variables: this.#variables,

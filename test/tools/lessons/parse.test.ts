@@ -65,7 +65,11 @@ test('HTML is text, and a link cannot run a script', () => {
 
 test('the text gives the language, and whether Raft is shown', () => {
   expect(parse(text)).toMatchObject({ language: 'en', showsRaft: false });
-  expect(parse(text.replace('Title', 'Raft 选举'))).toMatchObject({ language: 'zh', showsRaft: true });
+  expect(parse(text.replace('Title', 'Raft 选举'))).toMatchObject({ language: 'en', showsRaft: true });
+  expect(parse('# Quorum\n\nIn Chinese, it is 法定人数.\n\n## Crash a manager').language).toBe('en');
+  expect(
+    parse('# Docker Swarm\n\n## 创建 overlay 网络\n\n运行 `docker network create -d overlay a`。').language,
+  ).toBe('zh');
   expect(parse(text.replace('Title', 'A draft')).showsRaft).toBe(false);
 });
 
