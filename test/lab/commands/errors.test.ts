@@ -186,6 +186,16 @@ describe('a failed command exits with 1', () => {
     expect(headless.lab('node add --role none worker1').exitCode).toBe(0);
   });
 
+  test('a load balancer with the name of another one replaces it', () => {
+    const balanced = new CommandHarness(1, 0);
+    balanced.docker('service create -d --name web -p 8080:80 nginx');
+    balanced.lab('wait converged web');
+    balanced.lab('balancer lb manager1:80 manager1:81');
+    expect(balanced.lab('load --for 1s --max-failed 0 lb:80').exitCode).toBe(1);
+    expect(balanced.lab('balancer lb manager1:8080').exitCode).toBe(0);
+    expect(balanced.lab('load --for 5s --max-failed 0 lb:80').exitCode).toBe(0);
+  });
+
   test('a frozen machine cannot be restarted', () => {
     const frozen = new CommandHarness(1, 1);
     frozen.lab('pause worker1');
