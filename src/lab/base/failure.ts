@@ -1,8 +1,22 @@
 // The errors with which a scenario fails.
 
+import { type ErrorFact, factOf, withFact } from './error-fact.ts';
+
 /** A failed assertion or an invalid call in a scenario. The message says what was expected and found. */
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
+}
+
+export function failureWith(fact: ErrorFact, message: string): ScenarioFailure {
+  return withFact(new ScenarioFailure(message), fact);
+}
+
+/** The error for a value that does not have the form of `example`. */
+export function unlikeExample(what: string, example: string, value: string): ScenarioFailure {
+  return failureWith(
+    { kind: 'invalid value', what, value, expected: { example } },
+    `${what} must be like ${example}, not ${JSON.stringify(value)}`,
+  );
 }
 
 /** A docker command failed. The message is what docker prints. */
@@ -23,7 +37,9 @@ export function asMalformedCondition<R>(parse: () => R): R {
   try {
     return parse();
   } catch (error) {
-    throw error instanceof ScenarioFailure ? new MalformedCondition(error.message) : error;
+    throw error instanceof ScenarioFailure
+      ? withFact(new MalformedCondition(error.message), factOf(error))
+      : error;
   }
 }
 

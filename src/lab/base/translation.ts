@@ -1,6 +1,7 @@
 // The playground's language, as far as commands print it.
 
 import type { Command } from '../../simulation/docker/command-line/command.ts';
+import type { ErrorFact } from './error-fact.ts';
 import { type Language, languageOf } from './language.ts';
 
 export interface Translation {
@@ -10,7 +11,25 @@ export interface Translation {
   readonly helpFooter: string;
   /** @param path such as `lab node add`, or `lab` */
   readonly labHelp: (path: string, command: Command) => string;
+  /** The lines that a failed `lab` command prints. */
+  readonly labError: (path: string, fact: ErrorFact, usage?: string) => string;
+  /** Each is printed before its English label, by which lessons and pipes know the line. */
+  readonly loadLabels: Readonly<Record<LoadLabel, string>>;
+  readonly loadOutage: (seconds: string, from: string, failed: number, sent: number) => string;
 }
+
+/** The labels in the table of `lab load`. */
+export type LoadLabel =
+  | 'sent'
+  | 'answered'
+  | 'failed'
+  | 'refused'
+  | 'closed early'
+  | 'timed out'
+  | 'not resolved'
+  | 'HTTP errors'
+  | 'by'
+  | 'outage';
 
 export interface Translated {
   /** A function, because the user can change the language. */

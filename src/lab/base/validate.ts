@@ -6,6 +6,7 @@ import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
+import { withFact } from './error-fact.ts';
 import { InvalidArgument, type ScenarioFailure } from './failure.ts';
 import { joinWords } from './wording.ts';
 
@@ -122,21 +123,29 @@ export function oneOf<T extends string>(...words: readonly T[]): Check {
 }
 
 export function invalidChoice(what: string, words: readonly string[], value: unknown): ScenarioFailure {
-  return invalid(what, joinWords(words, 'or'), value, words);
+  const fact = { kind: 'invalid value', what, value: String(value), expected: { choices: words } } as const;
+  return withFact(invalid(what, joinWords(words, 'or'), value, words), fact);
 }
 
 /** Parses a duration such as `10s` into microseconds. */
 export function duration(what: string, value: unknown): number {
   if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
+  const fact = { kind: 'invalid value', what, value, expected: { example: '10s' } } as const;
   if (/^\d+d$/.test(value))
-    throw new InvalidArgument(
-      `${what}: a duration has no unit for days: write ${value} as ${24 * Number.parseInt(value, 10)}h`,
+    throw withFact(
+      new InvalidArgument(
+        `${what}: a duration has no unit for days: write ${value} as ${24 * Number.parseInt(value, 10)}h`,
+      ),
+      fact,
     );
   try {
     return parseDuration(value);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw new InvalidArgument(`${what}: ${error.message}; write a duration like 500ms, 10s or 1m30s`);
+    throw withFact(
+      new InvalidArgument(`${what}: ${error.message}; write a duration like 500ms, 10s or 1m30s`),
+      fact,
+    );
   }
 }
 
@@ -152,7 +161,7 @@ export function parsed<R>(what: string, value: string, parse: (text: string) => 
     return parse(value);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw new InvalidArgument(`${what}: ${error.message}`);
+    throw withFact(new InvalidArgument(`${what}: ${error.message}`), { kind: 'invalid value', what, value });
   }
 }
 
@@ -231,7 +240,10 @@ export function discardIfPromise(result: unknown): boolean {
 export function webAddress(given: string): WebAddress {
   const address = parseWebAddress(given);
   if (address !== undefined) return address;
-  throw new InvalidArgument(
-    `an address must be like https://shop.example or http://shop.example:8080/api, not ${JSON.stringify(given)}`,
+  throw withFact(
+    new InvalidArgument(
+      `an address must be like https://shop.example or http://shop.example:8080/api, not ${JSON.stringify(given)}`,
+    ),
+    { kind: 'invalid value', value: given, expected: { example: 'https://shop.example' } },
   );
 }

@@ -5,7 +5,7 @@ import { type Arity, type Command, flagsOf } from '../../simulation/docker/comma
 import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import type { WaitLimit } from '../operations/wait.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt, Terminal } from '../session/terminal.ts';
@@ -52,7 +52,8 @@ export function argument({ args }: LabCall, index: number): string {
 export function group(text: string): readonly string[] {
   const names = [...new Set(text.split(','))];
   if (names.includes('')) {
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'invalid value', value: text, expected: { example: 'worker1,worker2' } },
       `expected a comma-separated list of machines such as worker1,worker2, not ${JSON.stringify(text)}`,
     );
   }

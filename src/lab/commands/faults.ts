@@ -1,7 +1,7 @@
 // Commands that inject and clear machine, network and clock faults.
 
 import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import * as machine from '../operations/machine-faults.ts';
 import * as network from '../operations/network-faults.ts';
 import { lineOfFault } from '../session/plan/lab-lines.ts';
@@ -200,6 +200,9 @@ function linkOptions({ flags }: LabCall): LinkOptions {
 function endsOfLinks(call: LabCall): readonly [readonly string[], readonly string[]] {
   const [from, to] = [group(argument(call, 0)), group(argument(call, 1))];
   if (new Set(call.session.hosts([...from, ...to])).size === 1)
-    throw new ScenarioFailure(`${from[0]} has no link to itself: list it in only one group`);
+    throw failureWith(
+      { kind: 'named twice', name: from[0] ?? '' },
+      `${from[0]} has no link to itself: list it in only one group`,
+    );
   return [from, to];
 }

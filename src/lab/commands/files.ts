@@ -2,7 +2,7 @@
 
 import { FileError } from '../../simulation/docker/process.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import type { Terminal } from '../session/terminal.ts';
 
@@ -16,7 +16,8 @@ export function withFileErrors<R>(act: () => R): R {
   try {
     return act();
   } catch (error) {
-    if (error instanceof FileError) throw new ScenarioFailure(error.message);
+    if (error instanceof FileError)
+      throw failureWith({ kind: 'file error', details: error.message }, error.message);
     throw error;
   }
 }

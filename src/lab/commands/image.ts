@@ -3,7 +3,7 @@
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool, string, strings } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { defineImage } from '../operations/setup.ts';
 import { type ImageScript, listenAddresses } from '../setup/image.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
@@ -106,15 +106,24 @@ function checkConflicts(flags: Flags): void {
   for (const names of exclusiveFlags) {
     const [one, other] = names.filter((name) => flags.changed(name));
     if (other !== undefined)
-      throw new ScenarioFailure(`--${one} and --${other} cannot be combined: use only one`);
+      throw failureWith(
+        { kind: 'flags conflict', flag: `--${one}`, other: `--${other}` },
+        `--${one} and --${other} cannot be combined: use only one`,
+      );
   }
   if (/^\d/.test(flags.text('pull-error')))
     throw new ScenarioFailure('--pull-error must start with a word, as in "error 503"');
   if (flags.changed('after') && !flags.changed('exit') && !flags.on('out-of-memory')) {
-    throw new ScenarioFailure('--after requires --exit or --out-of-memory');
+    throw failureWith(
+      { kind: 'flag requires', flag: '--after', other: '--exit' },
+      '--after requires --exit or --out-of-memory',
+    );
   }
   if (flags.changed('if-unavailable') && !flags.changed('needs')) {
-    throw new ScenarioFailure('--if-unavailable requires --needs');
+    throw failureWith(
+      { kind: 'flag requires', flag: '--if-unavailable', other: '--needs' },
+      '--if-unavailable requires --needs',
+    );
   }
   if (flags.changed('healthy-after') && flags.changed('unhealthy-after')) {
     if (flags.duration('healthy-after') >= flags.duration('unhealthy-after')) {

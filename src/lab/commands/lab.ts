@@ -4,11 +4,16 @@ import type { Command } from '../../simulation/docker/command-line/command.ts';
 import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import { readFlags } from '../../simulation/docker/command-line/flags.ts';
 import { helpText, usageLine } from '../../simulation/docker/command-line/help.ts';
-import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
-import type { DockerHost } from '../../simulation/docker/process.ts';
+import { parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { factOf } from '../base/error-fact.ts';
-import { MalformedCondition, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { type ErrorFact, factOf } from '../base/error-fact.ts';
+import {
+  AssertionFailure,
+  MalformedCondition,
+  NotTested,
+  ScenarioFailure,
+  WaitFailure,
+} from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
 import { meantCommand, nearestWord } from '../base/validate.ts';
@@ -32,6 +37,7 @@ import { recordCommand } from './record.ts';
 import { restartCommands } from './restarts.ts';
 import { say } from './say.ts';
 import { setupCommands } from './setup.ts';
+import { usageProblemOf } from './usage-problem.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
 
@@ -97,7 +103,10 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
         : undefined;
     const advice = meant === undefined ? `run '${path} --help' for a list` : `did you mean "lab ${meant}"?`;
     if (wantsHelp) terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
-    else terminal.err(`lab: unknown command: ${path} ${word}; ${advice}\n`);
+    else
+      terminal.err(`lab: unknown command: ${path} ${word}; ${advice}\n`, (t) =>
+        t.labError(path, { kind: 'unknown command', name: word, meant: meant && `lab ${meant}` }),
+      );
     // A check that never ran must not let the run pass.
     if (meant === expect.name || meant === property.name) {
       const problem = `"lab ${word}" is no command; did you mean "lab ${meant}"?`;
@@ -108,26 +117,29 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
-  const parsed = parseWithAdvice(
+  const parsed = parseCommandLine(
     command.takesText ? withTextLast(rest, flags) : rest,
     flags,
+    true,
     dockerHost(session, terminal),
   );
   if (parsed.help) {
     terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
     return 0;
   }
-  const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
+  const usageProblem = usageProblemOf(command, parsed);
   const isAssertion =
     command === expect || (command === load && rest.some((word) => /^--max-failed\b/.test(word)));
   // Inside `lab wait until`, a failure only means that the wait continues.
   const isChecked = terminal.rejectWrite === undefined;
   const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
   if (usageProblem !== undefined) {
-    if (command === property) session.properties.reject(rest.join(' '), usageProblem);
-    if (command === expect || command === wait) terminal.onLabError?.(new MalformedCondition(usageProblem));
-    assertion?.fail('not tested', usageProblem, /* isMalformed */ true);
-    terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
+    const { message, fact } = usageProblem;
+    if (command === property) session.properties.reject(rest.join(' '), message);
+    if (command === expect || command === wait) terminal.onLabError?.(new MalformedCondition(message));
+    assertion?.fail('not tested', message, /* isMalformed */ true);
+    const usage = usageLine(path, asHelp(command));
+    terminal.err(`${path}: ${message}\nUsage:  ${usage}\n`, (t) => t.labError(path, fact, usage));
     return usageError;
   }
   try {
@@ -154,9 +166,19 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
         : error.message,
       /* isMalformed */ command === expect && session.checks.unmetExpectation?.found === undefined,
     );
-    terminal.err(`${path}: ${error.message}\n`);
+    const fact = factOf(error) ?? conditionFact(error, rest.join(' '));
+    terminal.err(`${path}: ${error.message}\n`, fact && ((t) => t.labError(path, fact)));
     return 1;
   }
+}
+
+/** Undefined unless the error is about the condition that a command was given. */
+function conditionFact(error: ScenarioFailure, condition: string): ErrorFact | undefined {
+  if (error instanceof MalformedCondition) return { kind: 'malformed condition', condition };
+  const isUnmet = [WaitFailure, AssertionFailure, NotTested].some((type) => error instanceof type);
+  return isUnmet && condition !== ''
+    ? { kind: 'unmet condition', condition, details: error.message }
+    : undefined;
 }
 
 /**
@@ -176,23 +198,6 @@ function withTextLast(words: readonly string[], flags: readonly Flag[]): readonl
     else options.push(word, ...rest.splice(0, equals === undefined ? 1 : 0));
   }
   return [...options, '--', ...text, ...rest];
-}
-
-function parseWithAdvice(words: readonly string[], flags: readonly Flag[], host: DockerHost): ParsedArgs {
-  const parsed = parseCommandLine(words, flags, true, host);
-  return { ...parsed, failure: parsed.failure && parsed.failure + flagAdvice(parsed.failure, flags) };
-}
-
-/** @param failure the error of Docker's flag parser */
-function flagAdvice(failure: string, flags: readonly Flag[]): string {
-  const [, typed] = /^unknown flag: --(.+)/.exec(failure) ?? [];
-  const meant =
-    typed &&
-    nearestWord(
-      typed,
-      flags.map(({ name }) => name),
-    );
-  return meant ? ` (did you mean --${meant}?)` : '';
 }
 
 /** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */
@@ -237,11 +242,4 @@ export function labHelp(path: string, command: LabCommand | undefined, translati
 
 function commandList(commands: readonly LabCommand[]): string {
   return alignedLines(commands.map(({ name, short }) => [`  ${name}`, `${short}\n`])).join('');
-}
-
-function arityFailure({ arity }: LabCommand, count: number): string | undefined {
-  if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
-  const limit = count < arity.min ? arity.min : arity.max;
-  const bound = count < arity.min ? 'at least' : 'at most';
-  return `expected ${arity.min === arity.max ? '' : `${bound} `}${limit} ${limit === 1 ? 'argument' : 'arguments'}, got ${count}`;
 }

@@ -6,8 +6,9 @@ import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { withFact } from '../base/error-fact.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
+import { type LoadLabel, type Translation, translationFor } from '../base/translation.ts';
 import { duration } from '../base/validate.ts';
 import type { Traffic } from '../observe/traffic.ts';
 import { checkPort } from '../operations/network-faults.ts';
@@ -69,7 +70,7 @@ function* sendLoad(call: LabCall): Fiber<void> {
   }
   // Wait for requests in flight. After Ctrl-C, report the counts so far.
   for (const traffic of streams) yield* untilEnded(traffic, terminal.interrupted);
-  const reports = streams.map(report);
+  const reports = streams.map((traffic) => report(traffic, translationFor(terminal.screen, terminal.env)));
   terminal.out(
     args.length === 1 ? reports.join('') : reports.map((each, i) => `${args[i]}\n${each}`).join('\n'),
   );
@@ -93,7 +94,8 @@ function checkTarget(to: string, { flags, session }: LabCall): void {
   if (flags.text('from') !== '' || name === undefined) return;
   const { world } = session.swarm;
   if (world.hasHost(name) || machineNamed(world, name) !== undefined) return;
-  throw new ScenarioFailure(
+  throw failureWith(
+    { kind: 'service from outside', name },
     `there is no machine ${name}: service names resolve only inside containers, so use --from, as in --from web.1`,
   );
 }
@@ -103,23 +105,29 @@ function* untilEnded(traffic: Traffic, interrupted: () => boolean): Fiber<void> 
     yield { until: () => traffic.ended || interrupted(), deadline: Number.POSITIVE_INFINITY };
 }
 
-function report(traffic: Traffic): string {
-  const lines = [`sent      ${traffic.sent}`, `answered  ${traffic.answered}`, `failed    ${traffic.failed}`];
-  const kinds: readonly (readonly [string, number])[] = [
+function report(traffic: Traffic, translation: Translation | undefined): string {
+  const label = (name: LoadLabel): string => (translation ? `${translation.loadLabels[name]} ${name}` : name);
+  const row = (name: LoadLabel, value: number | string): string =>
+    `${label(name)}${' '.repeat(10 - name.length)}${value}`;
+  const lines = [row('sent', traffic.sent), row('answered', traffic.answered), row('failed', traffic.failed)];
+  const kinds: readonly (readonly [LoadLabel, number])[] = [
     ['refused', traffic.refused],
     ['closed early', traffic.closed],
     ['timed out', traffic.timedOut],
     ['not resolved', traffic.unresolved],
     ['HTTP errors', traffic.httpErrors],
   ];
-  for (const [kind, count] of kinds) if (count > 0) lines.push(`  ${kind}: ${count}`);
+  for (const [kind, count] of kinds) if (count > 0) lines.push(`  ${label(kind)}: ${count}`);
   const tasks = [...traffic.byTask].sort(([a], [b]) => (a < b ? -1 : 1));
-  for (const [task, count] of tasks) lines.push(`  by ${task}: ${count}`);
+  for (const [task, count] of tasks) lines.push(`  ${label('by')} ${task}: ${count}`);
+  const outageText = translation?.loadOutage ?? englishOutage;
   for (const { start, seconds, requests } of traffic.outages) {
     const from = formatTime(Math.round(start * second));
-    lines.push(
-      `outage    ${seconds.toFixed(3)}s from ${from}, ${requests.failed} of ${requests.sent} requests lost`,
-    );
+    lines.push(row('outage', outageText(seconds.toFixed(3), from, requests.failed, requests.sent)));
   }
   return `${lines.join('\n')}\n`;
+}
+
+function englishOutage(seconds: string, from: string, failed: number, sent: number): string {
+  return `${seconds}s from ${from}, ${failed} of ${sent} requests lost`;
 }

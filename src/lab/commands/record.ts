@@ -1,7 +1,7 @@
 // `lab record`: a figure of the script's own.
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import { record } from '../operations/record.ts';
 import type { LabCommand } from './command.ts';
 
@@ -17,7 +17,8 @@ export const recordCommand = {
   takesText: true,
   run: ({ args: [name = '', value = ''], session }) => {
     if (!decimal.test(value.trim()))
-      throw new ScenarioFailure(
+      throw failureWith(
+        { kind: 'invalid value', value, expected: { example: '12' } },
         `the value of ${name} must be a number without a unit, such as 12 or -0.5, not ${JSON.stringify(value)}`,
       );
     record(session, name, Number(value));

@@ -16,7 +16,7 @@ import { splitPair } from '../../simulation/model/labels.ts';
 import { maxTick } from '../../simulation/model/raft-ticks.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import { withFact } from '../base/error-fact.ts';
-import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
+import { failureWith, NegativeAnswer, ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
 import { addMachine, joinRoles, removeMachine, setLoadBalancer } from '../operations/setup.ts';
@@ -102,7 +102,10 @@ const allowedWithFrom = ['from', 'seed', 'fresh', 'engine', 'election-tick', 'he
 function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
   const other = cluster.flags?.find(({ name }) => !allowedWithFrom.includes(name) && flags.changed(name));
   if (other !== undefined) {
-    throw new ScenarioFailure(`--from already defines the machines: remove --${other.name}`);
+    throw failureWith(
+      { kind: 'flags conflict', flag: '--from', other: `--${other.name}` },
+      `--from already defines the machines: remove --${other.name}`,
+    );
   }
   const text = readFrom(file, terminal);
   try {
@@ -129,7 +132,8 @@ function clusterOf(flags: Flags): ClusterRequest {
   for (const text of flags.slice('cpus')) {
     const [name, cpus] = pair('--cpus', text, 'worker1=8');
     if (!isNonNegativeInteger(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
-      throw new ScenarioFailure(
+      throw failureWith(
+        { kind: 'invalid value', value: text, what: '--cpus', expected: { example: 'worker1=8' } },
         `--cpus must be like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
       );
     }
@@ -155,7 +159,7 @@ function clusterOf(flags: Flags): ClusterRequest {
   for (const text of flags.slice('csi')) {
     const [name, plugin, place] = /^([^=]+)=([^:=]+):(.+)$/.exec(text)?.slice(1) ?? [];
     if (name === undefined || plugin === undefined || place === undefined) {
-      throw new ScenarioFailure(`--csi must be like worker1=PLUGIN:zone=east, not ${JSON.stringify(text)}`);
+      throw unlikeExample('--csi', 'worker1=PLUGIN:zone=east', text);
     }
     change(name, { csi: { ...nodes.get(name)?.csi, [plugin]: place } });
   }
@@ -178,7 +182,8 @@ function withTicks(given: ClusterRequest, flags: Flags): ClusterRequest {
     for (const text of flags.slice(flag)) {
       const [, name, value] = /^(?:([^=]+)=)?(\d+)$/.exec(text) ?? [];
       if (value === undefined || Number(value) > maxTick) {
-        throw new ScenarioFailure(
+        throw failureWith(
+          { kind: 'invalid value', value: text, what: `--${flag}`, expected: { example: 'manager1=3' } },
           `--${flag} must be like 3 or manager1=3, at most ${maxTick}, not ${JSON.stringify(text)}`,
         );
       }
@@ -195,13 +200,13 @@ function withTicks(given: ClusterRequest, flags: Flags): ClusterRequest {
 function labelParts(flag: string, text: string): readonly [machine: string, key: string, value: string] {
   const [, machine, key, value = ''] = /^([^:=]+):([^=]+)(?:=(.*))?$/.exec(text) ?? [];
   if (machine !== undefined && key !== undefined) return [machine, key, value];
-  throw new ScenarioFailure(`${flag} must be like worker1:zone=a, not ${JSON.stringify(text)}`);
+  throw unlikeExample(flag, 'worker1:zone=a', text);
 }
 
 function pair(flag: string, text: string, example: string): readonly [machine: string, value: string] {
   const [, machine, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (machine !== undefined && value !== undefined) return [machine, value];
-  throw new ScenarioFailure(`${flag} must be like ${example}, not ${JSON.stringify(text)}`);
+  throw unlikeExample(flag, example, text);
 }
 
 const node = {
@@ -314,7 +319,11 @@ const seed = {
   run: ({ args, session, terminal }) => {
     const [newSeed] = args;
     if (newSeed === undefined) terminal.out(`${plainSeed(session.beginning.seed)}\n`);
-    else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
+    else if (newSeed === '')
+      throw failureWith(
+        { kind: 'invalid value', value: newSeed, expected: { example: '7' } },
+        'the seed must not be empty',
+      );
     else session.reset({ ...session.beginning, seed: newSeed });
   },
 } as const satisfies LabCommand;
@@ -388,7 +397,11 @@ const random = {
   run: (call) => {
     const text = argument(call, 0);
     const bound = isNonNegativeInteger(text) ? Number(text) : 0;
-    if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
+    if (bound < 1)
+      throw failureWith(
+        { kind: 'invalid value', value: text, expected: { example: '10' } },
+        `BOUND must be a positive integer, not ${JSON.stringify(text)}`,
+      );
     call.terminal.out(`${call.session.random('script', bound)}\n`);
   },
 } as const satisfies LabCommand;

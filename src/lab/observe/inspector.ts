@@ -8,7 +8,7 @@ import { decodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { number, options, text } from '../base/validate.ts';
 import { noteRead } from './cause/reads.ts';
@@ -44,7 +44,8 @@ export class Inspector {
     for (const host of hosts) {
       if (known.includes(host)) continue;
       text('the name of a machine', host);
-      throw new ScenarioFailure(
+      throw failureWith(
+        { kind: 'no machine', name: host, known },
         `at ${this.time}: there is no machine ${host}; there are ${known.join(', ')}`,
       );
     }
@@ -244,7 +245,10 @@ export class Inspector {
     this.#countQuery();
     const state = this.#stateIfManaged();
     if (state === undefined)
-      throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is no swarm state to read`);
+      throw failureWith(
+        { kind: 'no state' },
+        `at ${this.time}: no manager runs, so there is no swarm state to read`,
+      );
     return state;
   }
 
@@ -252,7 +256,11 @@ export class Inspector {
     text('the name of a service', name);
     noteRead(this.#source.swarm.world, [name]);
     const service = this.#state().findByName('service', name);
-    if (service === undefined) throw new ScenarioFailure(`at ${this.time}: there is no service ${name}`);
+    if (service === undefined)
+      throw failureWith(
+        { kind: 'no service', name, known: [] },
+        `at ${this.time}: there is no service ${name}`,
+      );
     return service;
   }
 }

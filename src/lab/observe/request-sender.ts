@@ -8,7 +8,7 @@ import { millisecond, second } from '../../simulation/model/duration.ts';
 import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import { isWebAddress } from '../../simulation/model/networking/web-address.ts';
 import { withFact } from '../base/error-fact.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time, webAddress } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';
 import { unknownAddressText } from './addresses.ts';
@@ -165,7 +165,8 @@ export class RequestSender {
     const [, name = '', port = String(defaultPort), protocol] =
       /^([A-Za-z0-9_.-]+)(?::(\d+)(?:\/(tcp|udp|sctp))?)?$/.exec(to) ?? [];
     if (name === '') {
-      throw new ScenarioFailure(
+      throw failureWith(
+        { kind: 'invalid value', value: to, expected: { example: 'worker2:8080' } },
         `requests go to something like worker2:8080 or db, not ${JSON.stringify(to)}`,
       );
     }

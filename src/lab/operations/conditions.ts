@@ -5,6 +5,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import {
   AssertionFailure,
   asMalformedCondition,
+  failureWith,
   NotReadOnly,
   NotTested,
   ScenarioFailure,
@@ -239,7 +240,7 @@ export function* giveVerdicts(
   caller: Caller,
 ): Fiber<readonly string[]> {
   if (properties.isEmpty && !properties.hasFailed)
-    throw new ScenarioFailure('no property is in force: state one with `lab property`');
+    throw failureWith({ kind: 'no property' }, 'no property is in force: state one with `lab property`');
   const texts = properties.inForce.map(({ property }) => property.text);
   yield* properties.finishNow({ skipsRepair }, caller.interrupted);
   if (properties.hasFailed)

@@ -7,7 +7,7 @@ import { hasDaemon, killContainer, restartInOrder } from '../../simulation/fault
 import { clearFaults } from '../../simulation/faults/repair.ts';
 import { vxlanDeviceOf } from '../../simulation/model/networking/network.ts';
 import { defaultSyncLatency } from '../../simulation/sim/host.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { duration, nonNegativeDuration, number, oneOf, options, text, time } from '../base/validate.ts';
 import { parseRace } from '../session/races.ts';
 import type { Session } from '../session/session.ts';
@@ -74,7 +74,11 @@ function isOff({ swarm: { world } }: Session, host: string): boolean {
 export function wipe(session: Session, targets: readonly string[]): void {
   const hosts = session.hosts(targets);
   const on = hosts.find((host) => session.swarm.world.isUp(host));
-  if (on !== undefined) throw new ScenarioFailure(`${on} is on: \`lab crash ${on}\` turns it off first`);
+  if (on !== undefined)
+    throw failureWith(
+      { kind: 'machine on', name: on },
+      `${on} is on: \`lab crash ${on}\` turns it off first`,
+    );
   noteIfAll(session, 'wipe', hosts, (host) => session.swarm.world.diskOf(host).length === 0, 'already empty');
   injectOnEach(session, 'wipe', hosts);
 }
@@ -89,13 +93,20 @@ function injectOnEach(
 
 export function requireOn(session: Session, hosts: readonly string[]): void {
   const off = session.hosts(hosts).find((host) => !session.swarm.world.isUp(host));
-  if (off !== undefined) throw new ScenarioFailure(`${off} is off: \`lab restart ${off}\` turns it on`);
+  if (off !== undefined)
+    throw failureWith(
+      { kind: 'machine down', name: off },
+      `${off} is off: \`lab restart ${off}\` turns it on`,
+    );
 }
 
 export function requireNotFrozen(session: Session, hosts: readonly string[]): void {
   const frozen = session.hosts(hosts).find((host) => session.swarm.world.isPaused(host));
   if (frozen !== undefined)
-    throw new ScenarioFailure(`${frozen} is frozen: \`lab resume ${frozen}\` resumes it`);
+    throw failureWith(
+      { kind: 'machine frozen', name: frozen },
+      `${frozen} is frozen: \`lab resume ${frozen}\` resumes it`,
+    );
 }
 
 /** Begins `reboot`, or `systemctl restart docker`. */
@@ -108,7 +119,10 @@ export function restartGracefully(
   const machines = session.hosts(names).map((name) => session.machine(name));
   const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
   if (silent !== undefined)
-    throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
+    throw failureWith(
+      { kind: 'no engine', name: silent },
+      `the engine of ${silent} is not running: \`lab repair\` brings it back`,
+    );
   for (const machine of machines) restartInOrder(session.swarm, machine, what);
 }
 
@@ -120,7 +134,8 @@ export function leaveVxlan(session: Session, target: string, name: string): void
   const network = networks.find(({ spec }) => spec.name === name && !spec.ingress);
   const device = network && vxlanDeviceOf(network);
   if (device === undefined)
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'no overlay', name },
       `${name} is no overlay network for services: name one from \`docker network ls\`, other than ingress`,
     );
   restartGracefully(session, [machine], 'daemon');
@@ -135,7 +150,8 @@ export function kill(session: Session, service: string, target: string): void {
     );
   const machine = session.machine(session.targetName(target));
   if (!killContainer(session.swarm, machine, service))
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'no container', host: machine, service },
       `no container of ${service} runs on ${machine}: \`docker service ps ${service}\` shows where they do`,
     );
 }
@@ -201,7 +217,10 @@ export function registry(session: Session, state: string): void {
 /** Clears all faults, those of the network too. */
 export function repair(session: Session): void {
   if (session.isPastConcealed)
-    throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
+    throw failureWith(
+      { kind: 'exercise' },
+      'this swarm is an exercise: find the fault, and repair only that',
+    );
   const off = session.swarm.machines.flatMap(({ name }) => (session.swarm.world.isUp(name) ? [] : name));
   noteRestart(session, off, /* isDelayed */ false);
   clearFaults(session.swarm);
@@ -217,7 +236,8 @@ export function changeAddress(session: Session, machine: string, address: string
   const [first = 0, , , last = 0] = octets;
   const isIpv4 = octets.length === 4 && octets.map((each) => each & 255).join('.') === address;
   if (!isIpv4 || first === 0 || first === 127 || first >= 224 || last === 0 || last === 255)
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'invalid value', value: address, expected: { example: '192.168.99.200' } },
       `a machine cannot have the address ${JSON.stringify(address)}: give one such as 192.168.99.200`,
     );
   const owner = address === machineNameServer ? 'the gateway' : world.addresses.hostAt(address);

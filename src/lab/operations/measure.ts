@@ -1,7 +1,7 @@
 // Operations on measurements: starting one, and finding one again.
 
 import { equalData } from '../../simulation/model/equal.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import type { Property } from '../properties/conditions/condition.ts';
 import { withFullNames } from '../properties/conditions/full-names.ts';
 import { parseCondition } from '../properties/conditions/parse.ts';
@@ -32,5 +32,5 @@ export function findMeters({ properties, swarm }: Session, words: readonly strin
       : meters.filter(({ stated }) => equalData(stated.monitor.result.condition, wanted));
   if (found.length > 0) return found;
   const what = wanted === undefined ? 'no condition is' : `${JSON.stringify(words.join(' '))} is not`;
-  throw new ScenarioFailure(`${what} being measured: start with \`lab measure\``);
+  throw failureWith({ kind: 'no measure' }, `${what} being measured: start with \`lab measure\``);
 }

@@ -3,7 +3,7 @@
 import { recordOf } from '../../simulation/faults/records.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import { list, text } from '../base/validate.ts';
 import { addedLinks } from '../session/added-machines.ts';
 import type { Session } from '../session/session.ts';
@@ -32,7 +32,8 @@ export function partition(session: Session, given: readonly Group[]): void {
       'a partition needs at least two groups of machines: name the other side too, or use isolate',
     );
   const twice = groups.flat().find((host, index, all) => all.indexOf(host) !== index);
-  if (twice !== undefined) throw new ScenarioFailure(`${twice} is in two groups: list it in only one`);
+  if (twice !== undefined)
+    throw failureWith({ kind: 'named twice', name: twice }, `${twice} is in two groups: list it in only one`);
   if (hasLinks(session, 'partition', groups))
     cutLinks(session, 'partition', groups.flat(), [{ kind: 'partition', groups }]);
 }
@@ -78,7 +79,10 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
   const [one, other] = [machinesOf(session, between), machinesOf(session, and)];
   const settings = linkSettings(given);
   if (Object.keys(settings).length === 0)
-    throw new ScenarioFailure('specify at least one setting of the link, such as its latency');
+    throw failureWith(
+      { kind: 'no link setting' },
+      'specify at least one setting of the link, such as its latency',
+    );
   if (!hasLinks(session, 'link', [one, other])) return [];
   const fault = { kind: 'link', from: one, to: other, settings } as const;
   const isSet = (from: string, to: string): boolean => {
@@ -123,7 +127,10 @@ export function setPort(session: Session, target: string, port: string, kind: 'c
 export function checkPort(address: string): void {
   const [, port] = /(?:^|:)(\d+)(?:\/\w+)?$/.exec(address) ?? [];
   if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
-    throw new ScenarioFailure(`a port must be a number from 1 to 65535, not ${port}`);
+    throw failureWith(
+      { kind: 'invalid value', value: port, expected: { min: '1', max: '65535' } },
+      `a port must be a number from 1 to 65535, not ${port}`,
+    );
 }
 
 function machinesOf(session: Session, group: Group): Group {
@@ -158,7 +165,7 @@ function inject({ swarm }: Session, fault: Fault): void {
 function firewallPorts(text: string): readonly string[] {
   const [, port, protocol] = /^(\d+)(?:\/(tcp|udp|sctp))?$/.exec(text) ?? [];
   if (port === undefined) {
-    throw new ScenarioFailure(`a port must be like 4789/udp or 7946, not ${JSON.stringify(text)}`);
+    throw unlikeExample('a port', '4789/udp or 7946', text);
   }
   return protocol === undefined ? [`${port}/tcp`, `${port}/udp`] : [`${port}/${protocol}`];
 }

@@ -1,7 +1,7 @@
 // Operations that answer a question about a world, and change nothing.
 
 import type { UpdateState } from '../../simulation/model/state.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import { forgetReads } from '../observe/cause/reads.ts';
 import { runsOn } from '../observe/running.ts';
 import type { NodeView } from '../observe/views.ts';
@@ -63,6 +63,9 @@ export function statusOf(session: Session): Status {
 export function whyNotSubject(session: Session, first: string, second: string | undefined): string {
   if (second !== undefined) return `why-not ${session.machine(first)} for ${second}`;
   if (session.swarm.machines.some(({ name }) => name === first))
-    throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
+    throw failureWith(
+      { kind: 'why-not without task', name: first },
+      `say what is not on ${first}: \`lab why-not ${first} web.1\``,
+    );
   return `placement ${first}`;
 }

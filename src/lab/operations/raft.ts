@@ -3,7 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { handOver } from '../../simulation/faults/actions.ts';
 import type { MessageTarget } from '../../simulation/sim/fault.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import type { Shape } from '../base/validate.ts';
 import { duration, number, oneOf, options, time } from '../base/validate.ts';
 import { messageChange, raftMessages } from '../observe/raft/messages.ts';
@@ -65,7 +65,10 @@ export function timeout(session: Session, names: readonly string[]): void {
   for (const name of names) {
     requireManager(session, name);
     if (swarm.managerOf(name)?.raft.role === 'leader')
-      throw new ScenarioFailure(`${name} is a leader, which has no election timeout: name a follower`);
+      throw failureWith(
+        { kind: 'is leader', name },
+        `${name} is a leader, which has no election timeout: name a follower`,
+      );
   }
   requireNotFrozen(session, names);
   for (const name of new Set(names)) swarm.postCommand(name, { kind: 'node.election-timeout' });
@@ -74,7 +77,10 @@ export function timeout(session: Session, names: readonly string[]): void {
 export function lead(session: Session, successor: string): void {
   requireManager(session, successor);
   if (session.swarm.leader() !== successor && !handOver(session.swarm, successor))
-    throw new ScenarioFailure(`${successor} cannot take over while it is frozen or there is no leader`);
+    throw failureWith(
+      { kind: 'cannot lead', name: successor },
+      `${successor} cannot take over while it is frozen or there is no leader`,
+    );
 }
 
 /** Waits until a message is sent, arrives or is lost. */
@@ -114,7 +120,11 @@ function* nextMessage(
 ): Fiber<MessageTarget | undefined> {
   requireManager(session, sender);
   requireManager(session, receiver);
-  if (sender === receiver) throw new ScenarioFailure(`${sender} sends itself no messages: name two managers`);
+  if (sender === receiver)
+    throw failureWith(
+      { kind: 'named twice', name: sender },
+      `${sender} sends itself no messages: name two managers`,
+    );
   if (!Number.isSafeInteger(skip) || skip < 0)
     throw new ScenarioFailure(`skip must be a whole number from 0, not ${skip}`);
   const { world } = session.swarm;
@@ -134,5 +144,8 @@ function* nextMessage(
 
 function requireManager(session: Session, name: string): void {
   if (session.swarm.managerOf(session.machine(name)) === undefined)
-    throw new ScenarioFailure(`${name} is not a running manager: \`lab status\` shows which are`);
+    throw failureWith(
+      { kind: 'no manager', name },
+      `${name} is not a running manager: \`lab status\` shows which are`,
+    );
 }

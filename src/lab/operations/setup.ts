@@ -6,7 +6,7 @@ import { parseImage } from '../../simulation/model/images/image.ts';
 import { imageName } from '../../simulation/model/images/image-behaviour.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { mapOf, oneOf, options, parsed, text } from '../base/validate.ts';
 import { findUnpushed } from '../observe/unpushed.ts';
 import type { Session } from '../session/session.ts';
@@ -48,7 +48,8 @@ export function* addMachine(
   const { swarm } = session;
   if (swarm.machines.some((machine) => machine.name === name)) {
     const isRemoved = !swarm.world.isUp(name) && swarm.world.diskOf(name).length === 0;
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'name taken', name },
       isRemoved
         ? `${name} is the name of a machine that is off and has no data: give the new one another name`
         : `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
@@ -57,7 +58,8 @@ export function* addMachine(
   checkNewMachine(swarm, name);
   const manager = swarm.leader();
   if (role !== 'none' && manager === undefined) {
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'cannot join', name },
       `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
     );
   }

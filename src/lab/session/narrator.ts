@@ -1,6 +1,6 @@
 // What a session reports to the recorder of its chapters, beyond the events of its world.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith } from '../base/failure.ts';
 import { type Check, list, options, text } from '../base/validate.ts';
 import type { TrafficOptions } from '../observe/request-sender.ts';
 import { parseSubject } from '../observe/view-model/subject.ts';
@@ -38,7 +38,11 @@ export interface Narrator {
 export function captionOf(text: string, { subject = [], zh }: SayOptions): Caption {
   const subjects = [subject].flat().map((line) => {
     const parsed = parseSubject(line);
-    if ('problem' in parsed) throw new ScenarioFailure(parsed.problem);
+    if ('problem' in parsed)
+      throw failureWith(
+        { kind: 'invalid value', value: line, expected: { example: 'service web' } },
+        parsed.problem,
+      );
     return parsed;
   });
   return { text: String(text), ...(zh && { zh }), ...(subjects.length > 0 && { subjects }) };

@@ -15,7 +15,7 @@ import { Streams } from '../../simulation/sim/random.ts';
 import { createTrace } from '../../simulation/sim/trace.ts';
 import type { Watcher } from '../../simulation/sim/world.ts';
 import type { ErrorFact } from '../base/error-fact.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
 import { text } from '../base/validate.ts';
 import { listOf } from '../base/wording.ts';
@@ -254,7 +254,10 @@ export class Session implements PropertyHost {
     if (name !== 'leader' || this.#swarm.world.hostNames().includes(name)) return name;
     const leader = this.#swarm.leader();
     if (leader !== undefined) return leader;
-    throw new ScenarioFailure('no manager is the leader now: wait for an election, or name a machine');
+    throw failureWith(
+      { kind: 'no leader' },
+      'no manager is the leader now: wait for an election, or name a machine',
+    );
   }
 
   /** Like `host`, for several names. `managers`, `workers` or a label as KEY=VALUE each select several machines. */
@@ -404,7 +407,7 @@ export class Session implements PropertyHost {
   get plan(): Plan {
     if (this.#history !== undefined) return this.#history.plan(this.#beginning, this.#swarm.world.now);
     if (this.#isPastConcealed)
-      throw new ScenarioFailure('there is no plan for an exercise: its setup is hidden');
+      throw failureWith({ kind: 'exercise' }, 'there is no plan for an exercise: its setup is hidden');
     if (this.seeds.length > 1)
       throw new ScenarioFailure(
         'there is no plan for a clone with a seed, because a plan has only one seed: save the world instead',
@@ -533,7 +536,10 @@ function reseedsOf({ world }: Swarm): readonly string[] {
 function requireMachine(names: readonly string[], name: string): string {
   if (names.includes(name)) return name;
   text('the name of a machine', name);
-  throw new ScenarioFailure(`there is no machine ${name}; there are ${listOf(names, maxListed)}`);
+  throw failureWith(
+    { kind: 'no machine', name, known: names },
+    `there is no machine ${name}; there are ${listOf(names, maxListed)}`,
+  );
 }
 
 /** The maximum number of machines listed in an error message. */

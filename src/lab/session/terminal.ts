@@ -8,6 +8,7 @@ import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { type Omission, omissionText } from '../../simulation/model/not-simulated.ts';
 import type { ScenarioFailure } from '../base/failure.ts';
 import type { Screen } from '../base/screen.ts';
+import type { Translation } from '../base/translation.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
 import { onOmission } from '../observe/not-simulated.ts';
 import { connect } from './connect.ts';
@@ -15,7 +16,8 @@ import type { Session } from './session.ts';
 
 export interface Terminal {
   readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
+  /** @param translated what a screen in another language shows in place of the text */
+  readonly err: (text: string, translated?: (translation: Translation) => string) => void;
   /** The display; absent if output goes to a file, a pipe or an HTTP response. */
   readonly screen?: Screen;
   /** All of standard input, as text. */

@@ -13,7 +13,7 @@ import { isRecord } from '../../simulation/model/is-record.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import {
   boolean,
   list,
@@ -248,9 +248,7 @@ function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest
   }
   const [os = '', architecture = ''] = platform?.split('/') ?? [];
   if (platform !== undefined && architecture === '') {
-    throw new ScenarioFailure(
-      `cluster.nodes.${name}.platform must be like linux/x86_64, not ${JSON.stringify(platform)}`,
-    );
+    throw unlikeExample(`cluster.nodes.${name}.platform`, 'linux/x86_64', platform);
   }
   return {
     ...(labels && { labels: makeLabels(Object.entries(labels)) }),

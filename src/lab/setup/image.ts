@@ -7,7 +7,7 @@ import type { ImageBehaviour, ScriptedLine } from '../../simulation/model/images
 import type { Need, NeededHost } from '../../simulation/model/images/needs.ts';
 import type { Platform } from '../../simulation/model/spec.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import {
   boolean,
   duration,
@@ -181,7 +181,7 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
 function platform(text: string): Platform {
   const [os = '', architecture = '', ...rest] = text.split('/');
   if (architecture === '' || rest.length > 0) {
-    throw new ScenarioFailure(`a platform must be like linux/amd64, not ${JSON.stringify(text)}`);
+    throw unlikeExample('a platform', 'linux/amd64', text);
   }
   return { os, architecture };
 }
@@ -255,7 +255,10 @@ function size(what: string, text: string): number {
   try {
     return parseBytes(text);
   } catch {
-    throw new ScenarioFailure(`${what} must be a size like 100k, not ${JSON.stringify(text)}`);
+    throw failureWith(
+      { kind: 'invalid value', value: text, expected: { example: '100k' } },
+      `${what} must be a size like 100k, not ${JSON.stringify(text)}`,
+    );
   }
 }
 
@@ -292,7 +295,5 @@ function parseNeed(text: string): Need {
 function neededHost(text: string): NeededHost {
   const [, name, port = String(defaultNeededPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
   if (name !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { name, port: Number(port) };
-  throw new ScenarioFailure(
-    `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,
-  );
+  throw unlikeExample('a service that an image needs', 'db:5432', text);
 }

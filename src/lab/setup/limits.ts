@@ -3,18 +3,20 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { text } from '../base/validate.ts';
 
 /** @throws ScenarioFailure if the name is invalid or taken, or if there are too many machines */
 export function checkNewMachine({ world, machines }: Swarm, name: string): void {
   text('the name of a machine', name);
   if (!/^[a-z][a-z0-9-]*$/.test(name)) {
-    throw new ScenarioFailure(
+    throw failureWith(
+      { kind: 'invalid value', value: name, expected: { example: 'worker9' } },
       `a machine's name is lower-case letters, digits and dashes, not ${JSON.stringify(name)}`,
     );
   }
-  if (world.hostNames().includes(name)) throw new ScenarioFailure(`there is a machine ${name} already`);
+  if (world.hostNames().includes(name))
+    throw failureWith({ kind: 'name taken', name }, `there is a machine ${name} already`);
   if (machines.length >= sizeLimits.machines) {
     throw new ScenarioFailure(
       `swarmlab simulates at most ${sizeLimits.machines} machines, so ${name} cannot be added: reuse a machine that has left the swarm`,

@@ -2,7 +2,7 @@
 
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import { maxRetries, type Retries, retryPolicies } from '../../simulation/cluster/traffic/retries.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 import type { SwarmSource } from '../observe/views.ts';
 
@@ -88,7 +88,7 @@ export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerCon
 function parseBackend(text: string): { readonly host: string; readonly port: number } {
   const [, host, port] = /^([a-z][a-z0-9-]*):(\d+)$/.exec(text) ?? [];
   if (host === undefined || port === undefined) {
-    throw new ScenarioFailure(`a backend must be like worker1:8080, not ${JSON.stringify(text)}`);
+    throw unlikeExample('a backend', 'worker1:8080', text);
   }
   return { host, port: Number(port) };
 }

@@ -5,7 +5,7 @@
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
 import { formatWebAddress } from '../../simulation/model/networking/web-address.ts';
 import type { FixedRoute } from '../../simulation/model/proxy/types.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { ScenarioFailure, unlikeExample } from '../base/failure.ts';
 import { parsed, webAddress } from '../base/validate.ts';
 
 /** The `FixedRoute` field for each option without a value. */
@@ -21,8 +21,7 @@ const numbers = { order: 'order', port: 'port', status: 'status', redirect: 'red
 export function parseRoute(text: string): FixedRoute {
   const [first = '', ...options] = text.trim().split(/\s+/);
   const [, address = '', service] = /^(.*)=([\w.-]+)$/.exec(first) ?? [];
-  if (service === undefined)
-    throw new ScenarioFailure(`a route must be like https://shop.example=web, not ${JSON.stringify(text)}`);
+  if (service === undefined) throw unlikeExample('a route', 'https://shop.example=web', text);
   return Object.assign({ address: webAddress(address), service }, ...options.map(parseOption));
 }
 

@@ -3,12 +3,12 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
+import { factText } from '../../lab/commands/catalogue/zh/errors.ts';
 import { type Condition, nodeOf, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
-import { factText } from './catalogue/zh/observed.ts';
 import type { Language } from './lesson.ts';
 
 /** What was observed, in each language. A language is absent if the command's own message is in that language. */

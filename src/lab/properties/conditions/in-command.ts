@@ -1,5 +1,6 @@
 // Parses the condition of `lab wait` or `lab expect`, and creates its probe.
 
+import { withFact } from '../../base/error-fact.ts';
 import { asMalformedCondition, ScenarioFailure } from '../../base/failure.ts';
 import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
@@ -36,6 +37,7 @@ export function conditionIn(words: readonly string[], { swarm }: Pick<PropertyHo
 export function commandProbe(args: readonly string[], host: PropertyHost): Probe {
   const condition = conditionIn(args, host);
   const unknown = host.subjects.unknownIn(condition);
-  if (unknown !== undefined) throw new UnknownSubject(unknown, condition);
+  if (unknown !== undefined)
+    throw withFact(new UnknownSubject(unknown, condition), host.subjects.unknownNameIn(condition));
   return createProbe(condition, host, 'command');
 }

@@ -2,7 +2,8 @@
 
 import { hour, second } from '../../../simulation/model/duration.ts';
 import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
-import { ScenarioFailure } from '../../base/failure.ts';
+import { withFact } from '../../base/error-fact.ts';
+import { failureWith, ScenarioFailure } from '../../base/failure.ts';
 import { duration, isNonNegativeInteger, nearestWord, webAddress } from '../../base/validate.ts';
 import { nodeStates, updateStates } from '../../observe/views.ts';
 import type { Comparison } from './comparison.ts';
@@ -138,7 +139,17 @@ export function parseCondition(args: readonly string[]): Condition {
       `${JSON.stringify(text)} is a property, not a condition: state it with \`lab property\`, or limit a wait with --timeout`,
     );
   }
-  return parseWords(text.split(/\s+/));
+  return parseText(text);
+}
+
+function parseText(condition: string): Condition {
+  try {
+    return parseWords(condition.split(/\s+/));
+  } catch (error) {
+    throw error instanceof ScenarioFailure
+      ? withFact(error, { kind: 'malformed condition', condition })
+      : error;
+  }
 }
 
 /**
@@ -149,7 +160,7 @@ export function parseCondition(args: readonly string[]): Condition {
 export function parseProperty(...args: readonly string[]): Property {
   const text = joinArguments(args);
   const { operator, rest, within } = splitProperty(text);
-  const condition = parseWords(rest.split(/\s+/));
+  const condition = parseText(rest);
   if (operator === 'sometimes' && within !== undefined)
     throw new ScenarioFailure(
       `${JSON.stringify(text)}: "sometimes" covers the whole run, so remove "within"`,
@@ -343,5 +354,7 @@ function parseState<S extends string>(states: readonly S[], word: string, usage:
 
 /** @throws ScenarioFailure if there are arguments left */
 export function rejectExtra(extra: readonly string[], usage: string): void {
-  if (extra.length > 0) throw new ScenarioFailure(`${usage}: unexpected ${JSON.stringify(extra.join(' '))}`);
+  if (extra.length === 0) return;
+  const value = extra.join(' ');
+  throw failureWith({ kind: 'invalid value', value }, `${usage}: unexpected ${JSON.stringify(value)}`);
 }

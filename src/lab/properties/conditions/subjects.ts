@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { UnknownName } from '../../base/error-fact.ts';
 import { nearestWord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { unknownAddressText } from '../../observe/addresses.ts';
@@ -96,29 +97,33 @@ export class Subjects {
     const isCertain = this.state.removed.size === 0 && this.#swarm.state() !== undefined;
     if (address !== undefined && isCertain && entranceOf({ service: address }, this.#swarm) === undefined)
       return unknownAddressText(this.#swarm, address);
+    const unknown = this.unknownNameIn(condition);
+    return unknown && unknownText(unknown);
+  }
+
+  /** The first service, load balancer or machine of a condition that has never existed. */
+  unknownNameIn(condition: Condition): UnknownName | undefined {
     const service = serviceOf(condition);
     this.#noteStored();
     const names = [service, 'from' in condition ? condition.from : undefined];
     const unknown = names.find((name) => name !== undefined && !this.state.specs.has(name));
-    if (unknown !== undefined) return unknownText('service', unknown, [...this.state.specs.keys()]);
+    if (unknown !== undefined)
+      return { kind: 'no service', name: unknown, known: [...this.state.specs.keys()] };
     const { world } = this.#swarm;
     const balancers = world.hostNames().filter((name) => world.configOf(name).role === 'load-balancer');
     if ('via' in condition && condition.via !== undefined && !balancers.includes(condition.via))
-      return unknownText('load balancer', condition.via, balancers);
+      return { kind: 'no load balancer', name: condition.via, known: balancers };
     const node = nodeOf(condition);
     const machines = this.#swarm.machines.map(({ name }) => name);
-    return node === undefined || machines.includes(node) ? undefined : unknownText('machine', node, machines);
+    if (node === undefined || machines.includes(node)) return undefined;
+    return { kind: 'no machine', name: node, known: machines };
   }
 }
 
-function unknownText(
-  kind: 'service' | 'machine' | 'load balancer',
-  name: string,
-  known: readonly string[],
-): string {
+function unknownText({ kind, name, known }: UnknownName): string {
   // The services of a stack are named STACK_SERVICE.
   const meant = known.find((each) => each.endsWith(`_${name}`)) ?? nearestWord(name, known);
-  if (meant !== undefined) return `there is no ${kind} ${name}; did you mean ${meant}?`;
-  if (known.length === 0) return `there is no ${kind} ${name}; no ${kind} was created`;
-  return `there is no ${kind} ${name}; there ${known.length === 1 ? 'is' : 'are'} ${listOf(known, maxListed)}`;
+  if (meant !== undefined) return `there is ${kind} ${name}; did you mean ${meant}?`;
+  if (known.length === 0) return `there is ${kind} ${name}; ${kind} was created`;
+  return `there is ${kind} ${name}; there ${known.length === 1 ? 'is' : 'are'} ${listOf(known, maxListed)}`;
 }

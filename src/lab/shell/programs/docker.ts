@@ -12,6 +12,7 @@ import { activateBySocket } from '../../base/daemon.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { scriptFolder } from '../../base/script-folder.ts';
 import { quoted } from '../../base/shell-words.ts';
+import { translationFor } from '../../base/translation.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Node } from '../../bash/files.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
@@ -191,9 +192,9 @@ function withFailureReport(
     };
     const onRefusal = name === 'lab' ? watchForRefusal(context, call.shell) : undefined;
     const status = yield* terminalProgram(context, (args, terminal) => {
-      const err = (text: string): void => {
+      const err: Terminal['err'] = (text, translated) => {
         message += text;
-        terminal.err(text);
+        terminal.err(text, translated);
       };
       return command(args, { ...terminal, err, onLabError });
     })(call);
@@ -267,7 +268,11 @@ function withWordWrap(terminal: Terminal): Terminal {
   const { screen, out, err } = terminal;
   if (screen === undefined) return terminal;
   const shown = (text: string): string => wrapped(text, screen.columns());
-  return { ...terminal, out: (text) => out(shown(text)), err: (text) => err(shown(text)) };
+  return {
+    ...terminal,
+    out: (text) => out(shown(text)),
+    err: (text, translated) => err(shown(text), translated),
+  };
 }
 
 /** Runs a command that acts on the world, with the streams and files of the shell that started it. */
@@ -346,7 +351,10 @@ function terminalOf(
 ): Terminal {
   return {
     out: (text) => output.print(text),
-    err: (text) => errors.print(text),
+    err: (text, translated) => {
+      const translation = translated && translationFor(errors.screen, env);
+      errors.print(translation ? translated(translation) : text);
+    },
     ...(output.screen && { screen: output.screen }),
     stdin: () => input,
     readFile: (path) => {

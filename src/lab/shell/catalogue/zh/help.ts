@@ -1,4 +1,4 @@
-// The help of the Chinese page's terminal. It is downloaded when that language is chosen.
+// The help and the errors of the Chinese terminal. The page downloads them when that language is chosen.
 
 import type { Command } from '../../../../simulation/docker/command-line/command.ts';
 import type { Flag } from '../../../../simulation/docker/command-line/flag.ts';
@@ -7,6 +7,7 @@ import { assert } from '../../../../simulation/sim/assert.ts';
 import type { Translation } from '../../../base/translation.ts';
 import { alignedLines, wrapped } from '../../../base/wrap.ts';
 import type { CommandHelp } from '../../../commands/catalogue/help.ts';
+import { factText } from '../../../commands/catalogue/zh/errors.ts';
 import { commandHelp } from '../../../commands/catalogue/zh/help.ts';
 import type { helpExamples } from '../../programs/interactive.ts';
 
@@ -74,4 +75,19 @@ export const chinese: Translation = {
   helpFooter:
     '这是 bash，支持管道和循环。`docker --help` 和 `lab --help` 列出全部命令，`help docker service` 查看其中一条。Docker 自己的输出是英文。Ctrl-C 中止命令。',
   labHelp,
+  labError: (path, fact, usage) => `${path}: ${factText(fact)}\n${usage ? `用法：${usage}\n` : ''}`,
+  loadLabels: {
+    sent: '发送',
+    answered: '响应',
+    failed: '失败',
+    refused: '被拒绝',
+    'closed early': '提前断开',
+    'timed out': '超时',
+    'not resolved': '无法解析',
+    'HTTP errors': '错误状态码',
+    by: '响应来自',
+    outage: '中断',
+  },
+  loadOutage: (seconds, from, failed, sent) =>
+    `从 ${from} 起持续 ${seconds}s，${sent} 个请求中丢失了 ${failed} 个`,
 };

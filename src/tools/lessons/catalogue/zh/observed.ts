@@ -1,6 +1,5 @@
-// What a failed `lab` command of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
+// What a failed `lab expect` of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
 
-import type { ErrorFact } from '../../../../lab/base/error-fact.ts';
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
 import { serviceNames } from '../../../../lab/observe/views.ts';
@@ -8,29 +7,8 @@ import type { Condition, ConditionOf } from '../../../../lab/properties/conditio
 import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 
-export function factText(fact: ErrorFact): string {
-  switch (fact.kind) {
-    case 'requests failed':
-      return `发往 ${fact.to} 的请求有 ${fact.failed} 个失败，最多只允许 ${fact.max} 个。`;
-    case 'no sender':
-      return `没有名为 ${fact.name} 的机器或容器。`;
-    case 'no route':
-      return `没有代理转发发往 ${fact.name} 的请求。`;
-    case 'machine down':
-      return `${fact.name} 已关机。`;
-    case 'no manager':
-      return `${fact.name} 不是正在运行的管理节点。`;
-    case 'no volume':
-      return fact.key === undefined
-        ? `${fact.host} 上没有卷 ${fact.volume}。`
-        : `${fact.host} 上的卷 ${fact.volume} 中没有 ${fact.key}。`;
-    case 'no leader':
-      return '没有领导者。';
-  }
-}
-
 /**
- * For `lab expect`. It reads the world again, and has a sentence for every kind of condition.
+ * It reads the world again, and has a sentence for every kind of condition.
  * @param isTrue the value of the condition
  */
 export function observed(condition: Condition, session: Session, isTrue: boolean): string {
