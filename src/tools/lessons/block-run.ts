@@ -25,7 +25,9 @@ export class BlockRun {
   get error(): string | undefined {
     if (this.#failure === undefined) return undefined;
     const lines = this.#output.trimEnd().split('\n');
-    if (lines.some((line) => this.#isExpected(line))) return undefined;
+    // A screen may have shown the message in another language.
+    const messageLines = this.#failure.message?.split('\n') ?? [];
+    if ([...lines, ...messageLines].some((line) => this.#isExpected(line))) return undefined;
     return this.#failure.message?.trim() || lines.at(-1);
   }
 

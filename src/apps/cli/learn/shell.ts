@@ -4,6 +4,7 @@ import { noColour } from '../../../lab/base/screen.ts';
 import type { Answer } from '../../../lab/bash/interact.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
+import { chinese } from '../../../lab/shell/catalogue/zh/help.ts';
 import { complete } from '../../../lab/shell/completion.ts';
 import type { Console } from '../../../lab/shell/console.ts';
 import { realWallClock } from '../../../lab/shell/shell-loop.ts';
@@ -42,7 +43,9 @@ export class LessonShell {
       edit: (request) => (this.#isLive ? console.edit?.(request) : undefined),
       onFailure: (_machine, failure) => this.player.onFailure(failure),
       formatTime: clockTime,
-      ...(screen && { screen }),
+      ...(screen && {
+        screen: { ...screen, translation: () => (lesson.language === 'zh' ? chinese : undefined) },
+      }),
     });
     this.player = new LessonPlayer(lesson, {
       ...this.#host,
