@@ -120,7 +120,7 @@ const shortLesson = lessonText(
   '## 任务',
   fence('sh solution', 'touch a'),
   fence('sh until', 'test -f a'),
-).replace('Introduction.', '简介。');
+).replace('Introduction.', '这是一段中文的简介。');
 
 type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
@@ -141,6 +141,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await play(page, thumb, asking);
     await page.getByText(zh.incorrect).waitFor();
     await page.locator('.evidence').waitFor();
+    await page.getByRole('textbox', { name: '终端输入', includeHidden: true }).waitFor({ state: 'attached' });
     await audit(page, 'question');
     await thumb.press(button(page, zh.nextStep));
     await play(page, thumb, task);

@@ -70,6 +70,11 @@ export class Screen {
     this.fit();
   }
 
+  /** Sets the name by which a screen reader announces the terminal. */
+  setInputLabel(label: string): void {
+    this.terminal.textarea?.setAttribute('aria-label', label);
+  }
+
   dispose(): void {
     this.terminal.dispose();
   }

@@ -81,6 +81,7 @@ function connect(opened: Screen, element: HTMLElement): () => void {
       suggestions.value;
       previewedLine.value = '';
     }),
+    effect(() => opened.setInputLabel(texts.value.terminalInput)),
     effect(() => {
       theme.value;
       opened.applyTheme();

@@ -27,6 +27,7 @@ export const pageTexts = {
   parts: 'Parts of the page',
   picture: 'Picture',
   terminal: 'Terminal',
+  terminalInput: 'Terminal input',
   words: 'Details',
   linkCopied: 'Link copied. It contains your commands and files.',
   linkShown: 'Copy this link. It contains your commands and files.',

@@ -20,6 +20,7 @@ export const pageTexts: typeof english = {
   parts: '页面的各部分',
   picture: '画面',
   terminal: '终端',
+  terminalInput: '终端输入',
   words: '详情',
   linkCopied: '链接已复制，其中包含输入过的全部内容。',
   linkShown: '请复制这个链接，其中包含输入过的全部内容。',
