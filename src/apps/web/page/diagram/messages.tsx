@@ -247,7 +247,8 @@ export function Messages({ shape, swarm, isNumbered, symbolOf }: MessagesProps):
         if (symbol === null) return null;
         const finish = between(from, to, shape.radius, 1);
         const size = hasNumber ? 9 : shape.small || isNumbered ? 3.5 : isSlow ? 6 : 3.5;
-        // Labels are placed outside the ring, where they cover no manager.
+        // A label stays beside the middle of its link. If it followed the dot, it would cover the manager at each end.
+        const label = between(from, to, shape.radius, 0.5);
         const isHorizontal = Math.abs(to.y - from.y) < shape.radius;
         const side = isHorizontal ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
         return (
@@ -264,8 +265,8 @@ export function Messages({ shape, swarm, isNumbered, symbolOf }: MessagesProps):
             )}
             {isSlow && !shape.small && !isNumbered && isRaft(flight) && (
               <Pill
-                x={x}
-                y={isHorizontal ? y - 24 : y + 4}
+                x={label.x}
+                y={isHorizontal ? label.y - 24 : label.y + 4}
                 side={side}
                 words={texts.value.messages[flight.kind]}
                 lost={isLost}
