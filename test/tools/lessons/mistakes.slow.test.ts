@@ -22,7 +22,7 @@ const update = 'docker service update -d';
 const create = 'docker service create -d --name';
 const none = /^$/;
 
-type Case = readonly [id: string, step: number, commands: string, sentence: RegExp];
+type Case = readonly [id: string, step: number, commands: string, sentence: RegExp, seed?: string];
 
 const cases: readonly Case[] = [
   ['8', 1, `${update} --publish-add 80:8080 web`, /ports are swapped/],
@@ -51,6 +51,13 @@ const cases: readonly Case[] = [
   ['1', 5, 'true', /no service called `api`/],
   ['1', 5, `${create} api --replicas 3 nginx; lab crash manager1`, none],
   ['6', 6, 'lab heal', none],
+  ['19', 5, 'lab node add manager4', /docker node promote/],
+  ['e2', 1, 'docker swarm leave --force; docker swarm init', /started a new swarm/, '3'],
+  ['e2', 1, 'docker swarm init --force-new-cluster; lab wait 30s; docker node rm -f worker1', none, '3'],
+  ['e5', 1, "lab volume worker1 store_data orders '0 orders'", /still exist elsewhere/, '2'],
+  ['e7', 1, `echo no | docker secret create junk -; ${update} --secret-add junk api`, /a new secret/, '3'],
+  ['e8', 1, `docker service rm web; ${create} web nginx:1.28`, /Removing the service/, '2'],
+  ['e9', 1, 'ssh worker3 docker run -d --name agent nginx', /start by hand/, '3'],
   ['7', 6, 'docker service scale web=0; lab wait 20s', /no replica of `web` was running/],
   ['15', 6, `${update} --image app:4 app; lab wait 1m; ${update} --image app:1 app`, none],
   ['17', 5, 'lab crash leader', none],
@@ -68,8 +75,8 @@ const inGate = ([id, step]: Case): boolean => id === '8' && step <= 2;
 test.each(tierItems(cases, { inGate }))(
   'lesson %s, step %i: `%s` gets %s',
   inBothTiers,
-  async (id, step, commands, sentence) => {
-    expect((await after(id, step, commands)).sentence).toMatch(sentence);
+  async (...[id, step, commands, sentence, seed]) => {
+    expect((await after(id, step, commands, seed)).sentence).toMatch(sentence);
   },
 );
 
