@@ -55,8 +55,8 @@ export type ErrorFact =
   | {
       readonly kind: 'invalid value';
       readonly value: string;
-      /** The flag or argument that has the value, as the English message names it. */
-      readonly what?: string;
+      /** The flag that has the value, with its dashes. */
+      readonly flag?: string | undefined;
       readonly expected?: Expectation | undefined;
     }
   | { readonly kind: 'malformed condition'; readonly condition: string }
@@ -64,6 +64,11 @@ export type ErrorFact =
   | { readonly kind: 'unmet condition'; readonly condition: string; readonly details: string }
   /** `details` is the message of the operating system. */
   | { readonly kind: 'file error'; readonly details: string };
+
+/** @param what the name of the value in the English message, which may be a flag */
+export function invalidValue(what: string, value: string, expected?: Expectation): ErrorFact {
+  return { kind: 'invalid value', flag: what.startsWith('--') ? what : undefined, value, expected };
+}
 
 const facts = new WeakMap<Error, ErrorFact>();
 

@@ -1,6 +1,6 @@
 // The errors with which a scenario fails.
 
-import { type ErrorFact, factOf, withFact } from './error-fact.ts';
+import { type ErrorFact, factOf, invalidValue, withFact } from './error-fact.ts';
 
 /** A failed assertion or an invalid call in a scenario. The message says what was expected and found. */
 export class ScenarioFailure extends Error {
@@ -14,7 +14,7 @@ export function failureWith(fact: ErrorFact, message: string): ScenarioFailure {
 /** The error for a value that does not have the form of `example`. */
 export function unlikeExample(what: string, example: string, value: string): ScenarioFailure {
   return failureWith(
-    { kind: 'invalid value', what, value, expected: { example } },
+    invalidValue(what, value, { example }),
     `${what} must be like ${example}, not ${JSON.stringify(value)}`,
   );
 }

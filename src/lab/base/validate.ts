@@ -6,7 +6,7 @@ import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
-import { withFact } from './error-fact.ts';
+import { invalidValue, withFact } from './error-fact.ts';
 import { InvalidArgument, type ScenarioFailure } from './failure.ts';
 import { joinWords } from './wording.ts';
 
@@ -123,14 +123,14 @@ export function oneOf<T extends string>(...words: readonly T[]): Check {
 }
 
 export function invalidChoice(what: string, words: readonly string[], value: unknown): ScenarioFailure {
-  const fact = { kind: 'invalid value', what, value: String(value), expected: { choices: words } } as const;
+  const fact = invalidValue(what, String(value), { choices: words });
   return withFact(invalid(what, joinWords(words, 'or'), value, words), fact);
 }
 
 /** Parses a duration such as `10s` into microseconds. */
 export function duration(what: string, value: unknown): number {
   if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
-  const fact = { kind: 'invalid value', what, value, expected: { example: '10s' } } as const;
+  const fact = invalidValue(what, value, { example: '10s' });
   if (/^\d+d$/.test(value))
     throw withFact(
       new InvalidArgument(
@@ -161,7 +161,7 @@ export function parsed<R>(what: string, value: string, parse: (text: string) => 
     return parse(value);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw withFact(new InvalidArgument(`${what}: ${error.message}`), { kind: 'invalid value', what, value });
+    throw withFact(new InvalidArgument(`${what}: ${error.message}`), invalidValue(what, value));
   }
 }
 

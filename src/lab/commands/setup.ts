@@ -133,7 +133,7 @@ function clusterOf(flags: Flags): ClusterRequest {
     const [name, cpus] = pair('--cpus', text, 'worker1=8');
     if (!isNonNegativeInteger(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
       throw failureWith(
-        { kind: 'invalid value', value: text, what: '--cpus', expected: { example: 'worker1=8' } },
+        { kind: 'invalid value', value: text, flag: '--cpus', expected: { example: 'worker1=8' } },
         `--cpus must be like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
       );
     }
@@ -183,7 +183,7 @@ function withTicks(given: ClusterRequest, flags: Flags): ClusterRequest {
       const [, name, value] = /^(?:([^=]+)=)?(\d+)$/.exec(text) ?? [];
       if (value === undefined || Number(value) > maxTick) {
         throw failureWith(
-          { kind: 'invalid value', value: text, what: `--${flag}`, expected: { example: 'manager1=3' } },
+          { kind: 'invalid value', value: text, flag: `--${flag}`, expected: { example: 'manager1=3' } },
           `--${flag} must be like 3 or manager1=3, at most ${maxTick}, not ${JSON.stringify(text)}`,
         );
       }

@@ -31,14 +31,14 @@ function arityProblem({ arity }: LabCommand, count: number): UsageProblem | unde
 /** @param message the error of Docker's flag parser, which reports nothing but text */
 function flagProblem(message: string, flags: readonly Flag[]): UsageProblem {
   // `invalid argument "x" for "-n, --last" flag: must be ...` gives `x`, `--last` and `must be ...`.
-  const [, value, what = '', reason = ''] =
+  const [, value, flag, reason = ''] =
     /^invalid argument "(.*)" for ".*(--\S+)" flag: (.*)/s.exec(message) ?? [];
   if (value !== undefined)
-    return { message, fact: { kind: 'invalid value', value, what, expected: expectationIn(reason) } };
+    return { message, fact: { kind: 'invalid value', value, flag, expected: expectationIn(reason) } };
   // The parser's other messages end with the flag.
   const name = message.slice(message.lastIndexOf(' ') + 1);
   if (message.startsWith('flag needs')) return { message, fact: { kind: 'flag without value', name } };
-  const names = flags.map((flag) => flag.name);
+  const names = flags.map((each) => each.name);
   const nearest = message.startsWith('unknown flag') ? nearestWord(name.slice(2), names) : undefined;
   const meant = nearest && `--${nearest}`;
   return {

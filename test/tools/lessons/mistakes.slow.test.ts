@@ -72,13 +72,10 @@ const cases: readonly Case[] = [
 
 const inGate = ([id, step]: Case): boolean => id === '8' && step <= 2;
 
-test.each(tierItems(cases, { inGate }))(
-  'lesson %s, step %i: `%s` gets %s',
-  inBothTiers,
-  async (...[id, step, commands, sentence, seed]) => {
+for (const [id, step, commands, sentence, seed] of tierItems(cases, { inGate }))
+  test(`lesson ${id}, step ${step}: \`${commands}\` gets ${sentence}`, inBothTiers, async () => {
     expect((await after(id, step, commands, seed)).sentence).toMatch(sentence);
-  },
-);
+  });
 
 test('the task of lesson 15 opens with no goal reached', inBothTiers, async () => {
   expect((await after('15', 6, 'true')).goal).not.toContain(true);

@@ -22,7 +22,7 @@ export function factText(fact: ErrorFact): string {
     case 'flag requires':
       return `${fact.flag} 需要和 ${fact.other} 一起使用。`;
     case 'invalid value':
-      return `${fact.what?.startsWith('--') ? `${fact.what} 的值` : ''}“${fact.value}”无效${expectationText(fact.expected)}。`;
+      return `${fact.flag ? `${fact.flag} 的值` : ''}“${fact.value}”无效${expectationText(fact.expected)}。`;
     case 'malformed condition':
       return `“${fact.condition}”不是有效的条件。条件的写法如 \`converged web\`，\`lab expect --help\` 列出了全部写法。`;
     case 'unmet condition':
