@@ -56,7 +56,7 @@ const cases: readonly Case[] = [
   ['e2', 1, 'docker swarm init --force-new-cluster; lab wait 30s; docker node rm -f worker1', none, '3'],
   ['e5', 1, "lab volume worker1 store_data orders '0 orders'", /still exist elsewhere/, '2'],
   ['e7', 1, `echo no | docker secret create junk -; ${update} --secret-add junk api`, /a new secret/, '3'],
-  ['e8', 1, `docker service rm web; ${create} web nginx:1.28`, /Removing the service/, '2'],
+  ['e8', 1, `docker service rm web; ${create} web nginx:1.28; lab wait 2s`, /Removing the service/, '2'],
   ['e9', 1, 'ssh worker3 docker run -d --name agent nginx', /start by hand/, '3'],
   ['7', 6, 'docker service scale web=0; lab wait 20s', /no replica of `web` was running/],
   ['15', 6, `${update} --image app:4 app; lab wait 1m; ${update} --image app:1 app`, none],
