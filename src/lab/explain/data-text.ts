@@ -4,8 +4,7 @@ import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
 import type { DataFate } from '../observe/data/disks.ts';
-import type { DataIncident } from '../observe/data/incidents.ts';
-import { isUnderHostname } from '../observe/data/mounts.ts';
+import { type DataIncident, returnOf, whereaboutsOf } from '../observe/data/incidents.ts';
 import type { DataAccess } from '../observe/data/observer.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { list } from './phrases.ts';
@@ -13,18 +12,25 @@ import { list } from './phrases.ts';
 /** The most incidents that are listed for one service. */
 const maxIncidents = 4;
 
+/** @param isPast the incidents have happened. A loss that is over then comes last, so that the present comes first. */
 export function incidentSentences(incidents: readonly DataIncident[], isPast: boolean): readonly Message[] {
-  return groupsOf(incidents, ({ access }) => access.service).flatMap((all) => [
-    ...all.slice(0, maxIncidents).map((each) => sentenceOf(each, isPast)),
-    ...(all.length > maxIncidents ? [msg('moreIncidents', all.length - maxIncidents)] : []),
-  ]);
+  return groupsOf(incidents, ({ access }) => access.service).flatMap((all) => {
+    const returns = all.filter(({ kind }) => kind === 'back');
+    const [current, earlier]: [Message[], Message[]] = [[], []];
+    for (const incident of all) {
+      if (isPast && incident.kind === 'loss' && returnOf(incident.access, returns)) {
+        const { task, machine } = incident.loss;
+        earlier.push(msg('ranWithoutData', taskName(task, machine), machine));
+      } else current.push(sentenceOf(incident, isPast));
+    }
+    const more = all.length > maxIncidents ? [msg('moreIncidents', all.length - maxIncidents)] : [];
+    return [...[...current, ...earlier].slice(0, maxIncidents), ...more];
+  });
 }
 
-export function fateClause(access: DataAccess, fate: DataFate): Message {
-  const { source, path, machine } = access;
-  return isUnderHostname(access)
-    ? msg('dataUnderHostname', machine)
-    : msg('dataFate', fate, source || path, machine);
+export function fateClause(access: DataAccess, dataFate: DataFate): Message {
+  const { fate, place, machine } = whereaboutsOf(access, dataFate);
+  return msg('dataFate', fate, place, machine);
 }
 
 function sentenceOf(incident: DataIncident, isPast: boolean): Message {

@@ -4,7 +4,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { isGone } from '../../observe/data/disks.ts';
 import type { DataLoss } from '../../observe/data/homes.ts';
-import { type DataIncident, incidentsOf, isWorthKeeping } from '../../observe/data/incidents.ts';
+import { type DataIncident, incidentsOf, isWorthKeeping, returnOf } from '../../observe/data/incidents.ts';
 import type { DataAccess } from '../../observe/data/observer.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { fateClause, incidentSentences } from '../data-text.ts';
@@ -74,10 +74,9 @@ function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Mes
 
 /** The chain of a service leads to its last change, which need not be the cause of an earlier loss. */
 function lossSurprise(record: RunRecord, loss: DataLoss, incidents: readonly DataIncident[]): Surprise {
-  const returnOf = ({ slot, path }: DataAccess) =>
-    incidents.find(({ kind, access }) => kind === 'back' && access.slot === slot && access.path === path)
-      ?.access;
-  const isBack = incidents.every(({ kind, access }) => kind !== 'loss' || returnOf(access) !== undefined);
+  const isBack = incidents.every(
+    ({ kind, access }) => kind !== 'loss' || returnOf(access, incidents) !== undefined,
+  );
   const clause = msg('hasLostData', isBack);
   const lost = lastReaching(record, [loss.task], TaskState.Running);
   const isLastTask = record.data.homes.lastOf(loss.home.slot)?.task.id === loss.task.id;
@@ -86,7 +85,7 @@ function lossSurprise(record: RunRecord, loss: DataLoss, incidents: readonly Dat
     ...causesOf(record, lost).filter(isUserCause).slice(0, 1),
     linkAt(lost, 'agent', lossSentence(record, loss)),
   ];
-  const back = returnOf(loss.home);
+  const back = returnOf(loss.home, incidents);
   const returned = back && lastReaching(record, [back.task], TaskState.Running);
   if (back && returned)
     origins.push(

@@ -4,6 +4,7 @@ import { distinctBy, groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type DataFate, isGone } from './disks.ts';
 import type { DataLoss } from './homes.ts';
+import { isUnderHostname } from './mounts.ts';
 import type { DataAccess, DataObserver, Writers } from './observer.ts';
 
 /** `access` is one of the accesses involved. `at` is when it began, or for `gone` when the data was first used. */
@@ -77,6 +78,29 @@ export function distinctIncidents(incidents: readonly DataIncident[]): readonly 
     each.kind === 'writers' ? each.access.copy : each.access.slot,
     each.kind === 'loss' && each.loss.machine,
   ]);
+}
+
+/** The access with which the slot of `home` has its data again, according to these incidents. */
+export function returnOf(
+  { slot, path }: DataAccess,
+  incidents: readonly DataIncident[],
+): DataAccess | undefined {
+  return incidents.find(({ kind, access }) => kind === 'back' && access.slot === slot && access.path === path)
+    ?.access;
+}
+
+/** What has become of the data that a task has had. */
+export interface Whereabouts {
+  /** `under old hostname`: the data is kept, but the next container looks for it under its own hostname. */
+  readonly fate: DataFate | 'under old hostname';
+  /** The volume or host folder, or else the path in the container. */
+  readonly place: string;
+  readonly machine: string;
+}
+
+export function whereaboutsOf(access: DataAccess, fate: DataFate): Whereabouts {
+  const { source, path, machine } = access;
+  return { fate: isUnderHostname(access) ? 'under old hostname' : fate, place: source || path, machine };
 }
 
 /** A user who names a writable volume wants its files kept, whatever they are. */

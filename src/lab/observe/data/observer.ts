@@ -94,9 +94,14 @@ export class DataObserver {
   /** How many accesses are older than the observer. */
   #inherited = 0;
 
-  /** The observer of the whole run. In a world that has run before, it begins with the task history of the managers. */
-  static of(world: SwarmWorld): DataObserver {
-    const observer = observers.get(world) ?? new DataObserver(world, { hasTaskHistory: true });
+  /**
+   * The observer of the whole run.
+   * @param history for a new copy of a world, the history of the original. Without it, the observer of a world that has
+   * run before begins with the task history of the managers.
+   */
+  static of(world: SwarmWorld, history?: DataHistory): DataObserver {
+    const observer =
+      observers.get(world) ?? new DataObserver(world, history ? { history } : { hasTaskHistory: true });
     observers.set(world, observer);
     return observer;
   }
@@ -164,6 +169,19 @@ export class DataObserver {
       overlaps: this.#overlaps,
       stranded: this.#stranded,
       disks: this.#disks.history,
+    };
+  }
+
+  /** A copy of `history` that later events do not change. */
+  copyHistory(): DataHistory {
+    const { accesses, homes, losses, overlaps, stranded, disks } = this.history;
+    return {
+      accesses: [...accesses],
+      homes: [...homes],
+      losses: [...losses],
+      overlaps: [...overlaps],
+      stranded: new Set(stranded),
+      disks: new Disks(this.#world, disks).history,
     };
   }
 

@@ -6,7 +6,7 @@ import type { Fault } from '../../../simulation/sim/fault.ts';
 import type { ContainerChange } from '../plain-containers.ts';
 import type { DiscardedEntries } from '../raft/entry-summary.ts';
 import type { Restored } from '../view-model/restored.ts';
-import type { MachineViewModel, SplitVote } from '../view-model/view-model.ts';
+import type { DataLackView, MachineViewModel, SplitVote } from '../view-model/view-model.ts';
 
 /** The timeline of a run. `Extra` is the type of the events that a subclass of `SwarmTimeline` adds. */
 export interface SwarmMarks<Extra> {
@@ -68,6 +68,9 @@ export type SwarmEvent = { readonly at: number } & (
       readonly to: readonly string[];
       readonly tasks: readonly string[];
     }
+  /** A slot begins to run without its data, or does so on another machine than before. */
+  | ({ readonly what: 'without-data' } & DataLackView)
+  | ({ readonly what: 'data-back' } & Omit<DataLackView, 'data'>)
   | { readonly what: 'initialized' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
   /** `discarded`: the entries of its log that were not committed. */
   | { readonly what: 'forced'; readonly machine: string; readonly discarded?: DiscardedEntries }

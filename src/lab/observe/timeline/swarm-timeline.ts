@@ -1,5 +1,5 @@
 // Records the events of a run for chapters, and for the page's timeline and story: commands, faults, elections,
-// and changes of services and nodes. The entries are data, which a catalogue turns into text.
+// and changes of services, their data and nodes. The entries are data, which a catalogue turns into text.
 // `#swarm` is the whole simulation. Its managers can form several swarms (`raftGroups`), each with a store.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -12,6 +12,7 @@ import type { StoreEvent } from '../../../simulation/store/event.ts';
 import { ChangeFeed } from '../events/change-feed.ts';
 import { PlainContainerChanges } from '../plain-containers.ts';
 import { type DiscardedEntries, summarizeDiscarded } from '../raft/entry-summary.ts';
+import { DataTimeline } from './data-timeline.ts';
 import { ElectionTimeline } from './election-timeline.ts';
 import { ServiceTimeline, storesOf } from './service-timeline.ts';
 import { nodeChanges, objectChanges, type UntimedEvent } from './store-events.ts';
@@ -24,6 +25,7 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
   readonly #log: TimelineLog<Extra>;
   readonly #elections: ElectionTimeline<Extra>;
   readonly #services: ServiceTimeline<Extra>;
+  readonly #data: DataTimeline<Extra>;
   readonly #containers = new PlainContainerChanges();
   /** What each `docker swarm init` will have done, by the ID of the command. */
   readonly #inits = new Map<number, UntimedEvent>();
@@ -53,6 +55,7 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
     };
     this.#elections = new ElectionTimeline(swarm, this.#log);
     this.#services = new ServiceTimeline(swarm, this.#log);
+    this.#data = new DataTimeline(swarm.world, this.#log);
     this.#containers.resume(swarm.world);
     this.#elections.check();
     // The initial state gets no entries.
@@ -148,6 +151,7 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
     }
     this.#elections.check();
     this.#services.handled();
+    this.#data.handled(event);
   }
 
   note(host: string, note: SwarmTypes['note']): void {

@@ -12,10 +12,12 @@ import { isTerminal } from '../../../simulation/model/state.ts';
 import type { Entry } from '../../../simulation/raft/index.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { serviceCause } from '../cause/cause-of.ts';
+import { DataObserver } from '../data/observer.ts';
 import { commandOfEntry } from '../raft/entry-command.ts';
 import { summarizeEntry } from '../raft/entry-summary.ts';
 import { quorumOf, type RaftGroup, raftGroups } from '../raft/groups.ts';
 import { ContainerTracker } from '../running.ts';
+import { currentLacks, dataStoresOf, lackView } from './data-view.ts';
 import { machineDetails } from './machine-details.ts';
 import { type MachineFacts, machineKey, machineView } from './machine-view.ts';
 import { objectViews } from './object-view.ts';
@@ -28,6 +30,7 @@ import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
 import { taskHistory } from './task-history.ts';
 import { shouldRun, startWaits, taskView, wholeSeconds } from './task-view.ts';
 import {
+  type DataLackView,
   type EntryMeaning,
   isRunning,
   type MachineViewModel,
@@ -86,6 +89,7 @@ interface Layout {
   /** The services, tasks and objects of each swarm, in the order of `groups`. */
   readonly contents: readonly SwarmContent[];
   readonly registry: RegistryViewModel | undefined;
+  readonly dataLacks: readonly DataLackView[];
 }
 
 export class ViewModelBuilder {
@@ -109,6 +113,7 @@ export class ViewModelBuilder {
       swarm,
       isDetailed(swarm) ? world.handled : swarm.changes,
       ContainerTracker.of(swarm).version,
+      DataObserver.of(world).version,
       world.journal.length,
       wholeSeconds(world.now),
       current.length,
@@ -119,7 +124,7 @@ export class ViewModelBuilder {
         ...[...managers.values()].map(({ raft }) => raft.role),
       ]),
     ];
-    const { groups, machines, contents, registry } = this.#layout.get('', key, () =>
+    const { groups, machines, contents, registry, dataLacks } = this.#layout.get('', key, () =>
       this.#buildLayout(swarm, current, stopped),
     );
     const [main = noSwarm, ...otherSwarms] = groups.map((group, i): SwarmView => {
@@ -147,6 +152,7 @@ export class ViewModelBuilder {
       machines,
       ...(balancers.length > 0 && { balancers }),
       ...(registry && { registry }),
+      ...(dataLacks.length > 0 && { dataLacks }),
     };
   }
 
@@ -166,6 +172,8 @@ export class ViewModelBuilder {
     const groups = unsorted.toSorted((a, b) => membersOf(b).length - membersOf(a).length);
     const cutOffTests = groups.map((group) => cutOffTest(swarm, group));
     const registry = registryView(world);
+    const data = DataObserver.of(world);
+    const dataStores = dataStoresOf(world, data);
     const sides = isDetailed(swarm)
       ? sidesOf(
           world,
@@ -192,6 +200,7 @@ export class ViewModelBuilder {
         memory,
         running: tracker.on(name),
         details: side && machineDetails(world, name, side, registry),
+        dataStores: dataStores.get(name) ?? [],
       };
       return this.#machines.get(name, machineKey(facts, world), () => machineView(world, facts));
     });
@@ -211,7 +220,8 @@ export class ViewModelBuilder {
         ...(ownSides.length > 1 && { sides: ownSides }),
       };
     });
-    return { groups, machines, contents, registry };
+    const dataLacks = currentLacks(world, data).map((lack) => lackView(data, lack));
+    return { groups, machines, contents, registry, dataLacks };
   }
 
   #workload(

@@ -8,8 +8,8 @@ import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { anonymousLabel } from '../../../simulation/model/volume-options.ts';
 import { plainContainersOn } from '../plain-containers.ts';
-import { servicePrograms } from '../programs.ts';
 import type { RunningContainer } from '../running.ts';
+import type { DataStore } from './data-view.ts';
 import { shortLine } from './object-view.ts';
 import { isRecent, isShown, type StartWait, shouldRun, taskView } from './task-view.ts';
 import type { MachineDetails, MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
@@ -23,11 +23,12 @@ export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 
   readonly running: readonly RunningContainer[];
   readonly waits: ReadonlyMap<string, StartWait>;
   readonly details: MachineDetails | undefined;
+  readonly dataStores: readonly DataStore[];
 }
 
 /** Values that are all the same as long as `machineView` gives the same result. */
 export function machineKey(
-  { swarm, leads, truth, node, stored, memory, running, waits, details }: MachineFacts,
+  { swarm, leads, truth, node, stored, memory, running, waits, details, dataStores }: MachineFacts,
   world: SwarmWorld,
 ): readonly unknown[] {
   const { now } = world;
@@ -54,7 +55,8 @@ export function machineKey(
     for (const { size } of world.shared.values()) mix(size);
   }
   const tasks = stored.length === 0 ? 0 : stored;
-  return [swarm, leads, truth, node, tasks, roleOf(node, memory), hash, details && JSON.stringify(details)];
+  const texts = [details && JSON.stringify(details), dataStores.length > 0 && JSON.stringify(dataStores)];
+  return [swarm, leads, truth, node, tasks, roleOf(node, memory), hash, ...texts];
 }
 
 export function machineView(world: SwarmWorld, facts: MachineFacts): MachineViewModel {
@@ -136,47 +138,44 @@ function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachineView
 
 function volumesOn(
   world: SwarmWorld,
-  { name: host, memory, running, stored }: MachineFacts,
+  { name: host, memory, running, dataStores }: MachineFacts,
 ): readonly VolumeViewModel[] {
   if (memory === undefined || memory.volumes.size === 0) return [];
   const plain = plainContainersOn(world, host).filter(({ phase }) => phase === 'running');
   const users = [...running.map(({ container }) => container), ...plain];
   const mounted = new Set(users.flatMap(({ mounts }) => mounts.map(({ source }) => source)));
-  // Names that start with a slash are directories of the host.
-  const names = [...memory.volumes.keys()].filter((name) => !name.startsWith('/'));
-  return [...names, ...dataDirectoriesOf(stored, world).filter((path) => hasPath(memory, path))].map(
-    (name) => {
-      const backing = backingAt(memory, name);
-      const entries = new Map([...entriesAt(world, memory, name)].filter((file) => !isInitialFile(...file)));
-      return {
-        name,
-        ...(memory.volumeInfo.get(name)?.labels.some(([key]) => key === anonymousLabel) && {
-          isAnonymous: true,
-        }),
-        inUse: mounted.has(name),
-        hasData: entries.size > 0,
-        ...(entries.size > 0 && { files: filesOf(entries) }),
-        ...(backing.kind === 'share' && { share: backing.url }),
-      };
-    },
-  );
+  const volumes = [...memory.volumes.keys()].filter((name) => !isHostFolder(name));
+  // A folder of the host is drawn only if a service has had data in it.
+  const folders = dataStores.flatMap(({ name }) => (isHostFolder(name) && hasPath(memory, name) ? name : []));
+  return [...volumes, ...folders].map((name) => {
+    const backing = backingAt(memory, name);
+    const entries = [...entriesAt(world, memory, name)];
+    const written = entries.filter((file) => !isInitialFile(...file));
+    const store = dataStores.find((each) => each.name === name);
+    const isStartedOver = store !== undefined && store.is !== 'home';
+    const hasData = store?.standsForData || (isStartedOver ? written : entries).length > 0;
+    return {
+      name,
+      ...(memory.volumeInfo.get(name)?.labels.some(([key]) => key === anonymousLabel) && {
+        isAnonymous: true,
+      }),
+      inUse: mounted.has(name),
+      hasData,
+      ...(store && (hasData || isStartedOver) && { role: { is: store.is, owner: store.owner } }),
+      ...(written.length > 0 && { files: filesOf(written) }),
+      ...(backing.kind === 'share' && { share: backing.url }),
+    };
+  });
 }
 
-/** The bind mounts in which the programs of these tasks keep their data. */
-function dataDirectoriesOf(tasks: readonly Task[], world: SwarmWorld): readonly string[] {
-  const programs = servicePrograms(world);
-  const mounts = tasks.flatMap(({ serviceAnnotations, spec }) =>
-    spec.container.mounts.filter(
-      ({ type, target }) => type === 'bind' && programs.get(serviceAnnotations.name)?.data.includes(target),
-    ),
-  );
-  return [...new Set(mounts.map(({ source }) => source))];
+function isHostFolder(name: string): boolean {
+  return name.startsWith('/');
 }
 
 const maxFiles = 2;
 
-function filesOf(entries: ReadonlyMap<string, string>): NonNullable<VolumeViewModel['files']> {
-  return [...entries].slice(0, maxFiles).map(([name, text]) => {
+function filesOf(entries: readonly (readonly [string, string])[]): NonNullable<VolumeViewModel['files']> {
+  return entries.slice(0, maxFiles).map(([name, text]) => {
     const content = shortLine(text);
     return { name, ...(content && { content }) };
   });

@@ -4,6 +4,7 @@
 import type { Rejection } from '../../../simulation/manager/scheduler/filter.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { TaskStateName, UpdateState } from '../../../simulation/model/state.ts';
+import type { Whereabouts } from '../data/incidents.ts';
 
 /** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
 export interface ViewModel extends SwarmView {
@@ -17,6 +18,17 @@ export interface ViewModel extends SwarmView {
   readonly balancers?: readonly BalancerViewModel[];
   /** The image registry. Absent while it is up and no image was built, pushed or given other content. */
   readonly registry?: RegistryViewModel;
+  /** The slots that run without their data, oldest first; absent if there are none. */
+  readonly dataLacks?: readonly DataLackView[];
+}
+
+/** A task whose container runs without the data of its slot. */
+export interface DataLackView {
+  readonly service: string;
+  /** Such as `db.1`. */
+  readonly slot: string;
+  readonly machine: string;
+  readonly data: Whereabouts;
 }
 
 /** Up to this many machines are drawn in detail. Larger worlds have no `MachineDetails` and no `sides`. */
@@ -296,14 +308,24 @@ export function outagesOf(machines: readonly MachineViewModel[]): readonly Outag
 /** A part of a total, such as 2 of 3 replicas. */
 export type Share = readonly [used: number, total: number];
 
+/** What a volume is to the data of a service. */
+export interface VolumeRole {
+  /** `home`: it has the data. `new`: a task has got it in place of the data. `emptied`: it has lost the data. */
+  readonly is: 'home' | 'new' | 'emptied';
+  /** The slot whose data it is, or the service if several of its slots share the volume. */
+  readonly owner: string;
+}
+
 export interface VolumeViewModel {
   readonly name: string;
   /** Docker made it for one container, and its name is random. */
   readonly isAnonymous?: true;
   /** Whether a container that runs here mounts it. */
   readonly inUse: boolean;
-  /** Whether anything was written to it. A database that was only initialised counts as empty. */
+  /** Whether it has files, or the data of a service. The first files of a database in a `new` volume do not count. */
   readonly hasData: boolean;
+  /** Absent unless it has, lacks or has lost the data of a service. */
+  readonly role?: VolumeRole;
   /** Its first files, each with its content if that is one short line; absent if it has none. */
   readonly files?: readonly { readonly name: string; readonly content?: string }[];
   /** The export that holds its data, such as `nfs://192.0.2.1/files`; absent if the machine holds it. */

@@ -1,6 +1,6 @@
 // The text of the headline above the diagram, in the page's language. It is the caption of the lesson step or
 // replay if there is one, else a recent property violation, else the fact that headline.ts selects. If the
-// diagram focuses on some of the services, that fact covers only those services.
+// diagram focuses on some of the services, that fact covers only those services, unless a task lacks its data.
 
 import { computed } from '@preact/signals';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
@@ -16,7 +16,7 @@ import { type Headline, headlineOf } from './headline.ts';
 import { servicesAbout, withTasksOf } from './subject/focus.ts';
 
 /** Headlines that report no problem. They cannot explain a violation, so they are not shown with one. */
-const calmKinds: readonly Headline['what'][] = ['well', 'jobs', 'outside', 'empty'];
+const calmKinds: readonly Headline['what'][] = ['well', 'data back', 'jobs', 'outside', 'empty'];
 
 /**
  * What the user's last action has led to, for the headline of a sandbox in which nothing is wrong. Undefined if the
@@ -42,10 +42,15 @@ const resultOfLastAction = computed((): string | undefined => {
       return machine && captionOf({ kind: 'node', machine, oldEntries: [] }, t.captions);
     }
     case 'update-ended': {
-      const image = swarm.value?.services
-        .find(({ name }) => name === action.service)
-        ?.image.replace(/@.*/, '');
-      return image && t.updateResult(action.service, image, action.how === 'rollback_completed');
+      // An update may have changed other settings than the image.
+      const change = marks.value.timelineEvents.findLast(
+        (event) =>
+          (event.what === 'updated' || event.what === 'reconfigured' || event.what === 'rolled-back') &&
+          event.service === action.service &&
+          event.at <= action.at,
+      );
+      if (change?.what === 'rolled-back') return t.rollbackResult(action.service, change.restored);
+      return t.updateResult(action.service, change?.what === 'updated' ? change.image : undefined);
     }
     default:
       return undefined;
@@ -58,9 +63,12 @@ export const headline = computed<readonly [head: string, more: string]>(() => {
   if (caption.value !== undefined) return [caption.value, ''];
   // Subscribe to the clock only while there is no leader, because the headline then shows for how long.
   const moment = picture.leader === undefined ? now.value : picture.now;
-  const shownMarks = showsRaft.value ? marks.value : { ...marks.value, timelineEvents: [] };
+  const timelineEvents = marks.value.timelineEvents.filter(
+    ({ what }) => showsRaft.value || what !== 'discarded',
+  );
+  const shownMarks = { ...marks.value, timelineEvents };
   const services = servicesAbout(subjects.value, picture.services);
-  const isPartial = services.length > 0 && services.length < picture.services.length;
+  const isPartial = services.length > 0 && services.length < picture.services.length && !picture.dataLacks;
   const fact = isPartial
     ? headlineOf({ ...picture, services }, withTasksOf(services, machines.value), shownMarks, moment)
     : headlineOf(picture, machines.value, shownMarks, moment);

@@ -3,6 +3,7 @@
 // state, which the managers may not know yet. A service's `shortage` says why some of its tasks do not run.
 
 import {
+  type DataLackView,
   hasQuorum,
   isRunning,
   type MachineViewModel,
@@ -18,6 +19,7 @@ import {
   type ViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Marks, TimelineEvent } from '../../protocol.ts';
+import { lastAction } from '../state/last-change.ts';
 import { second } from '../timeline/format-time.ts';
 
 /** A manager has discarded Raft log entries that conflict with the leader's log. */
@@ -42,6 +44,14 @@ export interface Members {
 }
 
 export type Headline =
+  /** Slots run without their data. `rest` is the headline that the swarm would have otherwise. */
+  | {
+      readonly what: 'without data';
+      readonly lacks: readonly [DataLackView, ...DataLackView[]];
+      readonly rest: Headline;
+    }
+  /** All tasks run, and the last change has brought a slot back to its data. */
+  | ({ readonly what: 'data back'; readonly slot: string; readonly machine: string } & Members)
   | { readonly what: 'no swarm'; readonly machines: number }
   /** Machines are still in a swarm, but all its managers have left or are locked. */
   | { readonly what: 'no manager' }
@@ -88,6 +98,33 @@ export type Headline =
   | ({ readonly what: 'empty'; readonly isIdle: boolean } & Members);
 
 export function headlineOf(
+  picture: Omit<ViewModel, 'machines'>,
+  machines: readonly MachineViewModel[],
+  marks: Pick<Marks, 'terms' | 'timelineEvents'>,
+  now: number,
+): Headline {
+  const rest = swarmHeadline(picture, machines, marks, now);
+  const [lack, ...otherLacks] = picture.dataLacks ?? [];
+  if (lack !== undefined) return { what: 'without data', lacks: [lack, ...otherLacks], rest };
+  if (rest.what !== 'well') return rest;
+  const back = recentReturn(marks.timelineEvents, now);
+  return back === undefined ? rest : { ...rest, what: 'data back', slot: back.slot, machine: back.machine };
+}
+
+/** The last return of a slot to its data, unless something else has changed since. The end of its update is no change. */
+function recentReturn(
+  events: readonly TimelineEvent[],
+  now: number,
+): Extract<TimelineEvent, { readonly what: 'data-back' }> | undefined {
+  const index = events.findLastIndex(({ what, at }) => what === 'data-back' && at <= now);
+  const back = events[index];
+  if (back?.what !== 'data-back') return undefined;
+  const later = events.slice(index).filter(({ what }) => what !== 'update-ended');
+  return lastAction(later, now) === undefined ? back : undefined;
+}
+
+/** The most serious fact about the managers, the tasks and the nodes. */
+function swarmHeadline(
   picture: Omit<ViewModel, 'machines'>,
   machines: readonly MachineViewModel[],
   marks: Pick<Marks, 'terms' | 'timelineEvents'>,

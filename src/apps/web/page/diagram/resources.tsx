@@ -84,7 +84,7 @@ export function FileServer({
 /** The disk is filled if it has data, and a dashed outline otherwise. */
 function Volume({ volume }: { readonly volume: VolumeViewModel }): JSX.Element {
   const t = texts.value;
-  const { name, isAnonymous, inUse, hasData, share, files = [] } = volume;
+  const { name, isAnonymous, hasData, share, files = [] } = volume;
   // Under a lesson's or replay's caption, `FileServer` draws the files of a shared volume.
   if (share !== undefined && isCaptioned.value)
     return (
@@ -101,8 +101,7 @@ function Volume({ volume }: { readonly volume: VolumeViewModel }): JSX.Element {
         <path d={`M2 3.5c0 3 12 3 12 0${hasData ? 'M2 8c0 3 12 3 12 0' : ''}`} />
       </svg>
       <span>
-        {isAnonymous ? <span title={name}>{t.anonymousVolume}</span> : <b>{name}</b>}{' '}
-        {t.volumeState(inUse, hasData, share)}
+        {isAnonymous ? <span title={name}>{t.anonymousVolume}</span> : <b>{name}</b>} {t.volumeState(volume)}
         {isCaptioned.value &&
           files.map((file) => (
             <code key={file.name} class="stored">

@@ -103,6 +103,7 @@ export function ExplanationView({
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
+      {data !== undefined && <p class="read">{data}</p>}
       {details?.map((text) => (
         <p key={text}>{text}</p>
       ))}
@@ -115,12 +116,6 @@ export function ExplanationView({
       )}
       {suggestions !== undefined && <Advice suggestions={suggestions} />}
       <dl class="facts">
-        {data !== undefined && (
-          <>
-            <dt>{t.dataFact}</dt>
-            <dd>{data}</dd>
-          </>
-        )}
         {next !== undefined && (
           <>
             <dt>{t.nextFact}</dt>

@@ -1,24 +1,17 @@
 // English messages about the data of services.
 
-import type { DataFate } from '../../../observe/data/disks.ts';
+import { whereaboutsText } from '../../../observe/catalogue/en/data.ts';
+import type { Whereabouts } from '../../../observe/data/incidents.ts';
 
 export const data = {
   dataLine: (sentences: string) => `Data: ${sentences}`,
   startsWithoutData: (task: string, node: string, isPast: boolean) =>
     `${task} ${isPast ? 'started' : 'starts'} on ${node} without its data`,
-  dataFate: (fate: DataFate, place: string, node: string) =>
-    ({
-      kept: `the data in ${place} stays on ${node}`,
-      'ends with its container': `the data in ${place} ended with its container on ${node}`,
-      'volume removed': `the volume ${place} was removed from ${node}`,
-      'disk erased': `the disk of ${node} was erased, and ${place} with it`,
-      emptied: `${place} was emptied on ${node}`,
-      'lost in a crash': `${node} crashed before files of ${place} had reached its disk`,
-    })[fate],
-  dataUnderHostname: (node: string) =>
-    `the data on ${node} is stored under the hostname of the old container, and each container gets a new hostname`,
+  dataFate: (fate: Whereabouts['fate'], place: string, machine: string) =>
+    whereaboutsText({ fate, place, machine }),
   backOnData: (task: string, node: string, isPast: boolean) =>
-    `${isPast ? 'Now' : 'Then'} ${task} is back on its data, on ${node}.`,
+    isPast ? `${task} has its data again, on ${node}.` : `Then ${task} is back on its data, on ${node}.`,
+  ranWithoutData: (task: string, node: string) => `Earlier, ${task} ran on ${node} without its data.`,
   dataIsGone: (task: string) => `The data of ${task} is gone`,
   twoWriters: (tasks: string, source: string, nodes: string, isPast: boolean) =>
     `${tasks} ${isPast ? 'wrote' : 'write'} to ${source} at once, on ${nodes}`,

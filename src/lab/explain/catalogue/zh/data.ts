@@ -1,5 +1,6 @@
 // Chinese messages about the data of services.
 
+import { whereaboutsText } from '../../../observe/catalogue/zh/data.ts';
 import type { data as english } from '../en/data.ts';
 import { zh } from './spacing.ts';
 
@@ -7,18 +8,10 @@ export const data: typeof english = {
   dataLine: (sentences) => zh`数据：${sentences}`,
   startsWithoutData: (task, node, isPast) =>
     zh`${task} ${isPast ? '曾' : '将'}在 ${node} 上启动，却没有它原来的数据`,
-  dataFate: (fate, place, node) =>
-    ({
-      kept: zh`${place} 中的数据留在 ${node} 上`,
-      'ends with its container': zh`${place} 中的数据已随 ${node} 上的容器一起消失`,
-      'volume removed': zh`${node} 上的卷 ${place} 已被删除`,
-      'disk erased': zh`${node} 的磁盘已被清空，${place} 也随之消失`,
-      emptied: zh`${node} 上的 ${place} 已被清空`,
-      'lost in a crash': zh`${node} 崩溃时，${place} 中的文件还没有写入磁盘`,
-    })[fate],
-  dataUnderHostname: (node) => zh`${node} 上的数据按旧容器的主机名存放，而每个容器都会得到新的主机名`,
+  dataFate: (fate, place, machine) => whereaboutsText({ fate, place, machine }),
   backOnData: (task, node, isPast) =>
     zh`${task} ${isPast ? '已' : '随后'}在 ${node} 上重新使用它原来的数据。`,
+  ranWithoutData: (task, node) => zh`此前，${task} 曾在 ${node} 上运行，却没有它原来的数据。`,
   dataIsGone: (task) => zh`${task} 的数据已不存在`,
   twoWriters: (tasks, source, nodes, isPast) =>
     zh`${tasks} ${isPast ? '曾' : ''}在 ${nodes} 上同时写入 ${source}`,

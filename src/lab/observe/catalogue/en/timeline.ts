@@ -6,6 +6,7 @@ import type { ContainerChange } from '../../plain-containers.ts';
 import type { DiscardedEntries } from '../../raft/entry-summary.ts';
 import { discardText, entryRange, refusalText, votesText } from '../../raft/text.ts';
 import type { SwarmEvent } from '../../timeline/swarm-event.ts';
+import { whereaboutsText } from './data.ts';
 import { list, many, restoredText } from './format.ts';
 
 const updateEnds = {
@@ -114,6 +115,10 @@ export function eventSentence(event: SwarmEvent): Sentence {
       return say`${b(list(event.tasks))} ${event.tasks.length === 1 ? 'is' : 'are'} lost with ${event.machine}.`;
     case 'moved':
       return say`${b(list(event.tasks))} of ${event.from} ${event.tasks.length === 1 ? 'is' : 'are'} replaced on ${list(event.to)}.`;
+    case 'without-data':
+      return say`${b(event.slot)} runs on ${event.machine} without its data: ${whereaboutsText(event.data)}.`;
+    case 'data-back':
+      return say`${b(event.slot)} has its data again, on ${event.machine}.`;
     case 'initialized':
       return say`${b(event.machine)} starts a new swarm.`;
     case 'forced':

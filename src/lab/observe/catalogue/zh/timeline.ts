@@ -6,6 +6,7 @@ import type { ContainerChange } from '../../plain-containers.ts';
 import type { DiscardedEntries } from '../../raft/entry-summary.ts';
 import { isIgnored } from '../../raft/text.ts';
 import type { SwarmEvent } from '../../timeline/swarm-event.ts';
+import { whereaboutsText } from './data.ts';
 import { faultText } from './faults.ts';
 import { list, restoredText } from './format.ts';
 import { entryRange, refusalReason, votesText } from './raft.ts';
@@ -123,6 +124,10 @@ export function eventSentence(event: SwarmEvent): Sentence {
       return say`${b(list(event.tasks))} 随 ${event.machine} 一起丢失。`;
     case 'moved':
       return say`${event.from} 上的 ${b(list(event.tasks))} 已由 ${list(event.to)} 上的新任务替换。`;
+    case 'without-data':
+      return say`${b(event.slot)} 在 ${event.machine} 上运行，却没有它原来的数据：${whereaboutsText(event.data)}。`;
+    case 'data-back':
+      return say`${b(event.slot)} 已在 ${event.machine} 上重新使用它原来的数据。`;
     case 'initialized':
       return say`${b(event.machine)} 创建了新集群。`;
     case 'forced': {

@@ -87,7 +87,7 @@ export function mostConcerned(machines: readonly MachineViewModel[]): readonly M
 /** A machine with all its current tasks, the ended tasks in `named`, and the resources that can matter to a step. */
 export function presentedMachine(machine: MachineViewModel, named: ReadonlySet<string>): MachineViewModel {
   const { networks: _networks, images: _images, volumes: all = [], ...rest } = machine;
-  const volumes = all.filter(({ isAnonymous, hasData }) => hasData || !isAnonymous);
+  const volumes = all.filter(({ isAnonymous, files }) => files !== undefined || !isAnonymous);
   const tasks = rest.tasks.filter((task) => !hasEnded(task) || task.wanted === 'run' || named.has(task.id));
   tasks.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   return { ...rest, tasks, ...(volumes.length > 0 && { volumes }) };

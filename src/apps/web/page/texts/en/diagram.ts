@@ -1,10 +1,12 @@
 // English texts of the diagram.
 
-import { list } from '../../../../../lab/observe/catalogue/en/format.ts';
+import { list, restoredText } from '../../../../../lab/observe/catalogue/en/format.ts';
+import type { Restored } from '../../../../../lab/observe/view-model/restored.ts';
 import type {
   MachineViewModel,
   ServiceViewModel,
   TaskStateWord,
+  VolumeViewModel,
 } from '../../../../../lab/observe/view-model/view-model.ts';
 import { seconds } from './format.ts';
 
@@ -31,6 +33,8 @@ const taskStates: Readonly<Record<TaskStateWord, string>> = {
 
 /** The summaries of log entries are already English. */
 const logWords: Readonly<Record<string, string>> = {};
+
+const volumeRoles = { home: 'has', new: 'new, without', emptied: 'has lost' };
 
 export const diagramTexts = {
   // Managers.
@@ -168,8 +172,12 @@ export const diagramTexts = {
   anonymousVolume: 'anonymous volume,',
   fileServer: 'File server',
   mountsServer: 'mounts the file server',
-  volumeState: (inUse: boolean, hasData: boolean, share: string | undefined) =>
-    [share && `shared on ${share}`, hasData ? 'has files' : 'empty', !inUse && 'not in use']
+  volumeState: ({ inUse, hasData, role, share }: VolumeViewModel) =>
+    [
+      share && `shared on ${share}`,
+      role ? `${volumeRoles[role.is]} the data of ${role.owner}` : hasData ? 'has files' : 'empty',
+      !inUse && 'not in use',
+    ]
       .filter(Boolean)
       .join(', '),
   endedTasks: (failed: number, others: number) =>
@@ -210,8 +218,10 @@ export const diagramTexts = {
   },
   reconnects: 'agent not reconnected yet',
   client: 'client',
-  updateResult: (service: string, image: string, isRollback: boolean) =>
-    `${service} is ${isRollback ? 'rolled back' : 'updated'} to ${image}.`,
+  updateResult: (service: string, image: string | undefined) =>
+    image === undefined ? `The update of ${service} is complete.` : `${service} is updated to ${image}.`,
+  rollbackResult: (service: string, restored: Restored) =>
+    `${service} is rolled back to ${restoredText(restored)}.`,
   leaderResult: (machine: string, term: number) => `${machine} now leads, in term ${term}.`,
   joinResult: (machine: string) => `${machine} has joined.`,
   requestsEnter: (machines: readonly string[]) => `Requests enter the swarm at ${machines.join(' and ')}.`,

@@ -1,5 +1,6 @@
 // The headline in English.
 
+import { whereaboutsText } from '../../../../../lab/observe/catalogue/en/data.ts';
 import { capital, few, list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import { entryRange, votesText } from '../../../../../lab/observe/raft/text.ts';
 import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
@@ -100,11 +101,30 @@ function missingReason(shortage: Shortage, running: number): string {
   }
 }
 
+/** The sentence about the rest of the swarm, below a headline about data. */
+function otherTrouble(rest: Headline): string | undefined {
+  return rest.what === 'well' ? nodeTrouble(rest) : headlineTexts.headline(rest)[0];
+}
+
 export const headlineTexts = {
   ofServices: (names: readonly string[], head: string) =>
     `${list(names)}: ${head.charAt(0).toLowerCase()}${head.slice(1)}`,
   headline: (fact: Headline): readonly [head: string, more: string] => {
     switch (fact.what) {
+      case 'without data': {
+        const { lacks, rest } = fact;
+        const slots = list(lacks.map(({ slot }) => slot));
+        const where = whereaboutsText(lacks[0].data);
+        const isOne = lacks.length === 1;
+        // The clause may begin with a name, which keeps its case.
+        const first = isOne ? where.replace(/^the /, 'The ') : `For ${lacks[0].slot}, ${where}`;
+        return [
+          `${slots} ${isOne ? 'runs without its' : 'run without their'} data.`,
+          sentences(`${first}.`, otherTrouble(rest)),
+        ];
+      }
+      case 'data back':
+        return [`${fact.slot} has its data again, on ${fact.machine}.`, nodeTrouble(fact) ?? membersUp(fact)];
       case 'no swarm':
         return [
           'There is no swarm yet.',

@@ -19,7 +19,6 @@ export const whyTexts = {
   rule: 'Rule',
   ruleUnavailable: 'The rule could not be loaded.',
   faultsInForce: 'Also in force',
-  dataFact: 'Data',
   nextFact: 'Next',
   ifOnly: 'If only',
   youCan: 'You can',

@@ -1,6 +1,6 @@
 // Chinese texts of the diagram.
 
-import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
+import { list, restoredText } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import type { FilterName } from '../../../../../simulation/manager/scheduler/filter.ts';
 import type { diagramTexts as english } from '../en/diagram.ts';
 import { seconds } from './format.ts';
@@ -17,6 +17,8 @@ const rejectedBy: Readonly<Record<FilterName, (nodes: number) => string>> = {
 };
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
+
+const volumeRoles = { home: '存有', new: '新建，没有', emptied: '已丢失' };
 
 export const diagramTexts: typeof english = {
   swarmNumber: (n) => `集群 ${n}`,
@@ -162,8 +164,14 @@ export const diagramTexts: typeof english = {
   anonymousVolume: '匿名卷，',
   fileServer: '文件服务器',
   mountsServer: '挂载文件服务器',
-  volumeState: (inUse, hasData, share) =>
-    [share && `共享于 ${share}`, hasData ? '有数据' : '空', !inUse && '未使用'].filter(Boolean).join('，'),
+  volumeState: ({ inUse, hasData, role, share }) =>
+    [
+      share && `共享于 ${share}`,
+      role ? `${volumeRoles[role.is]} ${role.owner} 的数据` : hasData ? '有数据' : '空',
+      !inUse && '未使用',
+    ]
+      .filter(Boolean)
+      .join('，'),
   endedTasks: (failed, others) =>
     failed === 0 ? `${others} 个已结束` : `${failed} 个失败${others === 0 ? '' : ` +${others}`}`,
   moreTasks: (n) => `还有 ${n} 个`,
@@ -216,7 +224,9 @@ export const diagramTexts: typeof english = {
   taskColumns: { task: '任务', machine: '机器', container: '容器', output: '最近的输出', time: '运行时段 →' },
   reconnects: 'agent 尚未重连',
   client: '客户端',
-  updateResult: (service, image, isRollback) => `${service} 已${isRollback ? '回滚' : '更新'}到 ${image}。`,
+  updateResult: (service, image) =>
+    image === undefined ? `${service} 的更新已完成。` : `${service} 已更新到 ${image}。`,
+  rollbackResult: (service, restored) => `${service} 已回滚到${restoredText(restored)}。`,
   leaderResult: (machine, term) => `${machine} 现在是任期 ${term} 的领导者。`,
   joinResult: (machine) => `${machine} 已加入。`,
   requestsEnter: (machines) => `请求从 ${machines.join('、')} 进入集群。`,

@@ -1,9 +1,10 @@
 // The headline in Chinese.
 
+import { whereaboutsText } from '../../../../../lab/observe/catalogue/zh/data.ts';
 import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import { entryRange, votesText } from '../../../../../lab/observe/catalogue/zh/raft.ts';
 import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
-import type { Members } from '../../diagram/headline.ts';
+import type { Headline, Members } from '../../diagram/headline.ts';
 import type { headlineTexts as english } from '../en/headline.ts';
 import { seconds } from './format.ts';
 
@@ -63,10 +64,28 @@ function reasonOf(shortage: Shortage, running: number): string {
   }
 }
 
+/** The sentence about the rest of the swarm, below a headline about data. */
+function otherTrouble(rest: Headline): string {
+  return rest.what === 'well' ? (nodeTrouble(rest) ?? '') : headlineTexts.headline(rest)[0];
+}
+
 export const headlineTexts: typeof english = {
   ofServices: (names, head) => `${list(names)}：${head}`,
   headline: (fact) => {
     switch (fact.what) {
+      case 'without data': {
+        const { lacks, rest } = fact;
+        const owner = lacks.length === 1 ? '' : `${lacks[0].slot}：`;
+        return [
+          `${list(lacks.map(({ slot }) => slot))} 在运行，却没有原来的数据。`,
+          `${owner}${whereaboutsText(lacks[0].data)}。${otherTrouble(rest)}`,
+        ];
+      }
+      case 'data back':
+        return [
+          `${fact.slot} 已在 ${fact.machine} 上重新使用原来的数据。`,
+          nodeTrouble(fact) ?? membersUp(fact),
+        ];
       case 'no swarm':
         return ['还没有集群。', `${fact.machines} 台机器在等待 docker swarm init。`];
       case 'no manager':

@@ -21,7 +21,6 @@ export const whyTexts: typeof english = {
   rule: '规则',
   ruleUnavailable: '无法加载这条规则。',
   faultsInForce: '仍在生效的故障',
-  dataFact: '数据',
   nextFact: '接下来',
   ifOnly: '假设',
   youCan: '你可以',

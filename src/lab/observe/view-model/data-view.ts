@@ -1,0 +1,99 @@
+// The view model of data: which tasks run without their data, and whose data each volume has.
+// All facts come from the observer of data, which `lab explain` and `keeps its data` read too.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
+import { distinctBy, groupsOf } from '../../base/groups.ts';
+import { isGone } from '../data/disks.ts';
+import type { DataLack } from '../data/homes.ts';
+import { isWorthKeeping, whereaboutsOf } from '../data/incidents.ts';
+import type { DataAccess, DataObserver } from '../data/observer.ts';
+import { runsOn } from '../running.ts';
+import type { DataLackView, VolumeRole } from './view-model.ts';
+
+/** The data that a running task lacks, if that data is worth keeping. */
+export function lackOf({ homes }: DataObserver, task: Task): DataLack | undefined {
+  return homes.lacksOf(task).find(({ home }) => isWorthKeeping(home));
+}
+
+/** One lack for each slot that runs without its data, oldest first. */
+export function currentLacks(world: SwarmWorld, observer: DataObserver): readonly DataLack[] {
+  const { homes } = observer;
+  if (!homes.mayLack) return [];
+  // A task has no loss if its volume was emptied after its start.
+  const emptied = homes.history.homes.flatMap((home) =>
+    isGone(observer.fateOf(home)) ? (homes.lastOf(home.slot) ?? []) : [],
+  );
+  const lacks = [...homes.history.losses, ...emptied]
+    .filter(({ task, machine }) => runsOn(world, machine, task.id))
+    .flatMap(({ task }) => lackOf(observer, task) ?? []);
+  return distinctBy(lacks.toReversed(), ({ task, machine }) => taskName(task, machine)).toReversed();
+}
+
+export function lackView(observer: DataObserver, { home, task, machine }: DataLack): DataLackView {
+  const data = whereaboutsOf(home, observer.fateOf(home));
+  return { service: home.service, slot: taskName(task, machine), machine, data };
+}
+
+/** A volume or host folder in which tasks have had data. */
+export interface DataStore extends VolumeRole {
+  /** The name of the volume, or the path of the folder. */
+  readonly name: string;
+  /** It counts as filled even without files, because a database has used it or a task has started without it. */
+  readonly standsForData: boolean;
+}
+
+type CopyRole = Omit<DataStore, 'name'>;
+
+/** By machine. */
+export function dataStoresOf(
+  world: SwarmWorld,
+  observer: DataObserver,
+): ReadonlyMap<string, readonly DataStore[]> {
+  const roles = rolesOfCopies(observer);
+  const stores = new Map<string, DataStore[]>();
+  for (const access of observer.homes.history.accesses) {
+    const { copy, machine, mount } = access;
+    const role = roles.get(copy);
+    if (role === undefined || mount === undefined) continue;
+    const known = stores.get(machine) ?? [];
+    if (known.some(({ name }) => name === mount.source) || !stillExists(world, observer, access)) continue;
+    stores.set(machine, [...known, { ...role, name: mount.source }]);
+  }
+  return stores;
+}
+
+/** False if the copy of an access is no longer there, although a new volume may have its name. */
+function stillExists(world: SwarmWorld, observer: DataObserver, access: DataAccess): boolean {
+  if (access.source === '') return runsOn(world, access.machine, access.task.id);
+  const fate = observer.fateOf(access);
+  return fate !== 'volume removed' && fate !== 'disk erased';
+}
+
+/** By `DataAccess.copy`. */
+function rolesOfCopies(observer: DataObserver): ReadonlyMap<string, CopyRole> {
+  const { homes, losses } = observer.homes.history;
+  const roles = new Map<string, CopyRole>();
+  const missed = new Set(losses.map(({ home }) => home));
+  for (const sharers of groupsOf(homes.filter(isWorthKeeping), ({ copy }) => copy)) {
+    const home = sharers.find(({ needsOwnFiles }) => needsOwnFiles) ?? sharers[0];
+    const hasSeveralSlots = sharers.some(
+      ({ service, slot }) => service === home.service && slot !== home.slot,
+    );
+    const is = isGone(observer.fateOf(home)) ? 'emptied' : 'home';
+    roles.set(home.copy, {
+      is,
+      owner: hasSeveralSlots ? home.service : home.slot,
+      standsForData: is === 'home' && (home.needsOwnFiles || sharers.some((each) => missed.has(each))),
+    });
+  }
+  // A copy that has replaced the data of a service is new, unless the user has since moved the data there.
+  const homeUses = new Set(homes.map(({ slot, copy }) => `${slot} ${copy}`));
+  for (const { home, task, finds } of losses) {
+    const copy = observer.accessesOf(task).find(({ path }) => path === home.path)?.copy;
+    const isNew = finds === 'nothing' && isWorthKeeping(home) && !homeUses.has(`${home.slot} ${copy}`);
+    if (copy !== undefined && isNew) roles.set(copy, { is: 'new', owner: home.slot, standsForData: false });
+  }
+  return roles;
+}
