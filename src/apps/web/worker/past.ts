@@ -1,6 +1,7 @@
 // The past of a run: periodic snapshots of its world. Any moment is reached by replaying the run's journal from
 // the nearest earlier snapshot.
 
+import { type DataHistory, DataObserver } from '../../../lab/observe/data/observer.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 
 /** Events per machine between two snapshots. A snapshot costs about two events per machine, so the overhead is 10%. */
@@ -10,27 +11,37 @@ const eventsPerContainer = 4;
 /** Above this number, every second snapshot is dropped and the interval is doubled. */
 const maxSnapshots = 240;
 
+interface Snapshot {
+  readonly world: SwarmWorld;
+  /** The world itself does not say where a service has had its data. */
+  readonly data: DataHistory;
+}
+
+function snapshotOf(world: SwarmWorld): Snapshot {
+  return { world: world.fork(), data: DataObserver.of(world).copyHistory() };
+}
+
 export class Past {
-  #snapshots: SwarmWorld[];
+  #snapshots: Snapshot[];
   #factor = 1;
   /** The containers in the last snapshot. */
   #containers = 0;
 
   /** @param world the earliest state that can be shown */
   constructor(world: SwarmWorld) {
-    this.#snapshots = [world.fork()];
+    this.#snapshots = [snapshotOf(world)];
   }
 
   get begins(): number {
-    return this.#snapshots[0]?.now ?? 0;
+    return this.#snapshots[0]?.world.now ?? 0;
   }
 
   /** Takes a snapshot if one is due. Call it between two events. */
   keep(world: SwarmWorld): void {
     const spacing =
       this.#factor * (eventsPerMachine * world.hostCount + eventsPerContainer * this.#containers);
-    if (world.handled - (this.#snapshots.at(-1)?.handled ?? 0) < spacing) return;
-    this.#snapshots.push(world.fork());
+    if (world.handled - (this.#snapshots.at(-1)?.world.handled ?? 0) < spacing) return;
+    this.#snapshots.push(snapshotOf(world));
     this.#containers = containerCount(world);
     if (this.#snapshots.length <= maxSnapshots) return;
     this.#snapshots = this.#snapshots.filter((_, i) => i % 2 === 0);
@@ -61,9 +72,11 @@ export class Past {
   }
 
   #before(isEarly: (copy: SwarmWorld) => boolean): SwarmWorld {
-    const copy = this.#snapshots.findLast(isEarly) ?? this.#snapshots[0];
-    if (copy === undefined) throw new Error('a past has a beginning');
-    return copy.fork();
+    const snapshot = this.#snapshots.findLast(({ world }) => isEarly(world)) ?? this.#snapshots[0];
+    if (snapshot === undefined) throw new Error('a past has a beginning');
+    const copy = snapshot.world.fork();
+    DataObserver.of(copy, snapshot.data);
+    return copy;
   }
 }
 
