@@ -7,8 +7,16 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import { maxGroups, merge } from './merge.ts';
 import { type EntryEvent, isEntryEvent, isOnMajority, type ServiceEvent, type StepEvent } from './step.ts';
 
-/** Other events state the same, in more detail. */
-const unlisted: readonly StepEvent['what'][] = ['line', 'whole', 'moved', 'task-failed', 'unknown-image'];
+/** The kinds of event that get no step. Other events, or the volumes in the picture, show the same. */
+const unlisted: readonly StepEvent['what'][] = [
+  'line',
+  'whole',
+  'moved',
+  'task-failed',
+  'unknown-image',
+  'without-data',
+  'data-back',
+];
 /** The number of commands in a chapter whose log entries are followed. */
 const maxEntries = 2;
 

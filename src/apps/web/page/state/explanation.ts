@@ -76,6 +76,8 @@ export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
     case 'update-ended':
     case 'reconfigured':
     case 'pending':
+    case 'without-data':
+    case 'data-back':
       return timelineEvent.service;
     case 'property':
       return timelineEvent.subject;

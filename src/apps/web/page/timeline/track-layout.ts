@@ -128,6 +128,8 @@ const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
   'pending',
   'tasks-lost',
   'moved',
+  'without-data',
+  'data-back',
   'quorum-lost',
   'quorum-back',
   'believed',
