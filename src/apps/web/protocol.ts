@@ -383,6 +383,8 @@ export type ComparisonRow = { readonly same: boolean } & (
   | { readonly what: 'noticed'; readonly a: DetectionTime; readonly b: DetectionTime }
   /** The images that run, for each service for which they differ, such as `web: nginx:1.28`. */
   | { readonly what: 'images'; readonly a: readonly string[]; readonly b: readonly string[] }
+  /** The slots that run without their data. */
+  | { readonly what: 'data'; readonly a: readonly string[]; readonly b: readonly string[] }
   | { readonly what: 'moved'; readonly a: readonly string[]; readonly b: readonly string[] }
   /** Counted since branching. */
   | {
@@ -392,7 +394,8 @@ export type ComparisonRow = { readonly same: boolean } & (
     }
 );
 
-export type DetectionTime = number | 'not yet' | 'no loss';
+/** `back`: the machine has power again, and the managers have not marked it as down. */
+export type DetectionTime = number | 'not yet' | 'back' | 'no loss';
 
 export interface LeadershipSummary {
   readonly machine: string;

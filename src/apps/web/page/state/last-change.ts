@@ -9,6 +9,11 @@ const nodeChanges: Kinds = ['joined', 'left', 'node-removed', 'availability', 'r
 const faults: Kinds = ['power-lost', 'power-back', 'daemon-stopped', 'daemon-started', 'cut-off', 'fault'];
 const changes: Kinds = [...serviceChanges, ...nodeChanges, ...faults, 'healed', 'removed', 'container'];
 
+/** Whether an event is a change that a command has made, and not a reaction of the swarm. */
+export function isChange({ what }: TimelineEvent): boolean {
+  return changes.includes(what);
+}
+
 /**
  * The services changed by the last command that changed anything, up to `now`. For example, after
  * `docker service scale web=3 db=2` and then `docker service ls`, returns `web` and `db`. Empty if the last
