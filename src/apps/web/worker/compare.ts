@@ -1,6 +1,7 @@
 // What differs between two branches at the same moment, and why.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { compareNames } from '../../../lab/base/name-order.ts';
 import { compareStrings } from '../../../lab/base/wording.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import {
@@ -102,12 +103,14 @@ function rowsOf(a: Side, b: Side, parted: number, at: number): readonly Comparis
   };
   const requests = both(({ run }) => run.tally.between(parted, at));
   const noticed = both((side) => noticedAfter(side.run.timeline.marks.timelineEvents, parted, at));
+  const data = both(({ picture }) => (picture.dataLacks ?? []).map(({ slot }) => slot).sort(compareNames));
   const [imagesA, imagesB] = [imagesOf(a), imagesOf(b)];
   const images = {
     a: imagesA.filter((each) => !imagesB.includes(each)),
     b: imagesB.filter((each) => !imagesA.includes(each)),
   };
   return [
+    ...(data.a.length + data.b.length === 0 ? [] : [{ what: 'data', ...data } as const]),
     { what: 'tasks', ...both(tasksOf) },
     ...(images.a.length + images.b.length === 0 ? [] : [{ what: 'images', ...images, same: false } as const]),
     ...(noticed.a === 'no loss' && noticed.b === 'no loss' ? [] : [{ what: 'noticed', ...noticed } as const]),
@@ -163,17 +166,23 @@ function leaderless({ timeline }: Run, from: number, to: number): number {
 
 /** The time from the first power loss after `from` until the managers noticed it. */
 function noticedAfter(timelineEvents: readonly TimelineEvent[], from: number, to: number): DetectionTime {
-  const lost = timelineEvents.find(({ what, at }) => what === 'power-lost' && at >= from && at <= to);
+  const events = timelineEvents.filter(({ at }) => at >= from && at <= to);
+  const lost = events.find((event) => event.what === 'power-lost');
   if (lost?.what !== 'power-lost') return 'no loss';
-  const noticed = timelineEvents.find(
-    (each) =>
-      each.what === 'believed' && each.machine === lost.machine && each.at >= lost.at && each.at <= to,
-  );
-  return noticed === undefined ? 'not yet' : noticed.at - lost.at;
+  let result: DetectionTime = 'not yet';
+  for (const event of events.slice(events.indexOf(lost) + 1)) {
+    if (!('machine' in event) || event.machine !== lost.machine) continue;
+    if (event.what === 'believed' && event.belief === 'down') return event.at - lost.at;
+    if (event.what === 'power-lost' && result === 'back') break;
+    if (event.what === 'power-back') result = 'back';
+  }
+  return result;
 }
 
 /** What to explain in each branch, to show why they differ. */
 function subjectsOf(a: Side, b: Side, rows: readonly ComparisonRow[]): Comparison['subjects'] {
-  const isOther = rows.some(({ what, same }) => what === 'leader' && !same);
-  return isOther ? ['leader', 'leader'] : [movedOf(a)[0], movedOf(b)[0]];
+  const differs = (kind: ComparisonRow['what']): boolean =>
+    rows.some(({ what, same }) => what === kind && !same);
+  if (differs('data')) return [a.picture.dataLacks?.[0]?.service, b.picture.dataLacks?.[0]?.service];
+  return differs('leader') ? ['leader', 'leader'] : [movedOf(a)[0], movedOf(b)[0]];
 }

@@ -21,12 +21,12 @@ import { pictureOf } from '../state/comparison.ts';
 import { BranchBeside, explain } from '../state/explanation.ts';
 import { language } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
-import { typeLine } from '../state/typing.ts';
 import { useExplanation } from '../state/use-explanation.ts';
-import { beside, branches, marks, now, shown, swarm } from '../state/world.ts';
+import { beside, branches, marks, now, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { moment } from '../timeline/format-time.ts';
-import { notableEvents } from '../timeline/notable-events.ts';
+import { onlyEffectOf } from '../timeline/line-effects.ts';
+import { comparisonHeadline, ownCause } from './compare-text.ts';
 import { ExplanationView } from './why.tsx';
 
 const letters = ['A', 'B'] as const;
@@ -38,23 +38,13 @@ function Disc({ letter }: { readonly letter: Letter }): JSX.Element {
 
 export function CompareHeadline(): JSX.Element | null {
   const t = texts.value;
-  const [a, b] = [swarm.value, beside.value];
-  if (a === undefined || b === undefined) return null;
-  const missing = [totalTasks(a), totalTasks(b.picture)].map(({ running, wanted }) => wanted - running);
-  const [ofA = 0, ofB = 0] = missing.map((each) => Math.max(0, each));
-  const head =
-    ofA === 0 && ofB === 0
-      ? t.bothWhole
-      : ofA === 0
-        ? t.oneWhole('A', 'B', ofB)
-        : ofB === 0
-          ? t.oneWhole('B', 'A', ofA)
-          : t.neitherWhole;
+  const b = beside.value;
+  if (b === undefined) return null;
   const since = now.value - b.comparison.parted;
   const distance = since < 0 ? t.beforeParting(-since) : t.afterParting(since);
   return (
     <div class="headline" role="status">
-      <h1>{head}</h1>
+      <h1>{comparisonHeadline(b.comparison.rows, t)}</h1>
       <p>{b.picture.now < now.value ? t.catchesUp(b.picture.now) : distance}</p>
     </div>
   );
@@ -72,12 +62,19 @@ export function ComparedBranches(): JSX.Element | null {
         id={shown.value}
         picture={here}
         other={picture}
-        told={marks.value}
-        found={comparison}
+        branchMarks={marks.value}
+        comparison={comparison}
       />
       {hasPaths && <Requests picture='[data-future="A"]' />}
       <BranchBeside.Provider value={branch}>
-        <Future letter="B" id={branch} picture={picture} other={here} told={other.marks} found={comparison} />
+        <Future
+          letter="B"
+          id={branch}
+          picture={picture}
+          other={here}
+          branchMarks={other.marks}
+          comparison={comparison}
+        />
         {hasPaths && <Requests of="beside" picture='[data-future="B"]' />}
       </BranchBeside.Provider>
     </div>
@@ -90,30 +87,37 @@ interface FutureProps {
   readonly id: number;
   readonly picture: ViewModel;
   readonly other: ViewModel;
-  readonly told: Marks;
-  readonly found: Comparison;
+  readonly branchMarks: Marks;
+  readonly comparison: Comparison;
 }
 
-function Future({ letter, id, picture, other, told: { timelineEvents }, found }: FutureProps): JSX.Element {
+function Future({
+  letter,
+  id,
+  picture,
+  other,
+  branchMarks: { timelineEvents },
+  comparison,
+}: FutureProps): JSX.Element {
   const t = texts.value;
   // A branch without a command of its own has continued unchanged.
-  const own = found.lines[letters.indexOf(letter)];
-  const first = own && notableEvents(timelineEvents).find(({ at }) => at >= own.at && at <= now.value);
+  const own = comparison.lines[letters.indexOf(letter)];
+  const effect = own && onlyEffectOf(timelineEvents, own, now.value);
   const branch = branches.value[id];
   const [typed = t.wentOn] = own !== undefined && own.at <= now.value ? own.text.split('\n') : [];
-  const goesOn = branch?.parted === undefined ? typed : branch.name;
+  const name = branch?.parted === undefined ? typed : branch.name;
   // A what-if branch is named after its question.
   const isAnswer = branch?.parted !== undefined && branch.line === undefined;
+  const title =
+    effect === undefined || isAnswer ? name : plain(t.timelineEvent(effect)).replace(/[.。]$/, '');
   const { running, wanted } = totalTasks(picture);
-  const row = found.rows.find((each) => each.what === 'moved');
+  const row = comparison.rows.find((each) => each.what === 'moved');
   const moved = new Set(row?.what === 'moved' ? (letter === 'A' ? row.a : row.b) : []);
   return (
     <section class="future" aria-label={letter} data-future={letter}>
       <header>
         <Disc letter={letter} />
-        <h2>
-          {first === undefined || isAnswer ? goesOn : plain(t.timelineEvent(first)).replace(/[.。]$/, '')}
-        </h2>
+        <h2 title={title}>{title}</h2>
         <p>{t.tasksRun(running, wanted)}</p>
       </header>
       <Pending swarm={picture} />
@@ -172,33 +176,43 @@ function withOtherImage(service: ServiceViewModel, other: ViewModel): ServiceVie
 }
 
 /** What a machine's card says, apart from IDs and times. */
-function essenceOf({ truth, belief, role, leads, availability, labels, tasks }: MachineViewModel): string {
+function essenceOf({
+  truth,
+  belief,
+  role,
+  leads,
+  availability,
+  labels,
+  tasks,
+  volumes,
+}: MachineViewModel): string {
   const ofTasks = tasks.map(({ name, wanted, state, image, digest }) => [name, wanted, state, image, digest]);
-  return JSON.stringify([truth, belief, role, leads, availability, labels, ofTasks]);
+  const ofVolumes = volumes?.map(({ hasData, role }) => [hasData, role]);
+  return JSON.stringify([truth, belief, role, leads, availability, labels, ofTasks, ofVolumes]);
 }
 
 /** The comparison as a table, in the side panel. */
 export function ComparisonPanel(): JSX.Element | null {
   const t = texts.value;
   if (beside.value === undefined) return null;
-  const { branch, comparison: found } = beside.value;
-  const [ofA, ofB] = found.subjects;
-  const differ = found.rows.filter(({ same }) => !same);
-  const same = found.rows.filter((row) => row.same);
+  const { branch, comparison } = beside.value;
+  const [ofA, ofB] = comparison.subjects;
+  const differ = comparison.rows.filter(({ same }) => !same);
+  const same = comparison.rows.filter((row) => row.same);
   return (
     <>
       <div class="stack">
-        <h2>{found.lines.some(Boolean) ? t.theyParted(found.parted) : t.beganDifferently}</h2>
+        <h2>{comparison.lines.some(Boolean) ? t.theyParted(comparison.parted) : t.beganDifferently}</h2>
         <div class="stack tight">
           {letters.map((letter, i) => {
-            const line = found.lines[i];
+            const line = comparison.lines[i];
             return line === undefined ? null : (
               <div key={letter} class="row">
                 <Disc letter={letter} />
-                <button type="button" class="line" onClick={() => typeLine(line.text)}>
+                <button type="button" class="line" onClick={() => seek(line.at)}>
                   {line.text}
                 </button>
-                {line.at > found.parted && <time class="soft">{moment(line.at, 1)}</time>}
+                {line.at > comparison.parted && <time class="soft">{moment(line.at, 1)}</time>}
               </div>
             );
           })}
@@ -231,9 +245,9 @@ export function ComparisonPanel(): JSX.Element | null {
       {(ofA ?? ofB) !== undefined && (
         <div class="stack">
           <h3 class="label">{t.whyTheyDiffer}</h3>
-          {ofA !== undefined && <Reason name={ofA} />}
+          {ofA !== undefined && <Reason name={ofA} parted={comparison.parted} />}
           <BranchBeside.Provider value={branch}>
-            {ofB !== undefined && <Reason name={ofB} />}
+            {ofB !== undefined && <Reason name={ofB} parted={comparison.parted} />}
           </BranchBeside.Provider>
         </div>
       )}
@@ -242,13 +256,14 @@ export function ComparisonPanel(): JSX.Element | null {
 }
 
 /** The explanation of a subject that differs. A click on one of its causes continues in the Why panel. */
-function Reason({ name }: { readonly name: string }): JSX.Element | null {
+function Reason({ name, parted }: { readonly name: string; readonly parted: number }): JSX.Element | null {
   const t = texts.value;
   const branch = useContext(BranchBeside);
   const dated = useExplanation(name, branch ?? shown.value);
   if (dated === undefined) return <p class="soft">{t.thinking}</p>;
   const { at, answer } = dated;
   if ('refused' in answer) return null;
+  const explanation = answer[language.value];
   const subject = { name, ...(branch !== undefined && { branch }) };
   const goTo = (cause: number): void => {
     explain({ ...subject, at });
@@ -259,7 +274,8 @@ function Reason({ name }: { readonly name: string }): JSX.Element | null {
       <summary>
         <Disc letter={branch === undefined ? 'A' : 'B'} />
         <span>
-          {answer[language.value].line} {at !== now.value && <span class="soft as-of">{t.asOf(at)}</span>}
+          {ownCause(explanation, parted)} {explanation.line}{' '}
+          {at !== now.value && <span class="soft as-of">{t.asOf(at)}</span>}
         </span>
       </summary>
       <ExplanationView subject={subject} explanation={answer} onCause={goTo} isHeaded={false} />
@@ -282,6 +298,7 @@ function cellsOf(row: ComparisonRow): readonly [a: Cell, b: Cell] {
     { text: text(a), bad: bad(a) },
     { text: text(b), bad: bad(b) },
   ];
+  const namesText = (names: readonly string[]): string => (names.length === 0 ? t.none : names.join(t.comma));
   switch (row.what) {
     case 'tasks':
       return both(
@@ -315,9 +332,11 @@ function cellsOf(row: ComparisonRow): readonly [a: Cell, b: Cell] {
         (time) => (typeof time === 'number' ? t.after(time) : t.noticed[time]),
         (time) => time === 'not yet',
       );
+    case 'data':
+      return both(row, namesText, (slots) => slots.length > 0);
     case 'images':
     case 'moved':
-      return both(row, (names) => (names.length === 0 ? t.none : names.join(t.comma)));
+      return both(row, namesText);
   }
 }
 

@@ -10,7 +10,7 @@ import { pace, prefersReducedMotion } from '../state/preferences.ts';
 import { askWhatIf, tell } from '../state/worker-link.ts';
 import { machines, marks, now, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { second } from '../timeline/format-time.ts';
+import { crashWithout, effectsOf, type LineEvent, linesBefore } from '../timeline/line-effects.ts';
 import type { Choice } from './menu.tsx';
 
 export interface WhatIf {
@@ -49,51 +49,62 @@ async function compute({ name, variation }: WhatIf): Promise<void> {
   }
 }
 
-type Line = Extract<TimelineEvent, { readonly what: 'line' }>;
-
-/** The command typed just before a moment, and its effect. */
-function lineBefore(
-  at: number,
-): { readonly line: Line; readonly did: TimelineEvent | undefined } | undefined {
-  const all = marks.value.timelineEvents;
-  const i = all.findLastIndex((each) => each.what === 'line' && each.at <= at && at - each.at < second);
-  const line = all[i];
-  if (line?.what !== 'line') return undefined;
-  const did = all.slice(i + 1).find(({ what }) => what !== 'line');
-  return { line, did: did !== undefined && did.at - line.at < second ? did : undefined };
+/**
+ * Variations that leave out or change the command that was typed just before a moment.
+ * @param machine prefers the command that has changed this machine, and undoes only that change if it can
+ */
+function otherLines(at: number, machine: string | undefined): readonly WhatIf[] {
+  const events = marks.value.timelineEvents;
+  const isOfMachine = (effect: TimelineEvent): boolean => 'machine' in effect && effect.machine === machine;
+  const lines = linesBefore(events, at);
+  const line = lines.findLast((each) => effectsOf(events, each).some(isOfMachine)) ?? lines.at(-1);
+  if (line === undefined) return [];
+  const effects = effectsOf(events, line);
+  const updated = effects.find((effect) => effect.what === 'updated');
+  return [
+    ...(updated?.what === 'updated' ? updateVariations(line, updated.service) : []),
+    ...undoings(line, effects, effects.find(isOfMachine)),
+  ];
 }
 
-/** Variations that leave out or change a typed command. */
-function otherLines(at: number): readonly WhatIf[] {
+/** The variation that replaces a typed line by `text`, or leaves it out. */
+function insteadOf({ at, machine, line }: LineEvent, text?: string): Variation {
+  return { kind: 'instead', at, machine, line, ...(text !== undefined && { text }) };
+}
+
+function updateVariations(typed: LineEvent, service: string): readonly WhatIf[] {
   const t = texts.value;
-  const { line, did } = lineBefore(at) ?? {};
-  if (line === undefined || did === undefined) return [];
-  const typed = { kind: 'instead', at: line.at, machine: line.machine, line: line.line } as const;
-  const instead = ([question, name]: readonly [string, string], flag: string): readonly WhatIf[] => {
-    const text = line.line.replace(/\bdocker service update\b/, `$& ${flag}`);
-    return text === line.line || line.line.includes(flag.split(' ')[0] ?? '')
-      ? []
-      : [
-          {
-            question,
-            name,
-            line: text.slice(text.indexOf('docker service update')),
-            variation: { ...typed, text },
-          },
-        ];
+  const withFlag = ([question, name]: readonly [string, string], flag: string): readonly WhatIf[] => {
+    const text = typed.line.replace(/\bdocker service update\b/, `$& ${flag}`);
+    if (text === typed.line || typed.line.includes(flag.split(' ')[0] ?? '')) return [];
+    const line = text.slice(text.indexOf('docker service update'));
+    return [{ question, name, line, variation: insteadOf(typed, text) }];
   };
-  const undone = t.undone(did);
   return [
-    ...(did.what === 'updated'
-      ? [
-          ...instead(t.waitsBetween(did.service), '--update-delay 6s'),
-          ...instead(t.goesBack(did.service), '--update-failure-action rollback'),
-        ]
-      : []),
-    ...(undone === undefined
-      ? []
-      : [{ question: undone[0], name: undone[1], line: line.line, isLeftOut: true, variation: typed }]),
+    ...withFlag(t.waitsBetween(service), '--update-delay 6s'),
+    ...withFlag(t.goesBack(service), '--update-failure-action rollback'),
   ];
+}
+
+/**
+ * A question names one effect only if its variation undoes no other.
+ * @param chosen the effect on the machine that the user asks about
+ */
+function undoings(
+  typed: LineEvent,
+  effects: readonly TimelineEvent[],
+  chosen: TimelineEvent | undefined,
+): readonly WhatIf[] {
+  const t = texts.value;
+  if (chosen?.what === 'power-lost') {
+    const line = crashWithout(typed.line, chosen.machine);
+    const [question, name] = t.keepsPower(chosen.machine);
+    if (line !== undefined) return [{ question, name, line, variation: insteadOf(typed, line) }];
+  }
+  const undone = effects.map((effect) => t.undone(effect)).find((text) => text !== undefined);
+  if (undone === undefined) return [];
+  const [question, name] = effects.length === 1 ? undone : t.withoutLine(typed.line);
+  return [{ question, name, line: typed.line, isLeftOut: true, variation: insteadOf(typed) }];
 }
 
 function moreManagers(): readonly WhatIf[] {
@@ -124,7 +135,7 @@ export function whatIfsOfMachine(name: string): readonly WhatIf[] {
   return [
     ...(truth === 'on' ? [typedNow(t.losesPower(name), terminal, `lab crash ${name}`)] : []),
     ...(truth === 'off' ? [typedNow(t.comesBack(name), terminal, `lab restart ${name}`)] : []),
-    ...(truth !== 'on' && lastFault !== undefined ? otherLines(lastFault.at) : []),
+    ...(truth !== 'on' && lastFault !== undefined ? otherLines(lastFault.at, name) : []),
     ...(role === 'manager' ? moreManagers() : []),
   ];
 }
@@ -137,7 +148,7 @@ export function whatIfsOf({ subject, chain }: Explanation, task: string | undefi
   );
   const isOfManagers = /^(?:leader|election)/.test(subject);
   const all = [
-    ...roots.flatMap(({ at }) => otherLines(at)),
+    ...roots.flatMap(({ at }) => otherLines(at, place?.name)),
     ...(place === undefined ? [] : whatIfsOfMachine(place.name)),
     ...(isOfManagers ? moreManagers() : []),
   ];

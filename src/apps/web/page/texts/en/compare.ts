@@ -1,6 +1,6 @@
 // English texts of the comparison of two branches.
 
-import { many } from '../../../../../lab/observe/catalogue/en/format.ts';
+import { list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type { ComparisonRow } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { seconds } from './format.ts';
@@ -18,7 +18,10 @@ export const compareTexts = {
   oneWhole: (whole: string, other: string, missing: number) =>
     `All tasks run in ${whole}; ${other} is missing ${many(missing, 'task')}.`,
   neitherWhole: 'Both are missing tasks.',
+  withoutData: (slots: readonly string[], branch: string | undefined) =>
+    `${list(slots)} ${slots.length === 1 ? 'runs without its' : 'run without their'} data in ${branch ?? 'both'}.`,
   rows: {
+    data: 'Without its data',
     tasks: 'Running tasks',
     images: 'Images',
     leader: 'Leader',
@@ -28,7 +31,7 @@ export const compareTexts = {
     moved: 'Tasks moved',
     requests: 'Requests lost',
   } satisfies Record<ComparisonRow['what'], string>,
-  noticed: { 'not yet': 'not yet', 'no loss': 'no loss' },
+  noticed: { 'not yet': 'not yet', back: 'back before it was noticed', 'no loss': 'no loss' },
   never: 'never',
   nobody: 'none',
   after: (time: number) => `after ${seconds(time)}`,

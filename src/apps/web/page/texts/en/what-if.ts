@@ -6,6 +6,10 @@ import type { TimelineEvent } from '../../../protocol.ts';
 /** The text after "What if", and the name of the resulting branch. */
 type WhatIfText = readonly [question: string, name: string];
 
+function keepsPower(machine: string): WhatIfText {
+  return [`${machine} had not lost power?`, `${machine} keeps its power`];
+}
+
 export const whatIfTexts = {
   whatIf: 'What if',
   whatIfMore: 'Runs it in a branch and compares',
@@ -14,7 +18,7 @@ export const whatIfTexts = {
   undone: (timelineEvent: TimelineEvent): WhatIfText | undefined => {
     switch (timelineEvent.what) {
       case 'power-lost':
-        return [`${timelineEvent.machine} had not lost power?`, `${timelineEvent.machine} keeps its power`];
+        return keepsPower(timelineEvent.machine);
       case 'cut-off':
         return [`${timelineEvent.machine} had not been cut off?`, `${timelineEvent.machine} stays connected`];
       case 'updated':
@@ -32,6 +36,8 @@ export const whatIfTexts = {
         return undefined;
     }
   },
+  keepsPower,
+  withoutLine: (line: string): WhatIfText => ['you had not run this command?', `without: ${line}`],
   losesPower: (machine: string): WhatIfText => [`${machine} lost power now?`, `${machine} loses power`],
   comesBack: (machine: string): WhatIfText => [`${machine} came back now?`, `${machine} comes back`],
   waitsBetween: (service: string): WhatIfText => [

@@ -1,5 +1,6 @@
 // Chinese texts of the comparison of two branches.
 
+import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { compareTexts as english } from '../en/compare.ts';
 import { seconds } from './format.ts';
@@ -14,7 +15,10 @@ export const compareTexts: typeof english = {
   bothWhole: '两边的任务都在运行。',
   oneWhole: (whole, other, missing) => `${whole} 的任务都在运行，${other} 还缺 ${missing} 个任务。`,
   neitherWhole: '两边都缺任务。',
+  withoutData: (slots, branch) =>
+    `${branch === undefined ? '两边' : `${branch} 中`}的 ${list(slots)} 在运行，却没有原来的数据。`,
   rows: {
+    data: '没有原来的数据',
     tasks: '运行中的任务',
     images: '镜像',
     leader: '领导者',
@@ -24,7 +28,7 @@ export const compareTexts: typeof english = {
     moved: '移动的任务',
     requests: '丢失的请求',
   },
-  noticed: { 'not yet': '还没有', 'no loss': '没有断电' },
+  noticed: { 'not yet': '还没有', back: '被发现之前已恢复', 'no loss': '没有断电' },
   never: '从未',
   nobody: '没有',
   after: (time) => `${seconds(time)}后`,

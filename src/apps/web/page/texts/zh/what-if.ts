@@ -3,6 +3,8 @@
 import { faultText } from '../../../../../lab/observe/catalogue/zh/faults.ts';
 import type { whatIfTexts as english } from '../en/what-if.ts';
 
+const keepsPower: typeof english.keepsPower = (machine) => [`${machine} 没有断电？`, `${machine} 保持供电`];
+
 export const whatIfTexts: typeof english = {
   whatIf: '如果',
   whatIfMore: '在旁边推演另一种可能',
@@ -11,7 +13,7 @@ export const whatIfTexts: typeof english = {
   undone: (timelineEvent) => {
     switch (timelineEvent.what) {
       case 'power-lost':
-        return [`${timelineEvent.machine} 没有断电？`, `${timelineEvent.machine} 保持供电`];
+        return keepsPower(timelineEvent.machine);
       case 'cut-off':
         return [`${timelineEvent.machine} 没有被隔断？`, `${timelineEvent.machine} 保持连接`];
       case 'updated':
@@ -29,6 +31,8 @@ export const whatIfTexts: typeof english = {
         return undefined;
     }
   },
+  keepsPower,
+  withoutLine: (line) => ['你没有运行这条命令？', `没有：${line}`],
   losesPower: (machine) => [`${machine} 现在断电？`, `${machine} 断电`],
   comesBack: (machine) => [`${machine} 现在恢复供电？`, `${machine} 恢复供电`],
   waitsBetween: (service) => ['每更新一个任务就等待 6 秒？', `${service} 更新时有间隔`],
