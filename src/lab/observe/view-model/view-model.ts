@@ -420,7 +420,6 @@ export interface ServiceViewModel {
     readonly hasNode: boolean;
     /** The task's placement constraints; absent unless `reason` blames them. */
     readonly constraints?: readonly string[];
-    readonly remedy?: Remedy;
   };
   /** Why tasks are missing; absent if `running` has reached `wanted`, and for a job. */
   readonly shortage?: Shortage;
@@ -443,16 +442,6 @@ export type Shortage =
   /** Their containers run, and have neither passed nor failed a health check that counts. */
   | { readonly why: 'checking' }
   | { readonly why: 'paused' | 'starting' };
-
-/** A change that gives a pending task a node. */
-export type Remedy =
-  /** Bring back a node that is down, drained or paused. */
-  | { readonly kind: 'node'; readonly node: string }
-  | { readonly kind: 'labels'; readonly node: string; readonly labels: readonly string[] }
-  | { readonly kind: 'constraints'; readonly remove: readonly string[] }
-  | { readonly kind: 'reservations' }
-  /** Ask for no more replicas than have a node. */
-  | { readonly kind: 'scale'; readonly replicas: number };
 
 /** A message in flight between two machines. */
 export interface Flight {

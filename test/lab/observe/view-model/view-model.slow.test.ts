@@ -288,25 +288,6 @@ async function after(...steps: readonly Step[]): Promise<{ picture: ViewModel; h
   };
 }
 
-test.each([
-  [
-    `${create} --constraint node.labels.a==1 --constraint node.hostname!=worker1 nginx`,
-    { kind: 'labels', node: 'worker2', labels: ['a=1'] },
-  ],
-  [
-    `${create} --constraint node.hostname==nowhere nginx`,
-    { kind: 'constraints', remove: ['node.hostname==nowhere'] },
-  ],
-  [
-    `docker node update --availability drain worker1; ${create} --constraint node.hostname==worker1 nginx`,
-    { kind: 'node', node: 'worker1' },
-  ],
-  [`${create} --replicas 7 --replicas-max-per-node 1 nginx`, { kind: 'scale', replicas: 5 }],
-  [`${create} --reserve-memory 900G nginx`, { kind: 'reservations' }],
-])('the remedy for the pending tasks of %s', async (line, remedy) => {
-  expect((await after([line])).picture.services[0]?.pending?.remedy).toEqual(remedy);
-});
-
 test('with all managers off, their disks still give the swarm and its services', async () => {
   const { picture, headline } = await after(
     [`${create} --replicas 5 nginx`],

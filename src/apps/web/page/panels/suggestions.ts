@@ -67,7 +67,6 @@ function candidates(): readonly Action[] {
         line: `docker service rollback ${service.name}`,
       }),
     ),
-    ...services.value.flatMap(remedyActions),
     ...recoveries,
     ...services.value
       .filter(isFailing)
@@ -81,11 +80,10 @@ function candidates(): readonly Action[] {
   ];
 }
 
-/** Whether its tasks fail for a reason that only the user can remove. */
-function isFailing({ shortage }: ServiceViewModel): boolean {
-  return ['unhealthy', 'rejected', 'restarting', 'not restarted', 'unallocated'].includes(
-    shortage?.why ?? '',
-  );
+/** Whether its tasks fail or wait for a reason that only the user can remove. `lab explain` knows the remedies. */
+function isFailing({ shortage, pending }: ServiceViewModel): boolean {
+  const reasons = ['unhealthy', 'rejected', 'restarting', 'not restarted', 'unallocated'];
+  return pending !== undefined || reasons.includes(shortage?.why ?? '');
 }
 
 /** The two ways out of a lost quorum: bring a manager back, or continue with a survivor alone. */
@@ -106,54 +104,11 @@ function quorumActions({ managers }: SwarmView): readonly Action[] {
   ];
 }
 
-/** What gives the pending tasks of a service a node. */
-function remedyActions(service: ServiceViewModel): readonly Action[] {
-  const { actions } = texts.value;
-  const { name, pending } = service;
-  const remedy = pending?.remedy;
-  const action = (what: string, line: string) => [inSwarm(swarmOfService(service), { what, line })];
-  const flags = (flag: string, values: readonly string[]) =>
-    values.map((value) => `${flag} ${quoted(value)}`).join(' ');
-  switch (remedy?.kind) {
-    case undefined:
-      return [];
-    case 'labels':
-      return action(
-        actions.addLabels(remedy.node, remedy.labels),
-        `docker node update ${flags('--label-add', remedy.labels)} ${remedy.node}`,
-      );
-    case 'constraints':
-      return action(
-        actions.removeConstraint(name),
-        `docker service update ${flags('--constraint-rm', remedy.remove)} ${name}`,
-      );
-    case 'reservations':
-      return action(
-        actions.removeReservations(name),
-        `docker service update --reserve-cpu 0 --reserve-memory 0 ${name}`,
-      );
-    case 'scale':
-      return action(actions.scale(name, remedy.replicas), `docker service scale ${name}=${remedy.replicas}`);
-    case 'node': {
-      const machine = machines.value.find((each) => each.name === remedy.node);
-      if (machine?.truth !== 'on' || machine.availability === 'active') return recoveryAction(machine);
-      return [inSwarm(swarmOfService(service), availabilityAction(machine))];
-    }
-  }
-}
-
-/** A word for bash. Constraints and labels are chosen by users. */
-function quoted(word: string): string {
-  return /^[\w.=:/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-}
-
 function experiments({ services: own, leader }: SwarmView, isPaused: boolean): readonly Action[] {
   const { actions } = texts.value;
   const members = machines.value.filter(({ swarm }) => swarm === 0);
   const drained = members.find(({ availability }) => availability !== 'active');
-  const replicated = own.filter(
-    (each) => each.mode === 'replicated' && each.pending === undefined && !isFailing(each),
-  );
+  const replicated = own.filter((each) => each.mode === 'replicated' && !isFailing(each));
   const service = replicated.find(({ ports }) => ports.length > 0) ?? replicated[0];
   const worker = members.findLast(
     ({ role, truth, availability }: MachineViewModel) =>

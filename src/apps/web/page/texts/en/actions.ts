@@ -42,9 +42,6 @@ export const actionsTexts = {
     initSwarm: 'Create a swarm',
     join: (machine: string, role: 'manager' | 'worker') => `Join ${machine} as a ${role}`,
     forceNewCluster: (machine: string) => `Continue with ${machine} as the only manager`,
-    addLabels: (machine: string, labels: readonly string[]) => `Label ${machine} with ${labels.join(', ')}`,
-    removeConstraint: (service: string) => `Remove the constraint of ${service} that no node meets`,
-    removeReservations: (service: string) => `Remove the reservations of ${service}`,
     why: (subject: string) => `Why is ${subject} as it is?`,
   },
 };

@@ -44,9 +44,6 @@ export const actionsTexts: typeof english = {
     initSwarm: '创建集群',
     join: (machine, role) => `让 ${machine} 作为${role === 'manager' ? '管理' : '工作'}节点加入`,
     forceNewCluster: (machine) => `以 ${machine} 为唯一的管理节点继续`,
-    addLabels: (machine, labels) => `给 ${machine} 加上标签 ${labels.join('、')}`,
-    removeConstraint: (service) => `移除 ${service} 中没有节点满足的约束`,
-    removeReservations: (service) => `移除 ${service} 的资源预留`,
     why: (subject) => `${subject} 为什么是这样？`,
   },
 };
