@@ -15,7 +15,9 @@ test('a service that is back on its data still owes the loss to the drain', asyn
   const { out } = await runWith(`${moved(`src=pg,${postgres}`)}; ${pin('worker1')}`);
   expect(out).toContain('db: it has run without its data, and is back on it.');
   expect(out).toMatch(/drain worker1.*the old data stays on worker1.*starts db.1 on its data again/s);
-  expect(out).toContain('db.1 is back on its data, on worker1.');
+  expect(out).toContain(
+    'Data: db.1 has its data again, on worker1. Earlier, db.1 ran on manager1 without its data.',
+  );
 });
 
 test('a later task on the new volume is not back', async () => {

@@ -130,6 +130,87 @@ const isCheckFailing: Test = (facts, about, command) =>
     (each) => each.health.failures > 0 && (!command || checkOf(each) === command),
   );
 
+/** The running container of a postgres task, and the volume that has its data directory. */
+interface Database {
+  readonly slot: string;
+  readonly machine: string;
+  readonly taskId: string;
+  readonly volume: string;
+  readonly volumeCreatedAt: unknown;
+}
+
+function databasesOf(swarm: Swarm): readonly Database[] {
+  return swarm.machines.flatMap(({ name: machine }) => {
+    const { agent, volumeInfo } = swarm.memoryOf(machine) ?? {};
+    return [...(agent?.containers.values() ?? [])].flatMap(({ taskId, phase, mounts }) => {
+      const task = agent?.tasks.get(taskId)?.task;
+      const volume = mounts.find(({ target }) => target.startsWith('/var/lib/postgresql'))?.source;
+      if (task === undefined || volume === undefined || phase !== 'running' || swarm.world.isPaused(machine))
+        return [];
+      const slot = `${task.serviceAnnotations.name}.${task.slot}`;
+      return { slot, machine, taskId, volume, volumeCreatedAt: volumeInfo?.get(volume)?.createdAt };
+    });
+  });
+}
+
+/** By slot, the first database that `checkHeadline` has seen. Its volume has the data. */
+const firstDatabases = new WeakMap<Swarm, Map<string, Database>>();
+
+function isAway(swarm: Swarm, { slot, machine, volume, volumeCreatedAt }: Database): boolean {
+  const first = firstDatabases.get(swarm)?.get(slot);
+  return first?.machine !== machine || first.volume !== volume || first.volumeCreatedAt !== volumeCreatedAt;
+}
+
+const hasVolume = (swarm: Swarm, { machine, volume, volumeCreatedAt }: Database) =>
+  swarm.memoryOf(machine)?.volumeInfo.get(volume)?.createdAt === volumeCreatedAt;
+const wasWiped = ({ world }: Swarm, machine: string) =>
+  world.journal.some(
+    ({ input }) => input.kind === 'fault' && input.fault.kind === 'wipe' && input.fault.host === machine,
+  );
+
+/** A pattern for each sentence that says where the data is, and when it is true of the slot's first database. */
+export const dataClaims: Readonly<
+  Record<string, readonly [RegExp, (swarm: Swarm, first: Database) => boolean]>
+> = {
+  'data stays': [
+    /^the data in (?<volume>\S+) stays on (?<machine>\S+)$/i,
+    (swarm, first) =>
+      swarm.world.isUp(first.machine) ? hasVolume(swarm, first) : !wasWiped(swarm, first.machine),
+  ],
+  'data ended': [
+    /^the data in \S+ ended with its container on (?<machine>\S+)$/i,
+    (swarm, first) =>
+      /^[\da-f]{64}$/.test(first.volume) && !databasesOf(swarm).some(({ taskId }) => taskId === first.taskId),
+  ],
+  'volume removed': [
+    /^the volume (?<volume>\S+) was removed from (?<machine>\S+)$/i,
+    (swarm, first) => !hasVolume(swarm, first),
+  ],
+  'disk erased': [
+    /^the disk of (?<machine>\S+) was erased, and (?<volume>\S+) with it$/i,
+    (swarm, first) => wasWiped(swarm, first.machine),
+  ],
+};
+
+/** The slots that run without their data, in alphabetical order. It also notes the first database of each slot. */
+function slotsWithoutData(swarm: Swarm): readonly string[] {
+  const [firsts, running] = [firstDatabases.get(swarm) ?? new Map<string, Database>(), databasesOf(swarm)];
+  firstDatabases.set(swarm, firsts);
+  for (const each of running) if (!firsts.has(each.slot)) firsts.set(each.slot, each);
+  return [...new Set(running.filter((each) => isAway(swarm, each)).map(({ slot }) => slot))].sort();
+}
+
+/** The name of the claim that a sentence makes about the data of a slot. @throws if it is false or unknown */
+function checkWhereabouts(swarm: Swarm, slot: string, sentence: string): string {
+  const first = firstDatabases.get(swarm)?.get(slot);
+  const clause = sentence.replace(`For ${slot}, `, '').replace(/\.$/, '');
+  for (const [name, [pattern, test]] of Object.entries(dataClaims)) {
+    const { machine, volume = first?.volume } = pattern.exec(clause)?.groups ?? {};
+    if (first && machine === first.machine && volume === first.volume && test(swarm, first)) return name;
+  }
+  throw new Error(`"${sentence}" is false or unknown at ${swarm.world.now} µs`);
+}
+
 /** A pattern for each clause that a headline may have, and when it is true. */
 export const claims: Readonly<Record<string, readonly [RegExp, Test]>> = {
   'quorum lost': [/^The quorum is lost$/, ({ able }) => able.length === 0],
@@ -207,6 +288,13 @@ export const claims: Readonly<Record<string, readonly [RegExp, Test]>> = {
         !about.some((each) => each.updateStatus?.state.endsWith('paused'))
       );
     },
+  ],
+  'data back': [
+    /^(\S+) has its data again, on (\S+)$/,
+    ({ swarm }, _, slot, machine) =>
+      databasesOf(swarm).some(
+        (each) => each.slot === slot && each.machine === machine && !isAway(swarm, each),
+      ),
   ],
   'nodes up': [
     /^(\w+) nodes? (?:is|are) up, with (\w+) managers?$/,
@@ -378,6 +466,23 @@ function isTrueWithoutManagers(swarm: Swarm, head: string): boolean {
  * @throws if a clause is false or unknown
  */
 export function checkHeadline(swarm: Swarm, [head, more]: readonly [string, string]): readonly string[] {
+  // A database that runs without its data has to be the first thing that the headline says.
+  const slots = slotsWithoutData(swarm);
+  const list = /^(.+) runs? without (?:its|their) data\.$/.exec(head)?.[1];
+  const named = list === undefined ? [] : namesOf(list);
+  if (named.toSorted().join() !== slots.join())
+    throw new Error(
+      `[${slots}] run without their data at ${swarm.world.now} µs, but the headline is: ${head}`,
+    );
+  if (named[0] === undefined) return checkSwarmHeadline(swarm, head, more);
+  const [whereabouts = '', ...rest] = more.split(/(?<=\.) /);
+  return [
+    checkWhereabouts(swarm, named[0], whereabouts),
+    ...(rest.length === 0 ? [] : checkSwarmHeadline(swarm, rest.join(' '), '')),
+  ];
+}
+
+function checkSwarmHeadline(swarm: Swarm, head: string, more: string): readonly string[] {
   const facts = factsOf(swarm);
   if (facts === undefined) {
     if (isTrueWithoutManagers(swarm, head)) return [];

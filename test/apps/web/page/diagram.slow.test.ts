@@ -65,23 +65,29 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
         .map((each) => each.textContent);
     });
 
-  test('pending tasks have cards and a reason, and the first suggestion places them', inFullRun, async () => {
-    const { page, run } = await show(plans.pending);
-    expect(await headline(page)).toEqual(['east is down: no node fits.', '0 of 3 tasks run.', 'Show all']);
-    await page.getByRole('button', { name: 'Show all' }).click();
-    expect(await headline(page)).toEqual(['east is down: no node fits.', '5 of 8 tasks run.', 'Show less']);
-    expect(await textsOf(page.locator('.pending .name'))).toEqual(['east.1', 'east.2', 'east.3']);
-    expect(await textsOf(page.locator('.pending p'))).toEqual([
-      'no suitable node (scheduling constraints not satisfied on 6 nodes)',
-    ]);
-    expect(await textsOf(page.locator('.pending code'))).toEqual(['node.labels.region==east']);
-    expect(await story(page)).toContain('Tasks of east are pending: no node fits.');
-    expect(await barriers(page)).toEqual([]);
-    await suggestions(page).first().click();
-    await run(10);
-    await waitForHeadline(page, 'All 8 tasks run.');
-    expect(await textsOf(machine(page, 'worker1').locator('.labels li'))).toEqual(['region=east']);
-  });
+  test(
+    'pending tasks have cards and a reason, and only Why suggests a machine for them',
+    inFullRun,
+    async () => {
+      const { page, run } = await show(plans.pending);
+      expect(await headline(page)).toEqual(['east is down: no node fits.', '0 of 3 tasks run.', 'Show all']);
+      await page.getByRole('button', { name: 'Show all' }).click();
+      expect(await headline(page)).toEqual(['east is down: no node fits.', '5 of 8 tasks run.', 'Show less']);
+      expect(await textsOf(page.locator('.pending .name'))).toEqual(['east.1', 'east.2', 'east.3']);
+      expect(await textsOf(page.locator('.pending p'))).toEqual([
+        'no suitable node (scheduling constraints not satisfied on 6 nodes)',
+      ]);
+      expect(await textsOf(page.locator('.pending code'))).toEqual(['node.labels.region==east']);
+      expect(await story(page)).toContain('Tasks of east are pending: no node fits.');
+      expect(await barriers(page)).toEqual([]);
+      expect(await suggestions(page).first().textContent()).toContain('lab explain east');
+      await page.locator('[data-slot="east.1"]').click();
+      await suggestions(page).filter({ hasText: '--label-add' }).click();
+      await run(10);
+      await waitForHeadline(page, 'All 8 tasks run.');
+      expect(await textsOf(page.locator('.labels li'))).toEqual(['region=east']);
+    },
+  );
 
   test('a stack has readable names, one story entry, and fits on a laptop', inFullRun, async () => {
     const { page } = await show(plans.stack);
@@ -90,7 +96,9 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     );
     expect(await page.locator('.task').count()).toBe(15);
     expect(await clipped(page, '.node, .task .name, .task .name bdi')).toEqual([]);
-    expect(await textsOf(machine(page, 'worker2').locator('.volume'))).toEqual(['myshop_data has files']);
+    expect(await textsOf(machine(page, 'worker2').locator('.volume'))).toEqual([
+      'myshop_data has the data of myshop_database.1',
+    ]);
     expect(await textsOf(page.locator('.share'))).toEqual(
       Array(3).fill(expect.stringMatching(/^0\.5\/[\d.]+ GiB$/)),
     );
@@ -118,7 +126,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
       expect(services).toContain('Mmonitor 5 of 5 (managers believe 6/5)');
       expect(await textsOf(machine(page, 'worker2').locator('.belief, .volume'))).toEqual([
         'managers say down',
-        'myshop_data has files, not in use',
+        'myshop_data has the data of myshop_database.1, not in use',
       ]);
       expect((await story(page)).slice(0, 3)).toEqual([
         expect.stringMatching(/ of worker2 (is|are) replaced on /),

@@ -75,6 +75,34 @@ describePage('the shown moment', 'vite.web.config.ts', (open) => {
       ]);
     });
 
+    test('a what-if undoes the crash of one machine of two, and a click on a command only goes to its time', async () => {
+      const page = await openAt('40s', [{ at: '12s', type: 'lab crash worker1 worker2' }]);
+      const other = await compareWithoutCrash(page);
+      expect(await other.locator('.off[data-machine]').allTextContents()).toEqual([
+        expect.stringContaining('worker1'),
+      ]);
+      expect(await page.locator('.future h2').allTextContents()).toEqual([
+        'lab crash worker1 worker2',
+        'worker2 keeps its power',
+      ]);
+      await panel(page)
+        .getByRole('button', { name: /lab crash worker1$/ })
+        .click();
+      await page.locator('.clock').getByText('00:12.0').waitFor();
+      expect(await page.locator('.top .branch b').allTextContents()).toEqual([
+        'main',
+        'worker2 keeps its power',
+      ]);
+    });
+
+    test('an update that keeps the image is not announced by its image', async () => {
+      const page = await openAt('90s', [
+        create('nginx:1.28'),
+        { at: '12s', type: 'docker service update -d --env-add A=1 web' },
+      ]);
+      await page.getByRole('heading', { level: 1, name: 'The update of web is complete.' }).waitFor();
+    });
+
     test('an open menu follows the time', async () => {
       const page = await openAt('40s', [crash]);
       await page.getByRole('slider').press('Home');
@@ -101,6 +129,9 @@ describePage('the shown moment', 'vite.web.config.ts', (open) => {
       await page.getByRole('button', { name: `${t.branch} main` }).waitFor();
       await choose(page, /^Compare with/);
       await page.getByRole('row', { name: 'Images web: nginx:1.29 web: nginx:1.30' }).waitFor();
+      await page.setViewportSize({ width: 1366, height: 768 });
+      const name = page.locator('.top .branch b').last();
+      expect(await name.evaluate(({ clientHeight }) => clientHeight)).toBeLessThan(30);
       expect(await page.locator('.node:not(.same) .version').allTextContents()).toEqual([
         'nginx:1.29',
         'nginx:1.30',

@@ -2,6 +2,8 @@
 
 import { assert, expect, test } from 'vitest';
 import { firstPlan } from '../../../../src/apps/web/first-plan.ts';
+import { ownCause } from '../../../../src/apps/web/page/panels/compare-text.ts';
+import { crashWithout, onlyEffectOf } from '../../../../src/apps/web/page/timeline/line-effects.ts';
 import type { Comparison, ComparisonRow } from '../../../../src/apps/web/protocol.ts';
 import type { PlanLine } from '../../../../src/lab/session/plan/plan.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
@@ -55,6 +57,49 @@ test('a comparison has the figures of each moment, also while nothing happens', 
   await visit.tell({ kind: 'seek', to: second / 2 });
   expect(comparisonOf(visit).parted).toBe(11 * second);
   expect(comparisonOf(visit).rows.filter(({ same }) => !same)).toEqual([]);
+});
+
+test('a machine that is back after 2 s was not noticed', async () => {
+  const visit = await rewound([crash, { at: '14s', type: 'lab restart worker2' }], '40s', 11);
+  await visit.type('true');
+  await visit.tell({ kind: 'beside', branch: 0 });
+  await run(visit, 2);
+  expect(rowOf(visit, 'noticed')).toMatchObject({ b: 'not yet' });
+  await run(visit, 25);
+  expect(rowOf(visit, 'noticed')).toMatchObject({ a: 'no loss', b: 'back' });
+});
+
+test('a drain and a crash have their own titles and causes, also after a rewind to a shared event', async () => {
+  const label = { at: '8s', type: 'docker node update --label-add a=1 worker1' };
+  const visit = await rewound([label, crash], '40s', 11);
+  const events = () => visit.frame.marks?.timelineEvents ?? [];
+  await visit.tell({ kind: 'seek', to: events().find(({ what }) => what === 'labels')?.at ?? 0 });
+  await visit.type(drain);
+  await visit.tell({ kind: 'beside', branch: 0 });
+  await run(visit, 30);
+  const { lines, subjects, parted } = comparisonOf(visit);
+  const { now = 0 } = visit.frame;
+  expect(lines[0] && onlyEffectOf(events(), lines[0], now)).toMatchObject({ availability: 'drain' });
+  const causes = [];
+  for (const [subject = '', branch] of [
+    [subjects[0], 1],
+    [subjects[1], 0],
+  ] as const) {
+    await visit.tell({ kind: 'ask', id: 0, question: { about: 'why', subject, branch, at: now } });
+    assert(visit.answer !== undefined && 'en' in visit.answer);
+    causes.push(ownCause(visit.answer.en, parted));
+  }
+  expect(causes).toEqual([expect.stringContaining(drain), expect.stringContaining('worker2 loses power')]);
+});
+
+test.each([
+  ['lab crash manager1 manager2', 'lab crash manager1'],
+  ['lab crash manager2 worker1 worker2 --for 30s', 'lab crash worker1 worker2 --for 30s'],
+  ['lab crash manager2', undefined],
+  ['lab crash leader worker1', undefined],
+  ['lab crash manager1 manager2; lab restart manager2', undefined],
+])('without the crash of manager2, "%s" is %s', (line, rest) => {
+  expect(crashWithout(line, 'manager2')).toBe(rest);
 });
 
 test('the choice of the comparison branch swaps the two, at the same moment', async () => {

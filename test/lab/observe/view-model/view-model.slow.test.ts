@@ -14,7 +14,7 @@ import { countTasks } from '../../../../src/simulation/model/service-counts.ts';
 import { isTerminal, TaskState } from '../../../../src/simulation/model/state.ts';
 import { reader } from '../../../../src/simulation/store/store.ts';
 import { caseCount, inFullRun } from '../../../support/tiers.ts';
-import { checkHeadline, claims } from '../headline-oracle.ts';
+import { checkHeadline, claims, dataClaims } from '../headline-oracle.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];
 const machines = [...managers, 'worker1', 'worker2'];
@@ -158,6 +158,12 @@ function signature(swarm: Swarm): string {
 
 const tinyNetwork = `docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${create} --network tiny --replicas 8 nginx`;
 
+const database =
+  'docker service create -d --name db --constraint node.hostname==worker1 --mount src=pg,dst=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17';
+const moveDatabase = (from: string, to: string): Step => [
+  `docker service update -d --constraint-rm node.hostname==${from} --constraint-add node.hostname==${to} db`,
+];
+
 /** Situations that random steps seldom reach. */
 const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, web, [['lab isolate worker1 worker2'], ['lab status'], ['docker swarm leave', 'worker1']]],
@@ -172,6 +178,14 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, 'true', [[`${create} --replicas 7 --replicas-max-per-node 1 nginx`]]],
   [1, 'true', [[`${create} --mode replicated-job once`]]],
   [1, tinyNetwork, []],
+  [1, shop, [['docker service update -d --force db'], ['lab crash manager1 manager2']]],
+  [1, database, [moveDatabase('worker1', 'worker2'), moveDatabase('worker2', 'worker1')]],
+  [1, database, [moveDatabase('worker1', 'worker2'), ['lab crash worker1; lab wipe worker1']]],
+  [
+    1,
+    database,
+    [moveDatabase('worker1', 'worker2'), ['docker container prune -f; docker volume rm pg', 'worker1']],
+  ],
   [1, 'true', [[`for name in ${machines.join(' ')}; do ssh $name docker swarm leave --force; done`]]],
   [1, 'true', [['docker swarm leave; docker swarm init', 'worker1']]],
   [1, web, [['lab isolate worker1'], ['lab heal'], ['docker service rm web']]],
@@ -242,8 +256,9 @@ test('every card, count and headline is true, at every change of generated runs'
           const picture = builder.take(swarm);
           checkPicture(swarm, picture);
           const headline = headlineOf(picture, picture.machines, run.timeline.marks, run.now);
-          strictEqual(headline.what === 'swarms', swarmsOf(picture).length > 1);
-          if (headline.what === 'swarms') seen.add('swarms');
+          const { what } = headline.what === 'without data' ? headline.rest : headline;
+          strictEqual(what === 'swarms', swarmsOf(picture).length > 1);
+          if (what === 'swarms') seen.add('swarms');
           else for (const claim of checkHeadline(swarm, headlineTexts.headline(headline))) seen.add(claim);
           return true;
         };
@@ -268,7 +283,9 @@ test('every card, count and headline is true, at every change of generated runs'
       examples,
     },
   );
-  expect([...Object.keys(claims), 'swarms'].filter((claim) => !seen.has(claim))).toEqual([]);
+  expect(
+    [...Object.keys({ ...claims, ...dataClaims }), 'swarms'].filter((claim) => !seen.has(claim)),
+  ).toEqual([]);
 });
 
 /** The view model and headline 45 s after the last of these commands. */
