@@ -100,6 +100,13 @@ export class Homes {
     return this.#losses.size > 0 || this.#disks().history.erasures.size > 0;
   }
 
+  /** The homes whose files were lost from a volume or folder that is still there. */
+  get emptied(): readonly DataAccess[] {
+    const disks = this.#disks();
+    if (disks.history.erasures.size === 0) return [];
+    return this.#history.homes.filter((home) => disks.erasureOf(home) !== undefined);
+  }
+
   /** The data that a running task lacks now. Its volume may have been emptied or restored since its start. */
   lacksOf(task: Task): readonly DataLack[] {
     const own = this.accessesOf(task.id);

@@ -408,6 +408,7 @@ export class DataObserver {
 
   /** Updates the overlaps and peaks that these accesses can have changed. A service may have thousands of tasks. */
   #count(changed: readonly DataAccess[]): void {
+    const countedPaths = new Set<string>();
     for (const access of distinctBy(changed, (each) => [keyOf(each), each.copy])) {
       const onCopy = (this.#open.get(access.copy) ?? []).filter(this.#isWriting);
       const writers = asWriters(onCopy);
@@ -416,7 +417,9 @@ export class DataObserver {
         this.#overlapping.add(writers.at(-1));
       }
       const isNewCopy = changed.length > 1 || onCopy.length === 1;
-      this.#raisePeaks(access, isNewCopy ? this.#countCopies(access) : 0, writers ?? onCopy.slice(0, 1));
+      const copies = isNewCopy && !countedPaths.has(keyOf(access)) ? this.#countCopies(access) : 0;
+      if (isNewCopy) countedPaths.add(keyOf(access));
+      this.#raisePeaks(access, copies, writers ?? onCopy.slice(0, 1));
     }
   }
 

@@ -17,7 +17,7 @@ import { commandOfEntry } from '../raft/entry-command.ts';
 import { summarizeEntry } from '../raft/entry-summary.ts';
 import { quorumOf, type RaftGroup, raftGroups } from '../raft/groups.ts';
 import { ContainerTracker } from '../running.ts';
-import { currentLacks, dataStoresOf, lackView } from './data-view.ts';
+import { currentLacks, type DataStore, dataStoresOf, lackView } from './data-view.ts';
 import { machineDetails } from './machine-details.ts';
 import { type MachineFacts, machineKey, machineView } from './machine-view.ts';
 import { objectViews } from './object-view.ts';
@@ -97,6 +97,7 @@ export class ViewModelBuilder {
   readonly #machines = new Memo<MachineViewModel>();
   readonly #services = new Memo<StoredService>();
   readonly #objects = new Memo<readonly ObjectViewModel[]>();
+  readonly #dataStores = new Memo<ReadonlyMap<string, readonly DataStore[]>>();
   readonly #outsideHosts = new Memo<readonly string[]>();
   readonly #stopped = new StoppedMachines();
   readonly #meanings = new WeakMap<object, EntryMeaning>();
@@ -173,7 +174,9 @@ export class ViewModelBuilder {
     const cutOffTests = groups.map((group) => cutOffTest(swarm, group));
     const registry = registryView(world);
     const data = DataObserver.of(world);
-    const dataStores = dataStoresOf(world, data);
+    // The role of a volume changes only after an input, a fault, the start or end of a container, or an erasure.
+    const dataKey = [data, data.version, tracker.version, world.journal.length, world.struck];
+    const dataStores = this.#dataStores.get('', dataKey, () => dataStoresOf(world, data));
     const sides = isDetailed(swarm)
       ? sidesOf(
           world,

@@ -5,7 +5,6 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { distinctBy, groupsOf } from '../../base/groups.ts';
-import { isGone } from '../data/disks.ts';
 import type { DataLack } from '../data/homes.ts';
 import { isWorthKeeping, whereaboutsOf } from '../data/incidents.ts';
 import type { DataAccess, DataObserver } from '../data/observer.ts';
@@ -20,11 +19,8 @@ export function lackOf({ homes }: DataObserver, task: Task): DataLack | undefine
 /** One lack for each slot that runs without its data, oldest first. */
 export function currentLacks(world: SwarmWorld, observer: DataObserver): readonly DataLack[] {
   const { homes } = observer;
-  if (!homes.mayLack) return [];
   // A task has no loss if its volume was emptied after its start.
-  const emptied = homes.history.homes.flatMap((home) =>
-    isGone(observer.fateOf(home)) ? (homes.lastOf(home.slot) ?? []) : [],
-  );
+  const emptied = homes.emptied.flatMap(({ slot }) => homes.lastOf(slot) ?? []);
   const lacks = [...homes.history.losses, ...emptied]
     .filter(({ task, machine }) => runsOn(world, machine, task.id))
     .flatMap(({ task }) => lackOf(observer, task) ?? []);
@@ -75,13 +71,14 @@ function stillExists(world: SwarmWorld, observer: DataObserver, access: DataAcce
 function rolesOfCopies(observer: DataObserver): ReadonlyMap<string, CopyRole> {
   const { homes, losses } = observer.homes.history;
   const roles = new Map<string, CopyRole>();
+  const emptied = new Set(observer.homes.emptied);
   const missed = new Set(losses.map(({ home }) => home));
   for (const sharers of groupsOf(homes.filter(isWorthKeeping), ({ copy }) => copy)) {
     const home = sharers.find(({ needsOwnFiles }) => needsOwnFiles) ?? sharers[0];
     const hasSeveralSlots = sharers.some(
       ({ service, slot }) => service === home.service && slot !== home.slot,
     );
-    const is = isGone(observer.fateOf(home)) ? 'emptied' : 'home';
+    const is = emptied.has(home) ? 'emptied' : 'home';
     roles.set(home.copy, {
       is,
       owner: hasSeveralSlots ? home.service : home.slot,
