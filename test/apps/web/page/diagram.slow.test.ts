@@ -82,6 +82,10 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
       expect(await barriers(page)).toEqual([]);
       expect(await suggestions(page).first().textContent()).toContain('lab explain east');
       await page.locator('[data-slot="east.1"]').click();
+      await page.waitForFunction(() =>
+        window.said.some((message) => message.kind === 'ask' && message.question.about === 'why'),
+      );
+      await run();
       await suggestions(page).filter({ hasText: '--label-add' }).click();
       await run(10);
       await waitForHeadline(page, 'All 8 tasks run.');
