@@ -47,7 +47,7 @@ function lossObstacle(name: string, rejections: readonly Rejected[], { world }: 
   const { breaks } = rejections.find((each) => each.breaks !== undefined) ?? {};
   if (home !== undefined && isUnderHostname(home))
     return `${name} stores its data under its hostname. Give it a fixed one, as with --hostname ${name.replaceAll('_', '-')}, and use shared storage or pin ${name} to one machine.`;
-  if (home !== undefined && fate === 'ends with its container')
+  if (home !== undefined && (fate === 'in its container' || fate === 'ends with its container'))
     return `${name} keeps ${home.path} in no named volume. Mount one there, and use shared storage or pin ${name} to one machine.`;
   if (fate === 'emptied')
     return `No setting of ${name} keeps data that is deleted. Restore it from a backup.`;

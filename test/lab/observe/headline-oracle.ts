@@ -177,6 +177,11 @@ export const dataClaims: Readonly<
     (swarm, first) =>
       swarm.world.isUp(first.machine) ? hasVolume(swarm, first) : !wasWiped(swarm, first.machine),
   ],
+  'data in container': [
+    /^the data in \S+ is still in the old container on (?<machine>\S+)$/i,
+    (swarm, { machine, taskId }) =>
+      swarm.memoryOf(machine)?.daemon.containers.get(taskId)?.phase === 'running',
+  ],
   'data ended': [
     /^the data in \S+ ended with its container on (?<machine>\S+)$/i,
     (swarm, first) =>

@@ -23,6 +23,8 @@ import { isIn } from './storage.ts';
 
 export type DataFate =
   | 'kept'
+  /** The data is in no volume, and its container still runs or is frozen. */
+  | 'in its container'
   | 'ends with its container'
   | 'volume removed'
   | 'disk erased'
@@ -30,7 +32,7 @@ export type DataFate =
   | 'lost in a crash';
 
 export function isGone(fate: DataFate): boolean {
-  return fate !== 'kept' && fate !== 'ends with its container';
+  return fate !== 'kept' && fate !== 'in its container' && fate !== 'ends with its container';
 }
 
 /** A path with its disk or file server in front, so that it is unique in the world. */
@@ -138,7 +140,10 @@ export class Disks {
       const isKnown = memoryOf(this.#world, machine) !== undefined;
       if (isKnown && copy !== this.#copyOf(access, task.id, machine)) return 'volume removed';
     }
-    return this.erasureOf(access) ?? (source === '' ? 'ends with its container' : 'kept');
+    const erasure = this.erasureOf(access);
+    if (erasure !== undefined || source !== '') return erasure ?? 'kept';
+    const container = memoryOf(this.#world, machine)?.daemon.containers.get(task.id);
+    return container?.phase === 'running' ? 'in its container' : 'ends with its container';
   }
 
   /** How the files of an access were lost from a volume or folder that is still there. */

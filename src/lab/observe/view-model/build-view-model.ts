@@ -176,7 +176,7 @@ export class ViewModelBuilder {
     const data = DataObserver.of(world);
     // The role of a volume changes only after an input, a fault, the start or end of a container, or an erasure.
     const dataKey = [data, data.version, tracker.version, world.journal.length, world.struck];
-    const dataStores = this.#dataStores.get('', dataKey, () => dataStoresOf(world, data));
+    const dataStores = this.#dataStores.get('', dataKey, () => dataStoresOf(data));
     const sides = isDetailed(swarm)
       ? sidesOf(
           world,

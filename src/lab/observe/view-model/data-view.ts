@@ -5,9 +5,10 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { distinctBy, groupsOf } from '../../base/groups.ts';
+import type { DataFate } from '../data/disks.ts';
 import type { DataLack } from '../data/homes.ts';
 import { isWorthKeeping, whereaboutsOf } from '../data/incidents.ts';
-import type { DataAccess, DataObserver } from '../data/observer.ts';
+import type { DataObserver } from '../data/observer.ts';
 import { runsOn } from '../running.ts';
 import type { DataLackView, VolumeRole } from './view-model.ts';
 
@@ -42,11 +43,11 @@ export interface DataStore extends VolumeRole {
 
 type CopyRole = Omit<DataStore, 'name'>;
 
+/** After these fates a copy is no longer there, although a new volume may have its name. */
+const removals: readonly DataFate[] = ['ends with its container', 'volume removed', 'disk erased'];
+
 /** By machine. */
-export function dataStoresOf(
-  world: SwarmWorld,
-  observer: DataObserver,
-): ReadonlyMap<string, readonly DataStore[]> {
+export function dataStoresOf(observer: DataObserver): ReadonlyMap<string, readonly DataStore[]> {
   const roles = rolesOfCopies(observer);
   const stores = new Map<string, DataStore[]>();
   for (const access of observer.homes.history.accesses) {
@@ -54,17 +55,11 @@ export function dataStoresOf(
     const role = roles.get(copy);
     if (role === undefined || mount === undefined) continue;
     const known = stores.get(machine) ?? [];
-    if (known.some(({ name }) => name === mount.source) || !stillExists(world, observer, access)) continue;
+    if (known.some(({ name }) => name === mount.source) || removals.includes(observer.fateOf(access)))
+      continue;
     stores.set(machine, [...known, { ...role, name: mount.source }]);
   }
   return stores;
-}
-
-/** False if the copy of an access is no longer there, although a new volume may have its name. */
-function stillExists(world: SwarmWorld, observer: DataObserver, access: DataAccess): boolean {
-  if (access.source === '') return runsOn(world, access.machine, access.task.id);
-  const fate = observer.fateOf(access);
-  return fate !== 'volume removed' && fate !== 'disk erased';
 }
 
 /** By `DataAccess.copy`. */

@@ -5,6 +5,7 @@ import type { Whereabouts } from '../../data/incidents.ts';
 export function whereaboutsText({ fate, place, machine }: Whereabouts): string {
   return {
     kept: `the data in ${place} stays on ${machine}`,
+    'in its container': `the data in ${place} is still in the old container on ${machine}`,
     'ends with its container': `the data in ${place} ended with its container on ${machine}`,
     'volume removed': `the volume ${place} was removed from ${machine}`,
     'disk erased': `the disk of ${machine} was erased, and ${place} with it`,
