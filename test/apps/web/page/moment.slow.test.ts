@@ -131,6 +131,12 @@ describePage('the shown moment', 'vite.web.config.ts', (open) => {
       await page.getByRole('row', { name: 'Images web: nginx:1.29 web: nginx:1.30' }).waitFor();
       await page.setViewportSize({ width: 1366, height: 768 });
       const name = page.locator('.top .branch b').last();
+      expect(
+        await page
+          .locator('.top .branch b')
+          .first()
+          .evaluate((main) => main.scrollWidth - main.clientWidth),
+      ).toBe(0);
       expect(await name.evaluate(({ clientHeight }) => clientHeight)).toBeLessThan(30);
       expect(await page.locator('.node:not(.same) .version').allTextContents()).toEqual([
         'nginx:1.29',

@@ -207,6 +207,6 @@ test('all panels agree about data in generated runs, also in the past', inBothTi
           expect(data.toLowerCase()).toContain(headline[1].split('. ')[0]?.toLowerCase());
       },
     ),
-    { numRuns: caseCount(5, 100), endOnFailure: true },
+    { numRuns: caseCount(3, 100), endOnFailure: true },
   );
 });

@@ -85,9 +85,9 @@ test('a drain and a crash have their own titles and causes, also after a rewind 
     [subjects[0], 1],
     [subjects[1], 0],
   ] as const) {
-    await visit.tell({ kind: 'ask', id: 0, question: { about: 'why', subject, branch, at: now } });
-    assert(visit.answer !== undefined && 'en' in visit.answer);
-    causes.push(ownCause(visit.answer.en, parted));
+    const answer = await visit.why(subject, branch, now);
+    assert(answer !== undefined && 'en' in answer);
+    causes.push(ownCause(answer.en, parted));
   }
   expect(causes).toEqual([expect.stringContaining(drain), expect.stringContaining('worker2 loses power')]);
 });

@@ -32,6 +32,7 @@ export class Visit {
   readonly prompts = new Map<string, string | undefined>();
   /** The latest one. */
   answer: Extract<ToPage, { kind: 'answer' }>['answer'] | undefined;
+  #onAnswer: (answer: Visit['answer']) => void = () => {};
   readonly notices: unknown[] = [];
   /** That of the last `begin`. */
   outcome: BeginOutcome | undefined;
@@ -56,8 +57,10 @@ export class Visit {
       this.trial = message.branches[message.shown]?.trial;
     } else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
     else if (message.kind === 'prompt') this.prompts.set(message.machine, message.prompt);
-    else if (message.kind === 'answer') this.answer = message.answer;
-    else if (message.kind === 'notice') this.notices.push(message.notice);
+    else if (message.kind === 'answer') {
+      this.answer = message.answer;
+      this.#onAnswer(message.answer);
+    } else if (message.kind === 'notice') this.notices.push(message.notice);
     else if (message.kind === 'may-discard') this.questionCount++;
     else if (message.kind === 'begun') this.outcome = message.outcome;
   }
@@ -68,6 +71,14 @@ export class Visit {
 
   type(text: string): Promise<void> {
     return this.tell({ kind: 'line', machine: 'manager1', text, clicked: false });
+  }
+
+  /** Asks for an explanation, which arrives after the worker has taken the question. */
+  why(subject: string, branch: number, at: number): Promise<Visit['answer']> {
+    return new Promise((resolve) => {
+      this.#onAnswer = resolve;
+      void this.tell({ kind: 'ask', id: 0, question: { about: 'why', subject, branch, at } });
+    });
   }
 
   /** Pauses, and saves or shares. Rejects if the worker refuses. */

@@ -13,7 +13,7 @@ export const compareTexts = {
   beforeParting: (time: number) => `${seconds(time)} before they diverge.`,
   catchesUp: (at: number) => `B is catching up, and is at ${moment(at)}.`,
   tasksRun: (running: number, wanted: number) =>
-    `${running} of ${wanted} tasks ${running === 1 ? 'runs' : 'run'}.`,
+    `${running} of ${wanted} ${wanted === 1 ? 'task' : 'tasks'} ${running === 1 || wanted === 1 ? 'runs' : 'run'}.`,
   bothWhole: 'All tasks run in both.',
   oneWhole: (whole: string, other: string, missing: number) =>
     `All tasks run in ${whole}; ${other} is missing ${many(missing, 'task')}.`,
