@@ -123,6 +123,8 @@ test('a volume that is emptied under a running database has lost the data', asyn
     headline: ['db.1 runs without its data.', `pgdata was emptied on ${home}.`],
     story: [`db.1 runs on ${home} without its data: pgdata was emptied on ${home}.`],
   });
+  // The managers' task history does not tell this loss, so the past needs the observer's history.
+  expect(pageOf(run, pictureAt(run, run.now - second))).toEqual(pageOf(run, picture));
 });
 
 test('the volume of an unknown program is empty until a task starts without it', async () => {

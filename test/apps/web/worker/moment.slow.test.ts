@@ -96,10 +96,12 @@ test.each([
   ['lab crash manager1 manager2', 'lab crash manager1'],
   ['lab crash manager2 worker1 worker2 --for 30s', 'lab crash worker1 worker2 --for 30s'],
   ['lab crash manager2', undefined],
-  ['lab crash leader worker1', undefined],
+  ['lab crash manager1 && lab crash manager2', undefined],
   ['lab crash manager1 manager2; lab restart manager2', undefined],
 ])('without the crash of manager2, "%s" is %s', (line, rest) => {
-  expect(crashWithout(line, 'manager2')).toBe(rest);
+  const machines = new Set(line.match(/(?:manager|worker)\d/g));
+  const effects = [...machines].map((machine) => ({ what: 'power-lost', at: 0, machine }) as const);
+  expect(crashWithout(line, effects, 'manager2')).toBe(rest);
 });
 
 test('the choice of the comparison branch swaps the two, at the same moment', async () => {

@@ -97,7 +97,7 @@ function undoings(
 ): readonly WhatIf[] {
   const t = texts.value;
   if (chosen?.what === 'power-lost') {
-    const line = crashWithout(typed.line, chosen.machine);
+    const line = crashWithout(typed.line, effects, chosen.machine);
     const [question, name] = t.keepsPower(chosen.machine);
     if (line !== undefined) return [{ question, name, line, variation: insteadOf(typed, line) }];
   }

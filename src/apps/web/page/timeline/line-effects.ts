@@ -31,13 +31,21 @@ export function onlyEffectOf(
   return effect !== undefined && effect.at <= now && others.length === 0 ? effect : undefined;
 }
 
-/** For a `lab crash` of several named machines, the same line without one of them. Undefined for any other line. */
-export function crashWithout(line: string, machine: string): string | undefined {
-  const [, names = '', flags = ''] =
-    /^\s*lab\s+crash((?:\s+\w[\w.-]*){2,})(\s+--[\w\s=.-]*)?\s*$/.exec(line) ?? [];
-  const machines = names.trim().split(/\s+/);
-  const others = machines.filter((name) => name !== machine);
-  return machines.includes(machine) && others.length > 0
-    ? `lab crash ${others.join(' ')}${flags}`
-    : undefined;
+/**
+ * The line that crashes the same machines, except one. Undefined unless the line has only crashed several machines,
+ * and lists their names side by side.
+ * @param machine one of those machines
+ */
+export function crashWithout(
+  line: string,
+  effects: readonly TimelineEvent[],
+  machine: string,
+): string | undefined {
+  const words = line.split(' ');
+  const positions = effects.map((effect) =>
+    effect.what === 'power-lost' ? words.indexOf(effect.machine) : -1,
+  );
+  const [first, last] = [Math.min(...positions), Math.max(...positions)];
+  const isList = first >= 0 && last > first && last - first === positions.length - 1;
+  return isList ? words.toSpliced(words.indexOf(machine), 1).join(' ') : undefined;
 }
