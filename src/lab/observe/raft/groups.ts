@@ -62,7 +62,12 @@ function isSameCluster(a: ManagerState, b: ManagerState): boolean {
 }
 
 /** How many members of a manager's Raft group run and are connected to `host`, itself included. */
-export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerState): number {
+export function reachableFrom(swarm: Swarm, host: string, manager: ManagerState): number {
+  return reachableHosts(swarm, host, manager).length;
+}
+
+/** The machines of the members that `reachableFrom` counts. */
+export function reachableHosts(swarm: Swarm, host: string, { members }: ManagerState): readonly string[] {
   const { world } = swarm;
   // A manager that was restored on another machine is still recorded with its old one.
   const ownId = swarm.managerOf(host)?.self.nodeId;
@@ -76,13 +81,14 @@ export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerSt
       swarm.memoryOf(other)?.joining?.certificate?.nodeId === nodeId;
     return runs && !world.isPaused(other);
   });
-  if (!able.some((member) => member.host === host)) return 0;
+  if (!able.some((member) => member.host === host)) return [];
   const hasMoved = (name: string): boolean =>
     able.some((member) => member.host === name && !isAtItsAddress(swarm, member));
   const reaches = (from: string, to: string): boolean =>
     !world.isCut(from, to) && !world.isClosed(to, managerPortOf(world.stateOf(to)), from) && !hasMoved(to);
-  return able.filter(({ host: other }) => other === host || (reaches(host, other) && reaches(other, host)))
-    .length;
+  return able
+    .map((member) => member.host)
+    .filter((other) => other === host || (reaches(host, other) && reaches(other, host)));
 }
 
 /** The number of managers that make a quorum in a manager's Raft group. */
