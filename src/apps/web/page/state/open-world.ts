@@ -1,5 +1,6 @@
 // Replaces the world that the worker runs.
 
+import { signal } from '@preact/signals';
 import type { BeginOutcome, ToWorker, WorldSource } from '../../protocol.ts';
 import { forReload, nextSerial } from './before-reload.ts';
 import { forget } from './explanation.ts';
@@ -10,7 +11,11 @@ import { tell } from './worker-link.ts';
 /** The worker answers in the order of the requests. */
 const waiting: ((outcome: BeginOutcome) => void)[] = [];
 
+/** How many worlds the worker has opened. Each world numbers its branches from 0 again. */
+export const openedWorlds = signal(0);
+
 export function takeOutcome(outcome: BeginOutcome): void {
+  if (outcome === 'opened') openedWorlds.value += 1;
   waiting.shift()?.(outcome);
 }
 
