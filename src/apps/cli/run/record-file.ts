@@ -2,7 +2,14 @@
 // is run once, as `swarmlab run` would, and its failures are printed to stderr.
 
 import { existsSync } from 'node:fs';
-import { asUsageError, inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
+import {
+  asUsageError,
+  InvalidArgument,
+  inFile,
+  Rejection,
+  ScenarioFailure,
+} from '../../../lab/base/failure.ts';
+import { isError } from '../../../lab/base/is-error.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
@@ -20,13 +27,15 @@ import { differenceWarning, stateDifference } from '../../../tools/run/differenc
 import { planToVerdict, replay } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
 import { failureLines, replayOf, runProgram } from './program.ts';
-import { announceSettings, otherRunsOf, programsIn, type Runnable } from './programs.ts';
+import { announceSettings, isScenario, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 
 export interface RecordedFile {
   /** The text of a plan or saved session. For a script or scenario, the plan of each run. */
   readonly text: string;
   /** Whether the run failed. The reason has been printed. */
   readonly hasFailed: boolean;
+  /** Whether a mistake in a scenario's code has ended it, such as a TypeError. That is no result of the swarm. */
+  readonly hasMistake?: boolean;
 }
 
 /**
@@ -49,7 +58,11 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
       runs.length === 1
         ? runs.map(({ plan }) => planText(plan)).join('')
         : planListText(runs.map(({ plan }) => plan));
-    return { text, hasFailed: runs.some(({ hasFailed }) => hasFailed) };
+    return {
+      text,
+      hasFailed: runs.some((run) => run.hasFailed),
+      hasMistake: runs.some((run) => run.hasMistake),
+    };
   } catch (error) {
     throw inFile(file, error);
   } finally {
@@ -57,7 +70,7 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
   }
 }
 
-interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
+interface RecordedRun extends Omit<RecordedFile, 'text'> {
   readonly plan: Plan;
 }
 
@@ -97,6 +110,14 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
     isStory && replayed.broken === undefined ? stateDifference(checked, replayed) : replayed.difference;
   if (difference !== undefined)
     printError(differenceWarning('the page', difference, replayOf(request, flags)));
-  if (!isViolated) return { plan: shown, hasFailed: !result.passed };
-  return { plan: (await planToVerdict(recorded, settings)).plan, hasFailed: true };
+  const hasMistake = isScenario(program) && isMistake(checked.run.failure?.cause);
+  if (!isViolated) return { plan: shown, hasFailed: !result.passed, hasMistake };
+  return { plan: (await planToVerdict(recorded, settings)).plan, hasFailed: true, hasMistake };
+}
+
+/** A failed assertion, wait or command is a result of the run. Anything else that a scenario throws is a mistake. */
+function isMistake(thrown: unknown): boolean {
+  if (thrown instanceof ScenarioFailure) return thrown instanceof InvalidArgument;
+  const isAssertion = isError(thrown) && thrown.name === 'AssertionError';
+  return thrown !== undefined && !(thrown instanceof Rejection) && !isAssertion;
 }
