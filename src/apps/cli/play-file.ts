@@ -94,6 +94,10 @@ async function scenarioOf(file: string | undefined, name: string, flags: RunFlag
   // The passwords of one file do not change what is hidden in the next.
   startNextFile();
   const recorded = await recordFile(file, flags);
+  if (recorded.hasMistake)
+    throw new ScenarioFailure(
+      `${file}: no page was written, because the scenario threw an error: correct it, or remove --html to see the run up to the error`,
+    );
   const { text, difference } = await hiddenRecording(recorded.text).catch((error) => {
     throw inFile(file ?? flags.swarm ?? name, error);
   });

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { forAudience } from '../../../src/apps/cli/play.ts';
 import { writePlayground } from '../../../src/apps/cli/play-file.ts';
+import { reportingFailure } from '../../../src/apps/cli/report-failure.ts';
+import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 import { captured } from './captured.ts';
 
@@ -23,6 +25,35 @@ test('a lesson whose setup fails is refused, with the line of the command', asyn
     /week1.md:5: the setup of the lesson fails with seed 1: the command fails with exit code 1.*web/s,
   );
   expect(existsSync(target)).toBe(false);
+});
+
+const scenarioFile = (body: string) =>
+  join(
+    folderWith({
+      'talk.cjs': `module.exports = { title: 't', cluster: { managers: 1 }, script(lab) {\n${body}\n} };`,
+    }),
+    'talk.cjs',
+  );
+
+test('a scenario that throws is refused, with the line of its error', async () => {
+  const file = scenarioFile("lab.say('One'); lab.nothing.here();");
+  const { code, err } = await captured(() =>
+    reportingFailure(() => writePlayground(`${file}.html`, [file], {}).then(() => 0)),
+  );
+  expect(err).toMatch(/talk.cjs:2:.*TypeError.*no page was written/s);
+  expect([code, existsSync(`${file}.html`)]).toEqual([1, false]);
+});
+
+test.each([
+  ["lab.service.create('web', { imag: 'nginx' });", true],
+  ["lab.expect('it works', false);", false],
+  ["lab.docker('service rm nothing');", false],
+  ["require('node:assert').ok(false);", false],
+])('the failure of `%s` is a mistake in the scenario: %s', async (body, hasMistake) => {
+  await captured(async () => {
+    expect(await recordFile(scenarioFile(body))).toMatchObject({ hasFailed: true, hasMistake });
+    return 0;
+  });
 });
 
 test.each([
