@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { citedRules, rulesIn } from '../../../../bundling/rule-texts.ts';
-import { marksOf } from '../../../../src/apps/web/page/diagram/service-colours.ts';
+import { laterLook, marksOf } from '../../../../src/apps/web/page/diagram/service-colours.ts';
 import { nextImage } from '../../../../src/apps/web/page/panels/next-image.ts';
 import { breakRows, wrapProse } from '../../../../src/apps/web/page/terminal/layout.ts';
 import {
@@ -77,6 +77,13 @@ test('a service keeps its colour when another goes, and has a letter of its own'
   ]);
   expect(marks.get('wiki')).toMatchObject({ colour: 2, letter: 'I' });
   expect(marks.get('web')).toMatchObject({ colour: 1, letter: 'W' });
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])('six versions of a service with colour %i have six hues', (colour) => {
+  const looks = Array.from({ length: 20 }, (_, i) => laterLook(i + 1, colour));
+  const hues = looks.slice(0, 5).map((look) => Number(/hue(\d)/.exec(look)?.[1]));
+  expect(new Set([colour > 4 ? colour - 4 : colour, ...hues]).size).toBe(6);
+  expect(new Set(looks).size).toBe(20);
 });
 
 test('labels on the time line never touch: the newer keeps its words', () => {

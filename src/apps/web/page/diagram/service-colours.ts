@@ -82,9 +82,22 @@ export function lookOf(service: string, task: string): string {
   return versionLook(service, taskVersions.value.get(task)?.number);
 }
 
-/** A later version has one of four patterns, each with its own colour. */
+/** The classes of a version's look. The first version has the colour of its service. */
 export function versionLook(service: string, number = 0): string {
-  return `${colourOf(serviceMarks.value.get(service))} ${number > 0 ? `later v${((number - 1) % 4) + 1}` : ''}`;
+  const mark = serviceMarks.value.get(service);
+  return `${colourOf(mark)} ${number > 0 ? laterLook(number, mark?.colour) : ''}`;
+}
+
+/** The services 1 to 4 have the hues 1 to 4, and the services 5 to 8 have their light shades. */
+const serviceHues = 4;
+/** In the order in which versions get them. */
+const versionHues = [3, 4, 2, 1, 5, 6];
+const versionPatterns = 4;
+
+/** A later version skips the hue of its service. Hues and patterns repeat at different lengths, which gives 20 looks. */
+export function laterLook(number: number, serviceColour = 1): string {
+  const hues = versionHues.filter((hue) => hue !== ((serviceColour - 1) % serviceHues) + 1);
+  return `later hue${hues[(number - 1) % hues.length]} v${((number - 1) % versionPatterns) + 1}`;
 }
 
 /** The classes of a service's colour. */
