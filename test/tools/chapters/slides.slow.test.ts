@@ -1,4 +1,4 @@
-// What slides show of requests, and what they hide.
+// What slides show of requests, updates and memory, and what they hide.
 
 import { assert, expect, test } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
@@ -15,14 +15,19 @@ import { inFullRun } from '../../support/tiers.ts';
 
 const sentence = (step: Step) => sentenceOf(step, { ...english, chapters: en });
 
-/** The steps of the first scenario of a file, and the lines that its own run has printed about requests. */
-async function presented(name: string) {
+/** The steps and the chapters of the first scenario of a file. */
+async function slidesOf(name: string) {
   const { text } = await recordFile(`sim-scenarios/${name}.ts`);
   const { branches: [branch] = [] } = await openWorld({ kind: 'file', name, text });
   assert(branch?.narration !== undefined);
-  const steps = stepsOfBranch(branch);
+  return { steps: stepsOfBranch(branch), chapters: branch.narration.chapters };
+}
+
+/** The steps that draw requests, and the lines that the scenario's own run has printed about requests. */
+async function presented(name: string) {
+  const { steps, chapters } = await slidesOf(name);
   expect(steps.filter(({ event }) => event.what === 'note')).toEqual([]);
-  const notes = branch.narration.chapters.flatMap(({ entries }) =>
+  const notes = chapters.flatMap(({ entries }) =>
     entries.flatMap((entry) => (entry.what === 'note' ? entry.text : [])),
   );
   return { notes, steps: steps.filter((step) => requestsOf(step).length > 0) };
@@ -59,6 +64,19 @@ test('a stream has a step for its first request, its first failure and its total
     'A request from client to manager1:8080 fails: refused.',
     `Of ${sent} requests from client to manager1:8080, ${refused} failed (refused).`,
   ]);
+});
+
+test('machines show their memory from the first slide, and the need of a task that the kernel kills', async () => {
+  const { steps } = await slidesOf('memory-cascade');
+  const onWorker = (step: Step | undefined) => step?.memory?.find(({ machine }) => machine === 'worker1');
+  const gibibyte = 2 ** 30;
+  expect(onWorker(steps[0])).toMatchObject({ neededBytes: 0, totalBytes: 4 * gibibyte });
+  const kill = steps.findIndex(({ event }) => event.what === 'outage');
+  expect(onWorker(steps[kill])?.tasks).toEqual([
+    { name: 'db.1', bytes: 3 * gibibyte },
+    { name: 'api.1', bytes: 2 * gibibyte },
+  ]);
+  expect(onWorker(steps[kill + 1])?.neededBytes).toBe(2 * gibibyte);
 });
 
 test('the pictures of a presentation hide a password, and the sandbox shows it again', async () => {

@@ -10,6 +10,7 @@ import { second } from '../../../src/simulation/model/duration.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
 import { termAt } from '../../../src/simulation/raft/index.ts';
 import { reader } from '../../../src/simulation/store/store.ts';
+import { faults } from '../../../src/tools/chapters/entries.ts';
 import { isTaskEvent, type Step, type StepEvent } from '../../../src/tools/chapters/steps/step.ts';
 
 const states = {
@@ -77,6 +78,8 @@ function holdsIn(swarm: Swarm, event: StepEvent): boolean {
         raftOf(event.machine)?.term === event.term &&
         raftOf(event.machine)?.vote === raftOf(event.candidate)?.id
       );
+    case 'timeout':
+      return event.unconnected.every((peer) => !swarm.world.isCut(event.machine, peer));
     case 'elected':
       return raftOf(event.machine)?.role === 'leader';
     case 'two-leaders':
@@ -98,6 +101,7 @@ function holdsIn(swarm: Swarm, event: StepEvent): boolean {
   }
 }
 
+const isFault = (event: StepEvent) => faults.some((kind) => kind === event.what);
 const isWin = (event: StepEvent) => event.what === 'leads' || event.what === 'elected';
 
 /** For events of one chapter, less than a second apart. */
@@ -106,6 +110,7 @@ function isCause(cause: StepEvent, effect: StepEvent): boolean {
     if (effect.what === 'two-leaders') return effect.term === cause.term;
     return effect.what === 'discarded' && effect.leader === cause.machine;
   }
+  if (effect.what === 'request') return isFault(cause) && cause.at <= effect.at;
   switch (cause.what) {
     case 'timeout':
     case 'voted':

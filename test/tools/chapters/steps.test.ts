@@ -233,6 +233,48 @@ test('failed commands and results have no password that a report would hide', as
   expect(shown).not.toMatch(/Vt4gH2jKl6Qz|Qz7Lm2Xc9Rt4|Hs8Kd3Wq7Zp1Vb5n/);
 });
 
+test.each([
+  ['--force', 'service web'],
+  ['--image nginx:2', 'update web'],
+])('the new tasks of an update with %s have the picture of `%s`', async (flag, subject) => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 1
+    docker service create --name web --replicas 4 nginx:1
+    lab say Update; docker service update -d ${flag} web; sleep 20`);
+  expect(steps.findLast(({ event }) => event.what === 'started')?.subjects.map(subjectLine)).toEqual([
+    subject,
+  ]);
+});
+
+test('memory is left out while there is plenty', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 0
+    lab image app:1 --memory 100m
+    lab say Create; docker service create --name app app:1`);
+  expect(kinds(steps)).toContain('started');
+  expect(steps.flatMap(({ memory = [] }) => memory)).toEqual([]);
+});
+
+test('a connection is said to recover only after its partition has ended', async () => {
+  const steps = await stepsOf(`lab cluster --managers 3 --workers 0
+    lab say Cut; lab isolate manager1; sleep 30`);
+  expect(kinds(steps)).toContain('timeout');
+  expect(sentences(steps).join()).not.toContain('not recovered');
+});
+
+test('a request comes after the fault that was injected in the same moment', async () => {
+  const { plan } = storyOf({
+    title: '',
+    cluster: { managers: 1, workers: 1 },
+    script(lab) {
+      lab.service.create('web', { image: 'nginx', publish: ['80:80'] });
+      lab.untilConverged('web');
+      lab.say('Close');
+      lab.closePort('worker1', '4789/udp');
+      lab.request('manager1:80');
+    },
+  });
+  expect(kinds(await stepsIn({ kind: 'plan', plan }))).toContain('opening fault request');
+});
+
 test('the last step of a scenario that throws says that it has failed, and why', async () => {
   const file = write(
     'a.mjs',

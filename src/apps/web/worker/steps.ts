@@ -5,6 +5,7 @@ import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts
 import type { Task } from '../../../simulation/model/objects.ts';
 import { type Write, watchWrites } from '../../../tools/chapters/steps/commands.ts';
 import { refusalsIn } from '../../../tools/chapters/steps/exclusions.ts';
+import { memoryIn, watchMemory } from '../../../tools/chapters/steps/memory.ts';
 import { watchElections, watchEntries } from '../../../tools/chapters/steps/raft-events.ts';
 import { watchRequests } from '../../../tools/chapters/steps/request-events.ts';
 import { watchServices } from '../../../tools/chapters/steps/service-events.ts';
@@ -60,7 +61,9 @@ export function stepsOfBranch(
 ): readonly Step[] {
   const from = run.past.begins;
   let writes = (): readonly Write[] => [];
+  let isMemoryScarce = (): boolean => false;
   const events = eventsOf(run, from, (replayed) => {
+    isMemoryScarce = watchMemory(replayed);
     writes = watchWrites(replayed, run.swarm.world.journal);
     onReplay?.(replayed);
   });
@@ -68,11 +71,12 @@ export function stepsOfBranch(
   const steps = valuesOf({ run, narration })(() =>
     stepsOf(maskedTexts(events, 'all'), maskedTexts(chapters, 'all'), { from, to: run.now }, writes()),
   );
-  if (!events.some(({ what }) => what === 'pending')) return steps;
+  if (!isMemoryScarce() && !events.some(({ what }) => what === 'pending')) return steps;
   const replayed = run.swarm.at(run.past.at(run.swarm.world, from - 1));
   return steps.map((step) => {
     replayTo(replayed.world, run.swarm.world, step.at);
-    return { ...step, waiting: refusalsIn(replayed) };
+    const memory = isMemoryScarce() ? memoryIn(replayed, step.merged) : [];
+    return { ...step, waiting: refusalsIn(replayed), memory };
   });
 }
 

@@ -3,7 +3,7 @@
 import { machineOutage } from '../../../lab/observe/cause/outages.ts';
 import { commandOfEntry } from '../../../lab/observe/raft/entry-command.ts';
 import { summarizeEntry } from '../../../lab/observe/raft/entry-summary.ts';
-import { reachableFrom } from '../../../lab/observe/raft/groups.ts';
+import { reachableFrom, reachableHosts } from '../../../lab/observe/raft/groups.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { isConnected } from '../../../simulation/manager/peers.ts';
@@ -19,10 +19,10 @@ function reachOf(swarm: Swarm, machine: string, manager: ManagerState) {
 }
 
 function unconnectedPeers(swarm: Swarm, machine: string, manager: ManagerState): readonly string[] {
-  if (machineOutage(swarm, machine) !== undefined) return [];
+  const reachable = reachableHosts(swarm, machine, manager);
   return [...manager.members.values()]
-    .filter(({ host, raftId }) => !isConnected(manager, raftId) && swarm.managerOf(host) !== undefined)
-    .flatMap(({ host }) => (machineOutage(swarm, host) === undefined ? host : []))
+    .filter(({ host, raftId }) => !isConnected(manager, raftId) && reachable.includes(host))
+    .map(({ host }) => host)
     .sort(compareNatural);
 }
 

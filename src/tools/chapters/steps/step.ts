@@ -26,6 +26,16 @@ export interface Step {
   readonly commands?: { readonly lines: readonly string[]; readonly areCause: boolean };
   /** The services whose tasks wait for a node at its time. Only a presentation has them. */
   readonly waiting?: readonly Refusal[];
+  /** Only a presentation has it, and only if memory gets scarce in its run. */
+  readonly memory?: readonly MachineMemory[];
+}
+
+export interface MachineMemory {
+  readonly machine: string;
+  /** The tasks whose programs have a stated use of memory. */
+  readonly tasks: readonly { readonly name: string; readonly bytes: number }[];
+  readonly neededBytes: number;
+  readonly totalBytes: number;
 }
 
 export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | RequestEvent | NarrationEvent;

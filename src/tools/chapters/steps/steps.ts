@@ -56,12 +56,14 @@ export function entrySteps(events: readonly StepEvent[]): readonly Step[] {
   return stepsFor(merge(first ? progressOf(first, events) : [])).map((step) => ({ ...step, chapter: 0 }));
 }
 
-/** By time. Within one moment: a win, what concerns machines and logs, and then the events of each service. */
+/**
+ * Orders events by time. Within one moment, a win comes first, then the events of machines and logs, and then those of
+ * each service. A request comes last, because it travels through the swarm that the other events have left.
+ */
 function byCause(a: StepEvent, b: StepEvent): number {
   const key = (event: StepEvent): string => ('service' in event ? event.service : '');
-  return (
-    a.at - b.at || Number(b.what === 'leads') - Number(a.what === 'leads') || compareStrings(key(a), key(b))
-  );
+  const rank = ({ what }: StepEvent): number => (what === 'leads' ? -1 : Number(what === 'request'));
+  return a.at - b.at || rank(a) - rank(b) || compareStrings(key(a), key(b));
 }
 
 type ChapterStep = Omit<Step, 'chapter'>;

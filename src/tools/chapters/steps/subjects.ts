@@ -67,9 +67,13 @@ function ownSubjects(group: Group<StepEvent>, earlier: readonly StepEvent[]): Su
     return [{ kind: 'update', name: event.service }];
   if (!isTaskEvent(event) || services.length > 1 || ['placed', 'checking', 'unhealthy'].includes(event.what))
     return services;
-  // A bar has no length when it starts, so the first changes of an update are clearer on the machines.
-  if (isInProgress(event.update))
-    return event.what === 'failed' || group.length > 1 ? [{ kind: 'update', name: event.service }] : services;
+  if (isInProgress(event.update)) {
+    // If the image stays the same, the sentence says where the new tasks run, and the chart has no machines.
+    const isAboutPlaces = event.what === 'started' && event.replaced === undefined;
+    // A bar has no length when it starts, so the first changes of an update are clearer on the machines.
+    const isCharted = event.what === 'failed' || (group.length > 1 && !isAboutPlaces);
+    return isCharted ? [{ kind: 'update', name: event.service }] : services;
+  }
   // The history of a task would not show that its update is paused.
   const isRestart =
     event.update !== 'paused' &&

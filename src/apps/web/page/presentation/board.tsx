@@ -7,6 +7,7 @@ import { versionsOn } from '../../../../lab/observe/view-model/task-versions.ts'
 import type { MachineViewModel, ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import {
   isTaskEvent,
+  type MachineMemory,
   machinesOf,
   maxMachinesWithReasons,
   type Step,
@@ -88,6 +89,7 @@ function cardOf(machine: MachineViewModel, step: Step): JSX.Element {
   const [t, { name, truth, belief }] = [texts.value, machine];
   const named = new Set(step.merged.filter(isTaskEvent).map(({ taskId }) => taskId));
   const events = step.merged.filter((event) => machinesOf({ ...step, merged: [event] }).includes(name));
+  const memory = step.memory?.find((each) => each.machine === name);
   const isReady = events.some(({ what }) => what === 'believed') && truth === 'on' && belief === 'ready';
   const side = swarms.value[machine.swarm ?? 0]?.sides?.map(
     ({ machines, hasQuorum }, i) =>
@@ -99,12 +101,23 @@ function cardOf(machine: MachineViewModel, step: Step): JSX.Element {
       machine={presentedMachine(machine, named)}
       services={servicesById.value}
       fresh={named}
-      footer={refusalsOf(name, step)}
+      footer={[refusalsOf(name, step), memory && <Memory {...memory} />]}
     >
       {isReady && <p class="belief">{beliefText('ready')}</p>}
       {truth !== 'off' && side}
       {swarms.value.length > 1 && machine.swarm !== undefined && <p>{t.swarmNumber(machine.swarm + 1)}</p>}
     </Machine>
+  );
+}
+
+function Memory({ tasks, neededBytes, totalBytes }: MachineMemory): JSX.Element {
+  const inGiB = (bytes: number): number => Number((bytes / 2 ** 30).toFixed(2));
+  return (
+    <div class={`memory ${neededBytes > totalBytes ? 'alarm' : ''}`}>
+      <p>{tasks.map(({ name, bytes }) => `${name}: ${inGiB(bytes)}\u00a0GiB`).join('\n')}</p>
+      <b>{words.value.memory(inGiB(neededBytes), inGiB(totalBytes))}</b>
+      <i class="meter" style={{ '--done': Math.min(1, neededBytes / totalBytes) }} />
+    </div>
   );
 }
 
