@@ -9,12 +9,14 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
 import { presentationTexts as w } from '../../../../src/apps/web/page/texts/en/presentation.ts';
+import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { cli } from '../../../support/built.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { arrivalAt, flawsOnScreen, type Layout, layoutOnScreen, movesIn } from './presenting.ts';
+import { mouse } from './visitor.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'presentation-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -37,11 +39,16 @@ function presenterOf(page: Page) {
 }
 
 describePage('the presentation', 'vite.web.config.ts', (open) => {
-  function present(...scenario: string[]): Promise<Page> {
-    const file = join(folder, 'presentation.html');
+  const file = join(folder, 'presentation.html');
+
+  function write(...scenario: string[]): void {
     expect(spawnSync(process.execPath, [cli, 'play', ...scenario, '--present', '--html', file]).status).toBe(
       0,
     );
+  }
+
+  function present(...scenario: string[]): Promise<Page> {
+    write(...scenario);
     return open(pathToFileURL(file).href, { viewport: { width: 1366, height: 768 }, offline: true });
   }
 
@@ -100,6 +107,12 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     await press('End', total);
     await page.getByRole('button', { name: w.otherScenario }).waitFor();
     expect(await barriers(page)).toEqual([]);
+    // The last step is at the end of the run, where a new presentation would start again.
+    await page.keyboard.press('Escape');
+    await page.locator('.presentation').waitFor({ state: 'detached' });
+    await page.keyboard.press('p');
+    await page.locator('.presentation[data-step]').waitFor();
+    expect(await page.locator('progress').getAttribute('value')).toBe(String(total));
 
     await page.setViewportSize({ width: 390, height: 844 });
     const last = await press('ArrowLeft', total - 1, 17);
@@ -150,6 +163,52 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     await page.keyboard.press('Escape');
     await page.getByRole('heading', { name: /leads term 3/ }).waitFor();
     expect(await press('p', win)).toBe(sentences[win - 1]);
+  });
+
+  test('shows the new talk, with its line breaks, after its file was written again', inFullRun, async () => {
+    const script = join(folder, 'talk.sh');
+    writeFileSync(script, 'lab say Old; docker service create --name old nginx\n');
+    const page = await present(script);
+    await arrivalAt(page, 1);
+    await page.keyboard.press('Escape');
+    await mouse.typeAt(page);
+    await page.keyboard.type('docker network create -d overlay mine\n');
+    await page.locator('.objects').getByText('mine').waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('p');
+    await page.locator('.presentation[data-step]').waitFor();
+
+    writeFileSync(script, "lab say $'New\\nsecond line'; docker service create --name new nginx\n");
+    write(script);
+    await page.reload();
+    await page.locator('.presentation[data-step]').waitFor();
+    await page.getByRole('button', { name: t.loss({ what: 'swarm' })[2] }).click();
+    const caption = page.getByRole('heading', { name: 'New second line' });
+    // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text shows whether the line breaks
+    expect(await caption.innerText()).toBe('New\nsecond line');
+  });
+
+  test('moves the packet of a request again, and Space then goes forward', inFullRun, async () => {
+    const script = join(folder, 'request.sh');
+    writeFileSync(
+      script,
+      'docker service create --name web -p 80:80 nginx\nlab say Ask; curl -s manager1; sleep 1\n',
+    );
+    const page = await present(script);
+    const total = await arrivalAt(page, 1);
+    await page.keyboard.press('End');
+    let step = total;
+    for (
+      await arrivalAt(page, step);
+      (await page.locator('.net').count()) === 0;
+      await arrivalAt(page, --step)
+    )
+      await page.keyboard.press('ArrowLeft');
+    await page.locator('.net:not(.moving) .net-outcomes').waitFor();
+    await page.getByRole('button', { name: t.network.replay }).click();
+    await page.locator('.net.moving').waitFor();
+    await page.keyboard.press('Space');
+    await arrivalAt(page, step + 1);
   });
 
   test('shows a command as text, and without its password', inFullRun, async () => {

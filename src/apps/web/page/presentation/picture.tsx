@@ -9,6 +9,7 @@ import { Scene } from '../diagram/subject/scene.tsx';
 import { swarms } from '../diagram/swarms.ts';
 import { VersionChart } from '../diagram/version-chart.tsx';
 import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
+import { networkStage } from '../state/network.ts';
 import { isCaptioned } from '../state/subject.ts';
 import { machines } from '../state/world.ts';
 import { Board } from './board.tsx';
@@ -39,9 +40,10 @@ export function Picture(props: PictureProps): JSX.Element {
         {printed}
       </pre>
     );
+  // The menus and explanations that a click would open are in the sandbox. Only the buttons of a network map work here.
+  const isInert = !(isCaptioned.value && networkStage.value);
   return (
-    // It is inert, because the menus and explanations that a click would open are in the sandbox.
-    <div class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" inert>
+    <div class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" inert={isInert}>
       {harnessLogs.value === undefined ? (steadyPicture(props) ?? <FittedScene />) : <HarnessLogs />}
     </div>
   );

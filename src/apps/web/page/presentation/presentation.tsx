@@ -1,16 +1,19 @@
 // The presentation of a run: one step at a time, with one large sentence above the picture of its subject.
 
+import { computed } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { machinesOf, requestsOf, type Step } from '../../../../tools/chapters/steps/step.ts';
 import type { Answers } from '../../protocol.ts';
 import { isDialogOpen, showScenarios } from '../panels/dialogs.tsx';
 import { Notices } from '../panels/notices.tsx';
+import { Definition } from '../panels/term.tsx';
 import { narration, nextScenario, showScenario, stepSubjects } from '../state/chapters.ts';
 import { compareWith } from '../state/comparison.ts';
 import { namedInLesson, showLessons } from '../state/lesson.ts';
 import { presentedRequests } from '../state/network.ts';
 import { notify } from '../state/notices.ts';
+import { openedWorlds } from '../state/open-world.ts';
 import { phone } from '../state/preferences.ts';
 import { presentation, presentedStep, taskVersions } from '../state/presentation.ts';
 import { ask, tell } from '../state/worker-link.ts';
@@ -43,17 +46,26 @@ interface Position extends Omit<Answers['steps'], 'versions'> {
   readonly index: number;
 }
 
+const noSteps: Position = { steps: [], updates: [], index: 0 };
+
+/** Identifies the run that is shown. */
+const runKey = computed(() => `${openedWorlds.value} ${shown.value}`);
+
+/** The step at which the user has left for the sandbox. Its time cannot identify it, because steps share moments. */
+let leftStep: { readonly runKey: string; readonly at: number; readonly index: number } | undefined;
+
 export function Presentation({ children }: { readonly children: ComponentChildren }): JSX.Element {
-  const [{ steps, updates, index }, setPosition] = useState<Position>({ steps: [], updates: [], index: 0 });
+  const [{ steps, updates, index }, setPosition] = useState(noSteps);
   const step = steps[index];
   const hasWorld = swarm.value !== undefined;
-  useEffect(() => (hasWorld ? load(setPosition) : undefined), [hasWorld, shown.value]);
+  useEffect(() => (hasWorld ? load(setPosition) : undefined), [hasWorld, runKey.value]);
   const move = (by: number): void => {
     const next = Math.max(0, Math.min(steps.length - 1, index + by));
     if (next !== index) setPosition(show({ steps, updates, index: next }, by === 1 ? step : undefined));
   };
   const leave = (): void => {
     if (step !== undefined) showStep(step);
+    leftStep = step && { runKey: runKey.value, at: step.at, index };
     presentation.value = undefined;
   };
   useKeys(move, leave);
@@ -72,7 +84,11 @@ export function Presentation({ children }: { readonly children: ComponentChildre
   const [w, chapter] = [words.value, steps.filter((each) => each.chapter === step?.chapter)];
   const sentence = step === undefined ? w.preparing : stepSentence(step);
   return (
-    <div class={`presentation ${phone.value ? 'phone' : 'page'}`} data-step={step?.event.what}>
+    <div
+      class={`presentation ${phone.value ? 'phone' : 'page'}`}
+      data-step={step?.event.what}
+      onMouseDownCapture={keepFocusOffButtons}
+    >
       <style>{styles}</style>
       {children}
       <header aria-live="polite">
@@ -87,9 +103,15 @@ export function Presentation({ children }: { readonly children: ComponentChildre
       <div class="notices">
         <Notices />
       </div>
+      <Definition />
       <Footer steps={steps} index={index} move={move} leave={leave} />
     </div>
   );
+}
+
+/** A click on a button leaves the focus where it is, so that Space still goes forward. */
+function keepFocusOffButtons(event: MouseEvent): void {
+  if (event.target instanceof Element && event.target.closest('button') !== null) event.preventDefault();
 }
 
 function unbroken(text: string): ComponentChildren {
@@ -109,10 +131,17 @@ function Commands({ commands }: { readonly commands: Step['commands'] }): JSX.El
   );
 }
 
-/** Starts at the moment that is shown, or at the start if that is the end. Returns a function that cancels it. */
-function load(onLoad: (position: Position) => void): () => void {
+/**
+ * Loads the steps, and continues at the step that the user has left, if its moment is still shown. Otherwise it starts
+ * at the moment that is shown, or at the first step if that moment is the end.
+ * @returns a function that cancels the loading
+ */
+function load(onPosition: (position: Position) => void): () => void {
   let isWanted = true;
   const from = now.peek() < end.peek() ? now.peek() : 0;
+  const resumed =
+    leftStep?.runKey === runKey.peek() && leftStep.at === now.peek() ? leftStep.index : undefined;
+  onPosition(noSteps);
   if (beside.peek() !== undefined) compareWith(undefined);
   tell({ kind: 'speed', speed: 0 });
   void ask({ about: 'steps' }).then((answer) => {
@@ -120,10 +149,10 @@ function load(onLoad: (position: Position) => void): () => void {
     if ('versions' in answer) {
       taskVersions.value = answer.versions;
       const index = Math.min(
-        presentedStep.peek() ?? answer.steps.findIndex(({ at }) => at >= from),
+        presentedStep.peek() ?? resumed ?? answer.steps.findIndex(({ at }) => at >= from),
         answer.steps.length - 1,
       );
-      onLoad(show({ ...answer, index: Math.max(0, index) }));
+      onPosition(show({ ...answer, index: Math.max(0, index) }));
     } else {
       presentation.value = undefined;
       if ('refused' in answer) notify({ what: 'refused', why: answer.refused });
@@ -145,12 +174,13 @@ function show(position: Position, previous?: Step): Position {
   return position;
 }
 
-/** Takes all keys, so that the shortcuts of the page are off. */
+/** Takes all keys outside a dialog, so that the shortcuts of the page are off. */
 function useKeys(move: (by: number) => void, leave: () => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (isDialogOpen()) return;
       const { key, target, ctrlKey, metaKey, altKey } = event;
+      if (target instanceof Element && target.closest('dialog') !== null) return;
       const by = moves[key];
       event.stopPropagation();
       if (key === 'Escape') leave();
@@ -202,8 +232,7 @@ function Footer({ steps, index, move, leave }: FooterProps): JSX.Element {
   const [t, w, step] = [texts.value.scenarios, words.value, steps[index]];
   const chapters = narration.value?.chapters.length ?? 0;
   return (
-    // A click leaves the focus where it is, so that Space still goes forward.
-    <footer onMouseDownCapture={(event) => event.preventDefault()}>
+    <footer>
       <progress max={steps.length} value={index + 1} aria-label={w.position(index + 1, steps.length)} />
       <time data-arrived={step?.at === now.value && speed.value === 0}>{moment(now.value, 4)}</time>
       {step !== undefined && step.chapter < chapters && (
