@@ -20,9 +20,10 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { inFullRun } from '../../../support/tiers.ts';
+import { inBothTiers, inFullRun, tierItems } from '../../../support/tiers.ts';
 import { exerciseText, fence, lessonText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage, onScreen } from './in-browser.ts';
+import { outOfSight } from './in-sight.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
@@ -92,6 +93,29 @@ async function typeLine(page: Page, visitor: Visitor, line: string): Promise<voi
   await page.keyboard.type(`${line}\n`);
 }
 
+/** Looks at the lesson on two small phones. Its text needs six lines, and the picture room for a caption and a row of cards. */
+async function expectReadable(page: Page, name: string, newest: string): Promise<void> {
+  for (const viewport of smallPhones) {
+    await page.setViewportSize(viewport);
+    const where = `${name} at ${viewport.width} x ${viewport.height}`;
+    expect
+      .soft(await outOfSight(page, [newest, '.lesson .buttons button', '.bar button', '#stage']), where)
+      .toEqual([]);
+    const lines = await page.locator('.lesson .text').evaluate((text) => {
+      const { lineHeight, paddingTop } = getComputedStyle(text);
+      return (text.clientHeight - Number.parseFloat(paddingTop)) / Number.parseFloat(lineHeight);
+    });
+    expect.soft(lines, where).toBeGreaterThanOrEqual(6);
+    expect.soft((await page.locator('#stage').boundingBox())?.height, where).toBeGreaterThan(120);
+    if (shots !== undefined) await page.screenshot({ path: join(shots, `lesson ${where}.png`) });
+  }
+}
+
+const smallPhones = [
+  { width: 375, height: 629 },
+  { width: 320, height: 550 },
+];
+
 const hostile = `# <img src=x onerror="window.hacked=1"> Title
 
 <script>window.hacked = 1</script>
@@ -148,6 +172,53 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.getByText(zh.takeaway, { exact: true }).waitFor();
     await thumb.press(button(page, zh.allLessons).first());
     await page.locator('.course li').getByText(lessonOf(1, 'zh').title).waitFor();
+  });
+
+  test.each(
+    tierItems<readonly [lesson: number, step: number, language: Language]>([
+      [14, 1, 'en'],
+      [14, 1, 'zh'],
+      [1, 3, 'en'],
+      [1, 3, 'zh'],
+    ]),
+  )(
+    'lesson %i, step %i (%s) has six lines of text on a small phone',
+    inBothTiers,
+    async (number, step, language) => {
+      const [w, name] = [{ en, zh }[language], `${number} ${language}`];
+      const page = await open(`#lesson=${number}&step=${step}`, {
+        ...laptop,
+        ...thumb.options,
+        viewport: { width: 320, height: 550 },
+        locale: language,
+      });
+      await page.locator('.choices button').first().tap();
+      await page.locator('.choices [aria-pressed="true"]').waitFor();
+      await expectReadable(page, `${name}, prediction`, '.lesson .heading');
+      await button(page, w.hint).tap();
+      await page.locator('.box.hint').waitFor();
+      await expectReadable(page, `${name}, hint`, '.box.hint > b');
+      await page.locator('.lesson .main').tap();
+      await inPhase(page, 'done');
+      await expectReadable(page, `${name}, result`, '.grade > b');
+    },
+  );
+
+  test('on a phone, what is missing is in sight after a hint and a command', inFullRun, async () => {
+    const page = await open('#lesson=1&step=2', {
+      ...laptop,
+      ...thumb.options,
+      viewport: { width: 390, height: 720 },
+    });
+    await button(page, zh.hint).tap();
+    await page.locator('.box.hint').waitFor();
+    await typeLine(page, thumb, 'docker service create -d --name web nginx');
+    await thumb.turnTo(page, 'lessons');
+    await page.locator('.unmet').waitFor();
+    // The feedback is there before the panel opens, as it is for a learner who reads the command's output first.
+    await thumb.turnTo(page, 'terminal');
+    await thumb.turnTo(page, 'lessons');
+    expect(await outOfSight(page, ['.unmet > b', '.unmet dd:first-of-type'])).toEqual([]);
   });
 
   test.each(plays)('lesson %i %s', inFullRun, async (number, how, visitor) => {

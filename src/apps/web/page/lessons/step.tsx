@@ -40,7 +40,9 @@ export function Step(step: StepProps): JSX.Element {
   const isFirst = view.isTest || (position.step === 0 && position.whatIf === undefined);
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
-  const seenHints = useRef(0);
+  const helpShown = hintsShown + Number(state.showsSolution);
+  // A phone mounts the step again after each visit to the terminal, so the help that it starts with is not new.
+  const seenHelp = useRef(helpShown);
   // Both effects scroll before the text is painted, so that no button moves away under a click.
   useLayoutEffect(
     () => text.current?.scrollTo({ top: 0 }),
@@ -50,26 +52,18 @@ export function Step(step: StepProps): JSX.Element {
   useLayoutEffect(() => {
     const box = text.current;
     const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
-    const next = state.commandsRun > 0 ? find('button.typed') : undefined;
-    const scrollsToUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
-    seenHints.current = hintsShown;
-    if (phase === 'working') {
-      (find(scrollsToUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
-      return undefined;
-    }
+    const showsUnmet = view.unmet !== undefined && helpShown === seenHelp.current;
+    seenHelp.current = helpShown;
+    const scroll = (): void => {
+      const next = state.commandsRun > 0 ? find('button.typed') : undefined;
+      if (phase !== 'working') find('.result')?.scrollIntoView({ block: 'start' });
+      else (find(showsUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
+    };
     // The observer fires at once, and again if the diagram later takes some of the room on a phone.
-    const sizes = new ResizeObserver(() => find('.result')?.scrollIntoView({ block: 'start' }));
+    const sizes = new ResizeObserver(scroll);
     if (box !== null) sizes.observe(box);
     return () => sizes.disconnect();
-  }, [
-    phase,
-    hintsShown,
-    state.showsSolution,
-    view.unmet === undefined,
-    view.isDriving,
-    position.step,
-    view.name,
-  ]);
+  }, [phase, helpShown, view.unmet === undefined, view.isDriving, position.step, view.name]);
   return (
     <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase} onClickCapture={dropSecondClick}>
       <Heading {...step} />
