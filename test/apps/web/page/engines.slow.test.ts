@@ -6,10 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { recordFile } from '../../../../src/apps/cli/run/record-file.ts';
 import { lessonTexts } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { stepsOfBranch } from '../../../../src/apps/web/worker/steps.ts';
 import { openWorld, runOf } from '../../../../src/apps/web/worker/worlds.ts';
 import { Session } from '../../../../src/lab/session/session.ts';
+import { stepTexts } from '../../../../src/tools/chapters/catalogue/en/steps.ts';
+import { sentenceOf } from '../../../../src/tools/chapters/steps/sentence.ts';
 import { cli } from '../../../support/built.ts';
 import { isInstalled, needs } from '../../../support/installed.ts';
 import { inFullRun } from '../../../support/tiers.ts';
@@ -92,7 +96,36 @@ async function learnAndShare(labels: Labels): Promise<string> {
   return await link;
 }
 
+/**
+ * Runs in the page: starts the presentation with its button, and waits for each slide to arrive. Then it leaves for the
+ * sandbox and returns. The result lists each slide's sentence, and whether its picture is drawn inside the window.
+ */
+async function presentTalk(labels: Labels): Promise<string> {
+  const press = (key: string) => dispatchEvent(new KeyboardEvent('keydown', { key }));
+  const slides: [sentence: string, isDrawn: boolean][] = [];
+  const look = async (step: number): Promise<number> => {
+    await find(`.presentation:has(progress[value="${step}"]) [data-arrived="true"]`);
+    const picture = await find('.presentation main :is(.places, .ring, .net-grid, .chart, .printed)');
+    const { width, height, right, bottom } = picture.getBoundingClientRect();
+    const isDrawn = width > 200 && height > 40 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
+    slides.push([(await find('.presentation h1')).textContent ?? '', isDrawn]);
+    return Number((await find('progress')).getAttribute('max'));
+  };
+  await find('.chapter');
+  (await find('.top button', labels.present)).click();
+  const total = await look(1);
+  for (let step = 2; step <= total; step++) {
+    press('ArrowRight');
+    await look(step);
+  }
+  press('Escape');
+  (await find('.top button', labels.present)).click();
+  await look(total);
+  return JSON.stringify(slides);
+}
+
 const labels = {
+  present: t.present,
   save: t.save,
   saveSession: t.saveSession,
   share: t.share,
@@ -126,6 +159,21 @@ test.for(engines)('$name plays the tour from the disk', inFullRun, async (engine
   expect(saved.plan.lines.length).toBeGreaterThan(5);
   expect(saved.swarm.world.digest).toBe(inNode.swarm.world.digest);
 });
+
+test.for(engines)(
+  '$name presents a talk from the disk, slide by slide',
+  inFullRun,
+  async (engine, { skip }) => {
+    const slides = JSON.parse(await evaluate(engine, ['replication'], presentTalk, skip));
+    const { text } = await recordFile('sim-scenarios/replication.ts');
+    const { branches = [] } = await openWorld({ kind: 'file', name: '', text });
+    const sentences = branches
+      .flatMap((branch) => stepsOfBranch(branch))
+      .map((step) => sentenceOf(step, { ...stepTexts, chapters: t.scenarios.generated }));
+    expect(sentences.length).toBeGreaterThan(20);
+    expect(slides).toEqual([...sentences, sentences.at(-1)].map((sentence) => [sentence, true]));
+  },
+);
 
 test.for(engines)(
   '$name plays a lesson, and opens and shares a saved session',
