@@ -38,6 +38,9 @@ export class Screen {
   private readonly inputMethod: InputMethod;
   private input: InputLine = { warning: '', prompt: undefined, draft: empty, placeholder: '' };
   private visibleColumns = 80;
+  /** A hidden screen gets no output, because xterm.js would measure each character again whenever it scrolls. */
+  private isHidden = false;
+  private lacksOutput = false;
   /** The column in which the prompt starts. */
   private column = 0;
   /** The cursor's row, counted from the prompt; undefined while no input line is drawn. */
@@ -87,19 +90,21 @@ export class Screen {
     this.terminal.options.theme = themeOf(this.box);
   }
 
-  /** Adapts to the size of its box. @returns whether the width has changed: the output must then be printed again */
+  /** Adapts to the size of its box. @returns whether the output must be printed again */
   fit(): boolean {
     const size = this.fitAddon.proposeDimensions();
-    // A hidden terminal has no size.
-    if (size === undefined || this.box.clientWidth === 0 || !(size.cols * size.rows > 0)) return false;
-    const hasChanged = size.cols !== this.visibleColumns;
+    this.isHidden = this.box.clientWidth === 0;
+    if (size === undefined || this.isHidden || !(size.cols * size.rows > 0)) return false;
+    const isOutdated = this.lacksOutput || size.cols !== this.visibleColumns;
     this.visibleColumns = size.cols;
     this.terminal.resize(Math.max(size.cols, this.options.minColumns), size.rows);
-    return hasChanged;
+    return isOutdated;
   }
 
   /** @param all replace the screen's content */
   print(output: string, all: boolean): void {
+    this.lacksOutput = this.isHidden || (this.lacksOutput && !all);
+    if (this.isHidden) return;
     if (all) {
       // Writes are queued, so the reset has to be queued too.
       this.terminal.write('\u001b[H\u001b[2J\u001b[3J');
