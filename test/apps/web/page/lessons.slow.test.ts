@@ -201,6 +201,9 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await page.locator('.lesson .main').tap();
       await inPhase(page, 'done');
       await expectReadable(page, `${name}, result`, '.grade > b');
+      // The hidden terminal has got no output, and catches up when it opens.
+      await page.locator('.bar button').nth(1).tap();
+      await page.locator('.xterm-rows').getByText('docker').first().waitFor();
     },
   );
 

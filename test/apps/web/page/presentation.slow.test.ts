@@ -192,7 +192,7 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     const script = join(folder, 'request.sh');
     writeFileSync(
       script,
-      'docker service create --name web -p 80:80 nginx\nlab say Ask; curl -s manager1; sleep 1\n',
+      'docker service create --name web -p 80:80 nginx\nlab say Ask; lab load --for 50ms manager1:80; sleep 1\n',
     );
     const page = await present(script);
     const total = await arrivalAt(page, 1);
@@ -200,7 +200,7 @@ describePage('the presentation', 'vite.web.config.ts', (open) => {
     let step = total;
     for (
       await arrivalAt(page, step);
-      (await page.locator('.net').count()) === 0;
+      (await page.locator('[data-step="request"]').count()) === 0;
       await arrivalAt(page, --step)
     )
       await page.keyboard.press('ArrowLeft');
