@@ -40,6 +40,11 @@ function find(selector: string, text = ''): Promise<HTMLElement> {
   });
 }
 
+/** Runs in the page. The event starts at the body, as a real one does: at the window, WebKit would not stop it. */
+function press(key: string): void {
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+}
+
 /** Runs in the page: returns the file that an item of the menu "Save" writes. */
 async function saveAs(save: string, item: string): Promise<string> {
   const { createObjectURL } = URL;
@@ -57,7 +62,6 @@ async function saveAs(save: string, item: string): Promise<string> {
 
 /** Runs in the page: presents every step, has a task explained, and returns the session that "Save" writes. */
 async function playTour({ save, saveSession }: Labels): Promise<string> {
-  const press = (key: string) => dispatchEvent(new KeyboardEvent('keydown', { key }));
   for (let step = 1, steps = 1; step <= steps; step++) {
     // The key comes as soon as the step has begun, so the motion between steps takes no time.
     steps = Number((await find(`.presentation[data-step] progress[value="${step}"]`)).getAttribute('max'));
@@ -101,7 +105,6 @@ async function learnAndShare(labels: Labels): Promise<string> {
  * sandbox and returns. The result lists each slide's sentence, and whether its picture is drawn inside the window.
  */
 async function presentTalk(labels: Labels): Promise<string> {
-  const press = (key: string) => dispatchEvent(new KeyboardEvent('keydown', { key }));
   const slides: [sentence: string, isDrawn: boolean][] = [];
   const look = async (step: number): Promise<number> => {
     await find(`.presentation:has(progress[value="${step}"]) [data-arrived="true"]`);
@@ -148,7 +151,7 @@ function evaluate(
   const file = join(folder, `${args[0]}.html`);
   if (!existsSync(file))
     expect(spawnSync(process.execPath, [cli, 'play', ...args, '--html', file]).status).toBe(0);
-  const script = `(() => { ${find}\n${saveAs}\nreturn (${run})(${JSON.stringify(labels)}); })()`;
+  const script = `(() => { ${find}\n${press}\n${saveAs}\nreturn (${run})(${JSON.stringify(labels)}); })()`;
   return engine.evaluate(pathToFileURL(file).href, script);
 }
 
