@@ -114,7 +114,8 @@ export class Screen {
     this.eraseInput();
     const isNarrow = this.visibleColumns < this.terminal.cols;
     const text = isNarrow ? wrapProse(output, this.visibleColumns) : output;
-    this.terminal.write(text);
+    // A screen that was hidden may have lost its scroll position.
+    this.terminal.write(text, all ? () => this.terminal.scrollToBottom() : undefined);
     this.column = columnAfter(text, this.column) % this.terminal.cols;
     this.drawInput();
   }
