@@ -40,7 +40,7 @@ export function Step(step: StepProps): JSX.Element {
   const isFirst = view.isTest || (position.step === 0 && position.whatIf === undefined);
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
-  const helpShown = hintsShown + Number(state.showsSolution);
+  const helpShown = hintsShown + (state.showsSolution ? 1 : 0);
   // A phone mounts the step again after each visit to the terminal, so the help that it starts with is not new.
   const seenHelp = useRef(helpShown);
   // Both effects scroll before the text is painted, so that no button moves away under a click.

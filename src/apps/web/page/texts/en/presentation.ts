@@ -18,7 +18,7 @@ export const presentationTexts = {
     signs: 'T: term · ● request · ○ response · ◔ election timeout',
   },
   excluded: (service: string, reason: string) => `not for ${service}${reason && `: ${reason}`}`,
-  memory: (needed: number, total: number) => `Memory needed: ${needed} of ${total} GiB`,
+  memory: (needed: number, total: number) => `Memory: ${needed} of ${total} GiB`,
   after: 'After',
   takeOver: 'Try it in the sandbox',
   otherScenario: 'Choose a scenario',

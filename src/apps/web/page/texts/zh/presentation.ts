@@ -19,7 +19,7 @@ export const presentationTexts: typeof english = {
     signs: 'T：任期 · ● 请求 · ○ 应答 · ◔ 选举超时',
   },
   excluded: (service, reason) => `不能运行 ${service}${reason && `：${reason}`}`,
-  memory: (needed, total) => `需要内存 ${needed} GiB，共 ${total} GiB`,
+  memory: (needed, total) => `内存：${needed}/${total} GiB`,
   after: '此前运行了',
   takeOver: '到沙盒里试一试',
   otherScenario: '选择一个场景',
