@@ -114,8 +114,7 @@ export class Screen {
     this.eraseInput();
     const isNarrow = this.visibleColumns < this.terminal.cols;
     const text = isNarrow ? wrapProse(output, this.visibleColumns) : output;
-    // A screen that was hidden may have lost its scroll position.
-    this.terminal.write(text, all ? () => this.terminal.scrollToBottom() : undefined);
+    this.terminal.write(text, all ? () => this.scrollToEnd() : undefined);
     this.column = columnAfter(text, this.column) % this.terminal.cols;
     this.drawInput();
   }
@@ -130,6 +129,14 @@ export class Screen {
 
   clear(): void {
     this.print('', true);
+  }
+
+  /** Waits for the next rendering, because a screen that was hidden knows its height only then. */
+  private scrollToEnd(): void {
+    const listener = this.terminal.onRender(() => {
+      listener.dispose();
+      requestAnimationFrame(() => this.terminal.scrollToBottom());
+    });
   }
 
   private eraseInput(): void {
