@@ -201,9 +201,9 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await page.locator('.lesson .main').tap();
       await inPhase(page, 'done');
       await expectReadable(page, `${name}, result`, '.grade > b');
-      // The hidden terminal has got no output, and catches up when it opens.
+      // The hidden terminal has got no output, and opens at the end of all of it.
       await page.locator('.bar button').nth(1).tap();
-      await page.locator('.xterm-rows').getByText('docker').first().waitFor();
+      await page.locator('.xterm-rows', { hasText: /\S.{40}manager1:~\$\s*$/ }).waitFor();
     },
   );
 
