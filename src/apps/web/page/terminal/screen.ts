@@ -131,11 +131,16 @@ export class Screen {
     this.print('', true);
   }
 
-  /** Waits for the next rendering, because a screen that was hidden knows its height only then. */
+  /** A screen that was hidden learns its height some frames after it is rendered, so this repeats until it is at the end. */
   private scrollToEnd(): void {
+    const scroll = (): void => {
+      this.terminal.scrollToBottom();
+      const { viewportY, baseY } = this.terminal.buffer.active;
+      if (viewportY < baseY && this.box.clientWidth > 0) requestAnimationFrame(scroll);
+    };
     const listener = this.terminal.onRender(() => {
       listener.dispose();
-      requestAnimationFrame(() => this.terminal.scrollToBottom());
+      requestAnimationFrame(scroll);
     });
   }
 
