@@ -57,6 +57,8 @@ export const mayAwait: readonly string[] = [
   'src/apps/web/worker/lesson-record.ts',
   'src/tools/lessons/playthrough.ts',
   'src/tools/lessons/player.ts',
+  'src/tools/lessons/autoplay.ts',
+  'src/tools/lessons/grader.ts',
   'src/tools/lessons/trials.ts',
   'src/tools/campaign/report/html.ts',
   'src/tools/report/rerun.ts',

@@ -39,7 +39,7 @@ const exempt: Readonly<Record<string, readonly string[]>> = {
     'src/tools/lessons/host.ts',
     'src/tools/lessons/lesson.ts',
     'src/tools/lessons/lint.ts',
-    'src/tools/lessons/player.ts',
+    'src/tools/lessons/autoplay.ts',
     'src/tools/lessons/safeguard.ts',
   ],
   'plans that are only lines': ['src/apps/testing/plan-faults.ts', 'src/tools/self-test/'],

@@ -16,7 +16,7 @@ import type { Narration } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Step } from '../../tools/chapters/steps/step.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
-import type { PlayerState } from '../../tools/lessons/player.ts';
+import type { PlayerState } from '../../tools/lessons/step-state.ts';
 import type { FeedbackText } from '../../tools/lessons/unmet-text.ts';
 import type { Replay, Watched } from '../../tools/stack-check/grid/replay.ts';
 import type { PropertyEvent, PropertyView } from './property-view.ts';

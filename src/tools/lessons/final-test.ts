@@ -3,7 +3,7 @@
 import { stableStream } from '../../simulation/sim/random.ts';
 import { type CourseName, courseName, linkedEntry } from './course.ts';
 import { inlinesIn, isExercise, type Lesson, type Position, questionOf } from './lesson.ts';
-import type { PlayerState } from './player.ts';
+import type { PlayerState } from './step-state.ts';
 
 export interface TestItem {
   /** The folder of a lesson, whose first question is asked, or of an exercise. */

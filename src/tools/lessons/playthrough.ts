@@ -12,6 +12,7 @@ import type { CommandFailure } from '../../lab/bash/shell.ts';
 import { type DiagramSubject, subjectLine } from '../../lab/observe/view-model/subject.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import { lookAhead, stepTimeout } from './goal.ts';
+import type { Unmet } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
 import {
   type Block,
@@ -28,7 +29,7 @@ import {
   type WrongAttempt,
 } from './lesson.ts';
 import { type Problem, unverifiedNumbers } from './lint.ts';
-import { LessonPlayer, type Unmet } from './player.ts';
+import { LessonPlayer } from './player.ts';
 import { stateOf } from './subject-state.ts';
 import { subjectWorldOf } from './subject-world.ts';
 import { unmetText } from './unmet-text.ts';
@@ -164,17 +165,17 @@ export class Playthrough {
     const player = this.#player;
     const { section } = player;
     player.answer('skipped');
-    if (player.isRepair && !this.#verifyExercise()) return false;
+    if (player.step.isRepair && !this.#verifyExercise()) return false;
     player.revealSolution();
 
     const onlyWaits = commandBlocks(section.before).length === 0;
     if (onlyWaits) this.#checkNotDoneAtStart();
     if (!(await this.#playBlocks(section.before))) return false;
 
-    const unmet = player.unmet();
+    const unmet = player.grader.unmet();
     if (unmet?.isInvalid) return this.#fail(unmet.expected.line, `invalid condition: ${unmet.found}`);
-    if (await player.wait()) return true;
-    return this.#unreachable(player.unmet());
+    if (await player.autoplay.wait()) return true;
+    return this.#unreachable(player.grader.unmet());
   }
 
   /** Warns about numbers in the text that neither the setup nor the output contains. */
@@ -262,7 +263,7 @@ export class Playthrough {
   /** The first condition of the section's goal, if that goal is reached. */
   #reachedGoal(): SourceLine | undefined {
     const [condition] = this.#player.section.until;
-    return condition !== undefined && this.#player.unmet() === undefined ? condition : undefined;
+    return condition !== undefined && this.#player.grader.unmet() === undefined ? condition : undefined;
   }
 
   #checkNotDoneAtStart(): void {
@@ -280,8 +281,8 @@ export class Playthrough {
 
   /** Doing nothing is one more wrong solution of a task that names some. */
   #checkNeedsSolution(): void {
-    const { section, goal, isRepair } = this.#player;
-    if (isRepair || section.wrongRepairs.length === 0 || !goal.isReachedByWaiting()) return;
+    const { section, goal, step } = this.#player;
+    if (step.isRepair || section.wrongRepairs.length === 0 || !goal.isReachedByWaiting()) return;
     this.#fail(section.line, `the task is done within ${formatDuration(lookAhead)} without a command`);
   }
 

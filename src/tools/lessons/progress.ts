@@ -8,8 +8,8 @@ import { isObject } from '../../simulation/model/is-record.ts';
 import type { CourseName } from './course.ts';
 import { drawTest, type FinalTest, isBegun, nextItem, scoreOf, type TestItem } from './final-test.ts';
 import { isExercise, type Lesson } from './lesson.ts';
-import type { PlayerState } from './player.ts';
 import { indexOf, nextSeed } from './seeds.ts';
+import type { PlayerState } from './step-state.ts';
 import { isRepair, isTask } from './task.ts';
 
 export interface LessonProgress {

@@ -2,10 +2,11 @@
 // solution one line at a time, gets one of them wrong, and corrects it. The seed chooses the slips.
 
 import { Streams } from '../../simulation/sim/random.ts';
+import type { Feedback } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
 import { type Lesson, linesOf } from './lesson.ts';
 import { pause } from './outlook.ts';
-import { type Feedback, LessonPlayer } from './player.ts';
+import { LessonPlayer } from './player.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
 /** Where the student plays a lesson. */
@@ -97,9 +98,9 @@ export async function openDesk(lesson: Lesson, seed: string, step: number): Prom
       await player.finishCommands();
       await player.poll();
     },
-    wait: async () => void (await player.wait()),
+    wait: async () => void (await player.autoplay.wait()),
     next: async () => {
-      await player.solve();
+      await player.autoplay.solve();
       player.next();
     },
   };
@@ -128,11 +129,11 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   for (const [i, command] of commands.entries()) {
     if (hasEnded(desk)) break;
     await desk.enter(command);
-    if (i < commands.length - 1 && demandedAfter === undefined && (await player.outlook()).deadEnd)
+    if (i < commands.length - 1 && demandedAfter === undefined && (await player.grader.outlook()).deadEnd)
       demandedAfter = command;
   }
   if (!hasEnded(desk)) await desk.wait();
-  if (!hasEnded(desk)) return { kind: 'refused', feedback: await player.feedback() };
+  if (!hasEnded(desk)) return { kind: 'refused', feedback: await player.grader.feedback() };
   return demandedAfter === undefined ? undefined : { kind: 'restart', after: demandedAfter };
 }
 

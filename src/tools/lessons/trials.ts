@@ -3,11 +3,13 @@
 
 import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { BlockRun } from './block-run.ts';
 import { lookAhead, stepTimeout } from './goal.ts';
 import type { Grade } from './grade.ts';
-import { commandBlocks, type Question } from './lesson.ts';
+import type { Unmet } from './grader.ts';
+import { commandBlocks, linesOf, type Question } from './lesson.ts';
 import { type Attempt, type Outcome, type Outlook, outlookOf, pause } from './outlook.ts';
-import type { LessonPlayer, Unmet } from './player.ts';
+import type { LessonPlayer } from './player.ts';
 
 /** How often the rest of a step or of the lesson is tried again in a swarm that keeps changing, such as in a crash loop. */
 const retryInterval = 20 * second;
@@ -88,20 +90,22 @@ export class Trials {
 
   async #tryRest({ hasStrayed, changedAt }: Detour): Promise<Outlook> {
     const player = this.#player;
-    const { goal, section, isSolutionHidden, isRefused } = player;
+    const { goal, section } = player;
+    const [{ isSolutionHidden }, { isRefused }] = [player.step, player.grader];
     const hasGoal = section.until.length > 0;
     if (goal.isLost) return { deadEnd: { kind: 'damage' } };
     // An exercise has many repairs, so a solution that fails shows nothing. A sandbox has no background jobs.
-    if ((player.isRepair && isSolutionHidden) || player.hasJobs) return {};
+    if ((player.step.isRepair && isSolutionHidden) || player.hasJobs) return {};
     // A step without a goal can fail only if the learner has entered other commands.
-    const mayFail = isRefused || player.hasBlockFailed || (hasStrayed && player.nextBlock !== undefined);
+    const mayFail =
+      isRefused || player.commands.hasBlockFailed || (hasStrayed && player.nextBlock !== undefined);
     if (!hasGoal && !mayFail) return {};
     return await outlookOf({
       blocks: commandBlocks(section.before),
       commandsRun: player.state.commandsRun,
       hasGoal,
       isSolutionHidden,
-      changes: player.ownCommands,
+      changes: player.commands.ownCommands,
       isFinishedByWaiting: async () =>
         isRefused
           ? (await this.#attempt({ preparation: [pause], blocks: [] })) === 'finished'
@@ -118,37 +122,40 @@ export class Trials {
     const { goal, section } = copy;
     const hasGoal = section.until.length > 0;
     let hasCommandFailed = false;
-    await copy.run(preparation.map((text) => ({ text })));
+    await copy.autoplay.run(preparation.map((text) => ({ text })));
     for (const block of blocks) {
-      const error = await copy.runBlock(block);
+      const running = new BlockRun(block);
+      copy.commands.running = running;
+      await copy.autoplay.run(block.commands);
       if (!copy.isAtPrompt) return 'unknown';
-      if (hasGoal && !this.#player.isRefused && goal.failure() === undefined) return 'finished';
-      hasCommandFailed ||= error !== undefined;
+      if (hasGoal && !this.#player.grader.isRefused && goal.failure() === undefined) return 'finished';
+      hasCommandFailed ||= running.error !== undefined;
     }
     if (copy.hasJobs) return 'unknown';
     if (hasGoal ? !goal.isReachedByWaiting(stepTimeout) : hasCommandFailed)
       return { hasCommandFailed, failure: goal.failureInCopy() };
-    if (!this.#player.isRefused) return 'finished';
-    copy.skipCommands();
-    const isAccepted = (await copy.wait()) && (await failureOfLaterSteps(copy)) === undefined;
+    if (!this.#player.grader.isRefused) return 'finished';
+    copy.commands.running = undefined;
+    copy.step.update({ commandsRun: linesOf(section).length });
+    const isAccepted = (await copy.autoplay.wait()) && (await failureOfLaterSteps(copy)) === undefined;
     return isAccepted ? 'finished' : { hasCommandFailed, failure: undefined };
   }
 }
 
 /** Plays the steps after the current one with their suggested commands. @returns the first unmet goal */
 async function failureOfLaterSteps(copy: LessonPlayer): Promise<Unmet | undefined> {
-  for (await copy.runResult(); copy.next(); await copy.runResult()) {
+  for (await copy.autoplay.runResult(); copy.next(); await copy.autoplay.runResult()) {
     copy.answer('skipped');
     copy.revealSolution();
     while (!(await copy.poll()) && copy.nextBlock !== undefined) {
       copy.runNext();
       if (!(await copy.finishCommands())) break;
     }
-    if (copy.isAtPrompt) await copy.wait();
+    if (copy.isAtPrompt) await copy.autoplay.wait();
     if (copy.state.phase === 'showing') continue;
     // A step that never works is not the learner's fault.
     if ((await copy.endAsWritten()).phase === 'working') return undefined;
-    const expected = copy.unmet()?.expected ?? { line: copy.section.line, text: '' };
+    const expected = copy.grader.unmet()?.expected ?? { line: copy.section.line, text: '' };
     return { expected, found: '', isInvalid: false, laterStep: copy.state.position.step };
   }
   return undefined;

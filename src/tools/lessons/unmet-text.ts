@@ -4,9 +4,9 @@ import { equalData } from '../../simulation/model/equal.ts';
 import { joined, type Sentence } from './catalogue/sentence.ts';
 import { lessonTexts } from './catalogue/texts.ts';
 import { fileTest, goalText } from './goal-text.ts';
+import type { Feedback, Unmet } from './grader.ts';
 import type { Inline, Language, SourceLine } from './lesson.ts';
 import { withCode } from './lesson.ts';
-import type { Feedback, Unmet } from './player.ts';
 import { reasonText } from './reason.ts';
 import { type Damage, isPermanent } from './safeguard.ts';
 

@@ -38,7 +38,7 @@ test.each(tierItems(course(), { inGate: ({ id }) => id === 'e6' }))(
     const found: string[] = [];
     do {
       found.push(...untranslated(player));
-      expect(await player.solve()).toBe(true);
+      expect(await player.autoplay.solve()).toBe(true);
     } while (player.next());
     expect([...new Set(found)]).toEqual([]);
   },

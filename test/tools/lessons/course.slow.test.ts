@@ -150,7 +150,7 @@ test.each(tierItems(otherCommands))(
     const lesson = readLesson(join(folder, 'en.md'));
     const { player, type } = await open(lesson, { step: step - 1 });
     await type(commands);
-    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+    expect(await player.autoplay.wait(), player.grader.unmet()?.expected.text).toBe(true);
     expect(player.state.grade?.right.length ?? 1).toBe(1);
   },
 );
@@ -203,6 +203,6 @@ test.each(tierItems(otherSolutions))(
     const lesson = readLesson(join(folder, 'en.md'));
     const { player, type } = await open(lesson, { step: lesson.steps.length - 1 });
     await type(commands);
-    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+    expect(await player.autoplay.wait(), player.grader.unmet()?.expected.text).toBe(true);
   },
 );

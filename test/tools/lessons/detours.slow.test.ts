@@ -43,10 +43,10 @@ test.each(
     const { player, type } = await openStep(id, step);
     player.answer(choice);
     for (const command of commands.split('\n')) await type(command);
-    await player.wait();
+    await player.autoplay.wait();
     const { phase, grade } = player.state;
     expect([phase, grade?.isCorrect, player.nextBlock]).toEqual(['differs', undefined, undefined]);
-    expect(differenceText(player.section, player.ownCommands, 'en').map(plainText)).toEqual([
+    expect(differenceText(player.section, player.commands.ownCommands, 'en').map(plainText)).toEqual([
       expect.stringContaining(difference),
     ]);
   },
@@ -56,7 +56,7 @@ test('the same experiment in other words is graded', async () => {
   const { player, type } = await openStep('15', 2);
   player.answer(1);
   await type('docker service update app --image=app:2 --detach');
-  await player.wait();
+  await player.autoplay.wait();
   expect(player.state).toMatchObject({ phase: 'showing', grade: { right: [0], isCorrect: false } });
 });
 
@@ -68,7 +68,7 @@ test.each(
   ] as const),
 )('lesson %s.%i pauses where its effect is visible', inBothTiers, async (id, step, effect) => {
   const { player } = await openStep(id, step);
-  await player.solve();
+  await player.autoplay.solve();
   player.sandbox.refresh(player.state.grade?.at);
   expect(player.sandbox.condition(effect).succeeded).toBe(true);
   player.sandbox.refresh(player.state.grade?.moments[0]?.at);
@@ -92,26 +92,30 @@ test('the checker reports a proving moment at which the right answer is false', 
 test('lesson 5.1 shows a mistyped constraint, and 5.2 soon gives up with the reason', async () => {
   const { player, type, session } = await openStep('5', 1);
   await type('docker service create -d --name db --constraint node.labels.disk==sdd redis');
-  expect(await player.wait()).toBe(false);
-  expect(player.unmet()?.found).toContain('disk==sdd');
+  expect(await player.autoplay.wait()).toBe(false);
+  expect(player.grader.unmet()?.found).toContain('disk==sdd');
   player.next();
   const startedAt = session.swarm.world.now;
-  expect(await player.solve()).toBe(false);
+  expect(await player.autoplay.solve()).toBe(false);
   expect(session.swarm.world.now - startedAt).toBeLessThan(minute);
-  const { reason } = (await player.feedback()) ?? {};
+  const { reason } = (await player.grader.feedback()) ?? {};
   expect(plainText(reason ? reasonText(reason, 'en') : [])).toMatch(/disk==sdd.*disk==ssd/);
 });
 
 test('lesson 8.3 is not done without its service, and 8.4 does not wait after its command has failed', async () => {
   const { player, type, session } = await openStep('8', 3);
   await type('docker service rm web');
-  expect(await player.solve()).toBe(false);
+  expect(await player.autoplay.solve()).toBe(false);
   player.next();
   player.runNext();
   await player.finishCommands();
   const failedAt = session.swarm.world.now;
-  expect([await player.wait(), player.isStuck, session.swarm.world.now]).toEqual([false, true, failedAt]);
-  expect(player.unmet()?.commandError).toContain('service web not found');
+  expect([await player.autoplay.wait(), player.grader.isStuck, session.swarm.world.now]).toEqual([
+    false,
+    true,
+    failedAt,
+  ]);
+  expect(player.grader.unmet()?.commandError).toContain('service web not found');
 });
 
 test('a step without a goal is not done if the learner has made its command fail', async () => {
@@ -119,7 +123,7 @@ test('a step without a goal is not done if the learner has made its command fail
     const text = lessonText(fence('sh', 'docker service ps api'), ...shown);
     const { player, type } = await open(parseLesson('a.md', text));
     await type(own);
-    return await player.solve();
+    return await player.autoplay.solve();
   };
   expect(await isDone('docker service rm web')).toBe(false);
   expect(await isDone('docker service rm web', fence('text', 'no such service'))).toBe(true);
@@ -129,7 +133,7 @@ test('a step without a goal is not done if the learner has made its command fail
 test('lesson 19.1 names the file that it expects', async () => {
   const { player, type } = await openStep('19', 1);
   await type('tar czf backup.tgz -C /var/lib/docker swarm');
-  const unmet = player.unmet();
+  const unmet = player.grader.unmet();
   const text = unmet && unmetText(unmet, true, 'en');
   expect([plainText(text?.expected ?? []), text?.found.text]).toEqual([
     'The file swarm.tgz exists.',

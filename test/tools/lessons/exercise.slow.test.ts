@@ -49,9 +49,9 @@ test('the story, the plan and the explanation do not show the setup, until the l
   expect(player.nextBlock).toBeUndefined();
   const hints = [player.hint(), player.hint()];
   expect(JSON.stringify(hints)).toMatch(/General hint.*Hint about the drain/);
-  expect(player.isCauseHidden).toBe(true);
+  expect(player.step.isCauseHidden).toBe(true);
   expect(explainCommandIn(player.hint() ?? [])).toBe('lab explain web');
-  expect([player.isCauseHidden, player.hint(), player.nextBlock]).toEqual([false, undefined, undefined]);
+  expect([player.step.isCauseHidden, player.hint(), player.nextBlock]).toEqual([false, undefined, undefined]);
   await type('lab explain web');
   expect(output().slice(from)).toContain('drain');
 });
@@ -60,9 +60,9 @@ describe('a repair', () => {
   test('counts although it is not the solution', async () => {
     const { player, type } = await open(exercise);
     await type('docker service update -d --constraint-rm node.hostname==worker1 web');
-    expect(await player.wait()).toBe(true);
+    expect(await player.autoplay.wait()).toBe(true);
     expect(player.state.showsSolution).toBeUndefined();
-    expect(player.isCauseHidden).toBe(false);
+    expect(player.step.isCauseHidden).toBe(false);
   });
 
   test.each(
@@ -96,16 +96,16 @@ describe('a repair', () => {
     player.sandbox.refresh();
     expect(player.sandbox.condition("lab expect 'web.running >= 1'").succeeded).toBe(true);
     expect(await player.poll()).toBe(false);
-    const unmet = player.unmet();
+    const unmet = player.grader.unmet();
     expect(unmet && unmetText(unmet, true, 'en').found.text).toContain(reason);
-    expect(player.isStuck).toBe(isStuck);
+    expect(player.grader.isStuck).toBe(isStuck);
   });
 
   test('does not count while the task keeps crashing', async () => {
     const { player, type } = await open(exercise);
     await type(`lab image nginx --exit 1 --after 10s; ${repair}; lab wait 'web.running >= 1'`);
     expect(await player.poll()).toBe(false);
-    expect(player.unmet()?.isLater).toBe(true);
+    expect(player.grader.unmet()?.isLater).toBe(true);
   });
 
   test('must survive a restart only if the goal says so', async () => {
@@ -117,7 +117,7 @@ describe('a repair', () => {
     for (const text of [marked, marked.replace('sh until', '$& restarted')]) {
       const { player, type } = await open(parse(text));
       await type('docker exec $(docker ps -q -f name=db) touch /tmp/mark');
-      const unmet = player.unmet();
+      const unmet = player.grader.unmet();
       outcomes.push(unmet && unmetText(unmet, true, 'en').found.text);
     }
     expect(outcomes).toEqual([
@@ -130,7 +130,7 @@ describe('a repair', () => {
     const { player } = await open(
       parse(exerciseText.replace('availability active {{node}}', '$&; docker service rm db')),
     );
-    expect(await player.solve()).toBe(true);
+    expect(await player.autoplay.solve()).toBe(true);
   });
 });
 
@@ -215,9 +215,9 @@ describe('shortcuts', () => {
   ])('the goal `%s` does not use `%s`', async (goal, command) => {
     const { player, type } = await open(withGoal(goal));
     await type(command);
-    expect(player.unmet()?.expected.text).toBe(goal);
+    expect(player.grader.unmet()?.expected.text).toBe(goal);
     await type(repair);
-    expect(await player.wait()).toBe(true);
+    expect(await player.autoplay.wait()).toBe(true);
   });
 
   test.each([
@@ -227,7 +227,7 @@ describe('shortcuts', () => {
   ])('after %s, the damage is %s', async (flags, damage) => {
     const { player, type } = await open(exercise);
     await type(`${repair}; docker service update ${flags} web`);
-    expect([player.unmet()?.damage?.kind, player.goal.isLost]).toEqual([damage, false]);
+    expect([player.grader.unmet()?.damage?.kind, player.goal.isLost]).toEqual([damage, false]);
   });
 
   test('lab repair is refused', async () => {
@@ -256,7 +256,7 @@ describe('shortcuts', () => {
 
   test("a goal's comment is its sentence, and a removed service is not said never to have existed", async () => {
     const { player } = await open(withGoal("echo ' # ' | grep -q x # `web` is up on {{node}}."));
-    const unmet = player.unmet();
+    const unmet = player.grader.unmet();
     expect(unmet?.expected.text).toBe("echo ' # ' | grep -q x");
     expect(unmet && unmetText(unmet, true, 'en').expected).toEqual([
       { kind: 'code', text: 'web' },

@@ -2,7 +2,8 @@
 
 import type { Session } from '../../../src/lab/session/session.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
-import type { Feedback, LessonPlayer, Unmet } from '../../../src/tools/lessons/player.ts';
+import type { Feedback, Unmet } from '../../../src/tools/lessons/grader.ts';
+import type { LessonPlayer } from '../../../src/tools/lessons/player.ts';
 import type { Reason } from '../../../src/tools/lessons/reason.ts';
 import { checkCause } from '../../audit/checks/causes.ts';
 import { Findings } from '../../audit/findings.ts';

@@ -11,7 +11,6 @@ import {
   withAttempt,
 } from '../../../src/tools/lessons/final-test.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
-import type { PlayerState } from '../../../src/tools/lessons/player.ts';
 import {
   isNewerProgress,
   openTests,
@@ -23,6 +22,7 @@ import {
   withoutBlankTests,
   withTest,
 } from '../../../src/tools/lessons/progress.ts';
+import type { PlayerState } from '../../../src/tools/lessons/step-state.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
 import { exerciseText, lessonText } from './lessons.ts';
 

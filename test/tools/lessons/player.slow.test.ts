@@ -20,7 +20,7 @@ test.each([
   player.runNext();
   expect(player.answer(2)).toBe(false);
   await player.finishCommands();
-  expect(await player.solve()).toBe(true);
+  expect(await player.autoplay.solve()).toBe(true);
   const { grade } = player.state;
   expect(grade).toMatchObject({ right: [1], isCorrect });
   expect(grade?.moments[0]?.text).toContain('docker kill');
@@ -29,27 +29,27 @@ test.each([
 
 test('other commands finish a step, and until then it says what is missing', async () => {
   const { player, type } = await open(first, { step: 1 });
-  expect(player.unmet()?.found).toContain('there is no service web');
+  expect(player.grader.unmet()?.found).toContain('there is no service web');
   await type('docker service create --name web nginx');
   expect(await player.poll()).toBe(false);
-  expect(player.isOnItsWay()).toBe(false);
-  expect(player.unmet()).toMatchObject({
+  expect(player.grader.isOnItsWay()).toBe(false);
+  expect(player.grader.unmet()).toMatchObject({
     expected: { text: 'lab expect tasks web 2' },
     found: expect.stringContaining('count 1'),
   });
   await type('docker service update -d --replicas 2 web');
-  expect(player.isOnItsWay()).toBe(true);
-  expect(await player.wait()).toBe(true);
+  expect(player.grader.isOnItsWay()).toBe(true);
+  expect(await player.autoplay.wait()).toBe(true);
   expect(player.nextBlock?.commands[0]?.text).toBe('docker service ps web');
-  await player.solve();
+  await player.autoplay.solve();
   player.next();
-  expect(player.unmet()?.found).toMatch(/^ID +NAME.*\n.*web\.1 .*Running/);
+  expect(player.grader.unmet()?.found).toMatch(/^ID +NAME.*\n.*web\.1 .*Running/);
 });
 
 test('a silent test shows what its pipeline gave', async () => {
   const until = fence('sh until', 'test "$(docker node ls -q | wc -l)" = 99');
   const { player } = await open(parseLesson('a.md', lessonText(until)));
-  expect(player.unmet()?.found).toMatch(/^\d$/);
+  expect(player.grader.unmet()?.found).toMatch(/^\d$/);
 });
 
 test('conditions leave no trace, even those that send requests', async () => {
@@ -63,8 +63,8 @@ test('conditions leave no trace, even those that send requests', async () => {
   const { player, session, type } = await open(parseLesson('a.md', lessonText(until)));
   await type('docker service update --publish-add 80:80 web');
   const before = session.save();
-  expect(player.unmet()?.expected.text).toBe('false');
-  expect(player.isOnItsWay()).toBe(false);
+  expect(player.grader.unmet()?.expected.text).toBe('false');
+  expect(player.grader.isOnItsWay()).toBe(false);
   expect(session.save()).toBe(before);
   expect(session.checks.failed).toEqual([]);
 });
@@ -77,7 +77,7 @@ test("conditions see the setup's functions, and do not depend on the learner's m
   await type('export DOCKER_CONTEXT=worker1; lab crash manager1');
   await type('ssh worker2');
   expect(player.isAtLoginShell).toBe(false);
-  expect(await player.wait()).toBe(true);
+  expect(await player.autoplay.wait()).toBe(true);
 });
 
 test('a step without a goal ends when its commands have run, typed or not', async () => {
@@ -86,7 +86,7 @@ test('a step without a goal ends when its commands have run, typed or not', asyn
   );
   await type('docker  ps');
   expect(await player.poll()).toBe(false);
-  expect(player.unmet()?.expected.text).toBe('docker node ls');
+  expect(player.grader.unmet()?.expected.text).toBe('docker node ls');
   player.runNext();
   await player.finishCommands();
   expect(await player.poll()).toBe(true);
@@ -95,7 +95,7 @@ test('a step without a goal ends when its commands have run, typed or not', asyn
 test('a what-if branch starts in the world in which its step starts', async () => {
   const played = await open(first);
   for (let i = 0; i < 2; i++) {
-    await played.player.solve();
+    await played.player.autoplay.solve();
     played.player.next();
   }
   const branch = await open(first, { step: 2, whatIf: 0 });
@@ -105,7 +105,7 @@ test('a what-if branch starts in the world in which its step starts', async () =
 
 test('lab explain answers in the language of the lesson', async () => {
   const { player, output } = await open(readLesson('docs/lessons/01-first-service/zh.md'), { step: 2 });
-  await player.solve();
+  await player.autoplay.solve();
   expect(output()).toContain('调度器');
   expect(player.state.grade?.moments[0]?.text).toContain('命令');
 });
@@ -115,13 +115,13 @@ test('a lesson can run a campaign, and replay its counterexample', inFullRun, as
     parseLesson('a.md', readFileSync('test/tools/lessons/campaign.md', 'utf8')),
   );
   const { now } = session.swarm.world;
-  expect(await player.solve()).toBe(true);
+  expect(await player.autoplay.solve()).toBe(true);
   expect(session.swarm.world.now).toBe(now);
   expect(output()).toMatch(/violated[\s\S]*5 seeds: \d passed, [1-5] failed/);
   await type('swarmlab campaign missing.sh');
   expect(output()).toContain('swarmlab: missing.sh: there is no such file');
   player.next();
-  expect(await player.solve()).toBe(true);
+  expect(await player.autoplay.solve()).toBe(true);
 });
 
 test('the decisive event is the one that the expected output names', async () => {
@@ -135,7 +135,7 @@ test('the decisive event is the one that the expected output names', async () =>
     fence('text', 'orchestrator creates web.2'),
   );
   const { player, output } = await open(parseLesson('a.md', text));
-  await player.solve();
+  await player.autoplay.solve();
   const { moments = [], at } = player.state.grade ?? {};
   expect(output()).toContain('runs web.2');
   expect(moments.at(-1)?.text).toBe('The orchestrator creates web.2 with nginx:latest.');
@@ -146,7 +146,7 @@ test('a goal sees the events from before it is evaluated', async () => {
   const goal = fence('sh until', 'docker events --since 0 --until 0s | grep -q replicas.new=2');
   const text = lessonText(fence('sh', 'docker service scale -d web=2'), goal);
   const { player, type } = await open(parseLesson('a.md', text));
-  expect(player.unmet()?.found).toContain('service create');
+  expect(player.grader.unmet()?.found).toContain('service create');
   await type('docker service scale -d web=2');
-  expect(await player.wait()).toBe(true);
+  expect(await player.autoplay.wait()).toBe(true);
 });

@@ -19,7 +19,7 @@ async function repaired(id: string, seed: string, commands: string, language: 'e
 
 /** Undefined if the repair counts. */
 async function refusal(id: string, seed: string, commands: string, language: 'en' | 'zh') {
-  const unmet = (await repaired(id, seed, commands, language)).unmet();
+  const unmet = (await repaired(id, seed, commands, language)).grader.unmet();
   const text = unmet && unmetText(unmet, true, language);
   return text && `${plainText(text.expected)} ${text.found.text}`;
 }
@@ -194,7 +194,7 @@ test.each(cases(someRepairs, moreRepairs))(
   inBothTiers,
   async (id, seed, commands, kinds) => {
     const player = await repaired(id, seed, commands, 'en');
-    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+    expect(await player.autoplay.wait(), player.grader.unmet()?.expected.text).toBe(true);
     const { tradeOffs = [] } = player.state;
     expect(tradeOffs.map(({ kind }) => kind)).toEqual(kinds);
     for (const tradeOff of tradeOffs) expect(plainText(lessonTexts.zh.tradeOff(tradeOff))).toMatch(/。$/);

@@ -33,16 +33,16 @@ async function sit(lesson: Lesson | string, step = 1, seed = '1') {
     finish: async (...commands: string[]): Promise<void> => {
       await type(...commands);
       await desk.wait();
-      expect(player.state.phase, player.unmet()?.expected.text).toMatch(/showing|done/);
+      expect(player.state.phase, player.grader.unmet()?.expected.text).toMatch(/showing|done/);
       await desk.next();
     },
     /** Plays the remaining steps with their own commands. */
     solveRest: async (): Promise<void> => {
-      do expect(await player.solve(), player.unmet()?.expected.text).toBe(true);
+      do expect(await player.autoplay.solve(), player.grader.unmet()?.expected.text).toBe(true);
       while (player.next());
     },
     told: async () => {
-      const feedback = await player.feedback();
+      const feedback = await player.grader.feedback();
       const { expected, found, reason, deadEnd } = feedbackText(feedback ?? expect.unreachable(), true, 'en');
       const text = `${plainText(expected)} ${found.text} ${plainText(reason ?? [])}`;
       return { text, deadEnd: deadEnd && plainText(deadEnd) };
@@ -66,7 +66,7 @@ describe('a state from which a later step fails', () => {
   test('does not end its step until it is corrected', async () => {
     const { player, type, told, finish, solveRest } = await sit(lesson);
     await type(global);
-    expect(await player.wait()).toBe(false);
+    expect(await player.autoplay.wait()).toBe(false);
     expect(await told()).toEqual({
       text: expect.stringMatching(
         /step 2 then failed.*You added --mode global.*taking back docker service create/,
@@ -83,13 +83,13 @@ describe('a state from which a later step fails', () => {
       'ssh worker1',
       'docker swarm join --token $(ssh manager1 docker swarm join-token -q worker) manager1:2377',
     );
-    expect([await player.wait(), player.isAtLoginShell]).toEqual([true, false]);
+    expect([await player.autoplay.wait(), player.isAtLoginShell]).toEqual([true, false]);
   });
 
   test('ends a step that no other follows, as in the final test', async () => {
     const { player, type } = await open(lesson, { step: 0 }, '1', { isLastStep: true });
     await type(global);
-    expect(await player.wait()).toBe(true);
+    expect(await player.autoplay.wait()).toBe(true);
   });
 });
 
@@ -109,7 +109,7 @@ test('the rest of a solution is tried, with the variables of its earlier lines',
     small(fence('sh solution', ...solution), fence('sh until', 'test -f web')),
   );
   await type('lab wait 1s', 'docker service remove web');
-  expect(await player.outlook()).toEqual({});
+  expect(await player.grader.outlook()).toEqual({});
 });
 
 test('suggested commands that have run too early may be repeated', async () => {
@@ -132,7 +132,7 @@ test('a correction finishes a step with a question, whose answer stays', async (
   player.answer(1);
   await type(createDb, 'docker service rm db', 'docker service scael web=3', 'docker service scale web=3');
   expect(player.state.phase).toBe('differs');
-  expect(differenceText(player.section, player.ownCommands, 'en').map(plainText)).toEqual([
+  expect(differenceText(player.section, player.commands.ownCommands, 'en').map(plainText)).toEqual([
     'You ran docker service scale with web=3 instead of web=2.',
   ]);
   await type('docker service update -d --replicas 0 web');
@@ -171,7 +171,7 @@ describe('in the course', inFullRun, () => {
   test('7: nothing about the drain is ticked before it', async () => {
     const { player, type } = await sit('7', 6);
     await type(availability('active', 'worker2'), 'docker service scale web=4');
-    expect(player.checklist()).toEqual([false, false, true, false, true]);
+    expect(player.grader.checklist()).toEqual([false, false, true, false, true]);
   });
 
   test.each([2, 5])('15.%i: a wrong image is corrected, and the later steps work', async (step) => {
@@ -188,7 +188,7 @@ describe('in the course', inFullRun, () => {
       'docker node update --label-add disk=ssd worker1',
     );
     await type(`${web} nginx`, 'lab wait 30s');
-    expect(differenceText(player.section, player.ownCommands, 'en').map(plainText)).toEqual([
+    expect(differenceText(player.section, player.commands.ownCommands, 'en').map(plainText)).toEqual([
       'You ran docker service create without --placement-pref spread=node.labels.rack.',
     ]);
     await finish('docker service rm web', `${web} --placement-pref spread=node.labels.rack nginx`);
@@ -232,7 +232,7 @@ describe('in the course', inFullRun, () => {
     async (step, cluster, crashed, checklist) => {
       const { player, type } = await sit('18', step);
       await type(cluster, `lab crash ${crashed}`, 'lab wait 1m');
-      expect([player.state.phase, player.checklist()]).toEqual(['working', checklist]);
+      expect([player.state.phase, player.grader.checklist()]).toEqual(['working', checklist]);
     },
   );
 
@@ -252,15 +252,15 @@ describe('in the course', inFullRun, () => {
   test('a repair may run a local build of its application, and no other', async () => {
     const { player, type } = await sit('e10', 1, '3');
     await type('docker service update -d --image mailer:2 mailer');
-    expect(player.unmet()?.damage).toBeUndefined();
+    expect(player.grader.unmet()?.damage).toBeUndefined();
     await type('docker service update -d --image registry.example.com/other:1 mailer');
-    expect(player.unmet()?.damage?.kind).toBe('application replaced');
+    expect(player.grader.unmet()?.damage?.kind).toBe('application replaced');
   });
 
   test('e10: no mail reaches the spool while no container runs', async () => {
     const { player, type } = await sit('e10', 1, '3');
     await type('docker service scale -d mailer=0', 'lab wait 10s');
-    expect(player.checklist().at(-1)).toBe(false);
+    expect(player.grader.checklist().at(-1)).toBe(false);
   });
 
   test('19.6 does not suggest to restart the destroyed machine', async () => {

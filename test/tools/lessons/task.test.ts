@@ -24,10 +24,10 @@ test('a task is a step with a hidden solution that is no repair', () => {
 
 test('the checklist follows the swarm', async () => {
   const { player, type } = await open(withTask(solution, goal('until guarded')), { step: 1 });
-  expect(player.checklist()).toEqual([false, true]);
+  expect(player.grader.checklist()).toEqual([false, true]);
   await type('docker service update -d --replicas 3 web');
-  expect(await player.wait()).toBe(true);
-  expect(player.checklist()).toEqual([true, true]);
+  expect(await player.autoplay.wait()).toBe(true);
+  expect(player.grader.checklist()).toEqual([true, true]);
   expect(player.state.tradeOffs).toBeUndefined();
 });
 

@@ -4,11 +4,12 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { afterEach, assert, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import type { LessonView } from '../../../src/apps/web/protocol.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
+import { Grader } from '../../../src/tools/lessons/grader.ts';
 import {
   commandBlocks,
   type Lesson,
@@ -17,7 +18,6 @@ import {
   sectionAt,
 } from '../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
-import { LessonPlayer } from '../../../src/tools/lessons/player.ts';
 import { mixUps, slipsOf } from '../../../src/tools/lessons/slips.ts';
 import { isHarmless } from '../../../src/tools/lessons/undo.ts';
 import { feedbackText } from '../../../src/tools/lessons/unmet-text.ts';
@@ -76,8 +76,8 @@ const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
 test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
-  const feedbacks = vi.spyOn(LessonPlayer.prototype, 'feedback');
-  const { page, run } = await openOnPage(text, step, seed);
+  const feedbacks = vi.spyOn(Grader.prototype, 'feedback');
+  const { page, run, player } = await openOnPage(text, step, seed);
   const view = (): LessonView => page.view() ?? expect.unreachable();
   const isWorking = (): boolean => view().state.phase === 'working';
   const context = `step ${step + 1}: ${line}`;
@@ -88,9 +88,8 @@ test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line
   };
   const audit = async (): Promise<void> => {
     if (view().unmet === undefined) await page.act({ do: 'check' });
-    const [feedback, player] = [await feedbacks.mock.results.at(-1)?.value, feedbacks.mock.contexts.at(-1)];
+    const feedback = await feedbacks.mock.results.at(-1)?.value;
     if (!isWorking() || feedback === undefined) return;
-    assert(player instanceof LessonPlayer);
     expect(view().unmet).toEqual(feedbackText(feedback, player.section.until.length > 0, 'en'));
     expect(falseClaimsIn(feedback, player, run.session), context).toEqual([]);
   };

@@ -99,10 +99,11 @@ export class LessonDialogue {
       const hasRunBlock = this.#player.nextBlock !== nextBlock;
       if (this.#player.state.phase !== 'working' || (await this.#endIfReached())) continue;
       // While a question is open, the feedback would give its answer away.
-      const { deadEnd, remedy } = this.#player.isAsking ? {} : await this.#player.outlook();
+      const { deadEnd, remedy } = this.#player.step.isAsking ? {} : await this.#player.grader.outlook();
       this.#offersRestart = deadEnd !== undefined;
       if (this.#offersRestart && wasDeadEnd) this.#suggest();
-      else if (deadEnd || remedy || this.#player.isStuck || this.#player.isRefused) await this.#explain();
+      else if (deadEnd || remedy || this.#player.grader.isStuck || this.#player.grader.isRefused)
+        await this.#explain();
       else if (hasRunBlock) this.#suggest();
       else this.#showGoal();
     }
@@ -138,7 +139,7 @@ export class LessonDialogue {
       this.#suggest();
     } else if (line === 'hint') {
       // The final test gives no hint for a question, because the hint would almost answer it.
-      const hint = this.#options.isTest && !this.#player.isRepair ? undefined : this.#player.hint();
+      const hint = this.#options.isTest && !this.#player.step.isRepair ? undefined : this.#player.hint();
       if (hint === undefined) this.#print.message(words.noHint);
       else this.#print.prose(words.hint, hint);
     } else if (line === 'help') {
@@ -158,13 +159,13 @@ export class LessonDialogue {
       else if (!this.#isFreePlay) this.#finish();
       return;
     }
-    if (this.#options.isTest && player.isAsking) return this.#suggest();
+    if (this.#options.isTest && player.step.isAsking) return this.#suggest();
     player.answer('skipped');
     // Run the suggested commands, unless the learner's own will reach the goal after a wait.
-    if (player.nextBlock !== undefined && !player.isOnItsWay()) {
+    if (player.nextBlock !== undefined && !player.grader.isOnItsWay()) {
       await this.#shell.runNext();
       if (await this.#endIfReached()) return;
-      if ((player.nextBlock !== undefined || player.isSolutionHidden) && !player.isStuck)
+      if ((player.nextBlock !== undefined || player.step.isSolutionHidden) && !player.grader.isStuck)
         return this.#suggest();
     }
     await this.#wait();
@@ -186,7 +187,7 @@ export class LessonDialogue {
     const position = whatIfs[index]?.position;
     if (player.answer(index)) {
       if (!(await this.#endIfReached())) this.#suggest();
-    } else if (player.isAsking)
+    } else if (player.step.isAsking)
       this.#print.message(this.#words.noSuchChoice(questionOf(player.section)?.choices.length ?? 0));
     else if (!this.#isFreePlay || whatIfs.length === 0) this.#suggest();
     else if (position === undefined) this.#print.message(this.#words.noSuchChoice(whatIfs.length));
@@ -221,7 +222,7 @@ export class LessonDialogue {
     this.#result.clear();
     this.#showSection();
     const hasCommands = this.#player.nextBlock !== undefined;
-    if (!(await this.#endIfReached()) && (this.#player.isAsking || !hasCommands)) this.#suggest();
+    if (!(await this.#endIfReached()) && (this.#player.step.isAsking || !hasCommands)) this.#suggest();
   }
 
   #showSection(): void {
@@ -241,7 +242,7 @@ export class LessonDialogue {
     const player = this.#player;
     const { lesson, section, state } = player;
     if (!isTask(lesson, state.position)) return;
-    const checklist = player.checklist();
+    const checklist = player.grader.checklist();
     if (equalData(checklist, this.#checklist)) return;
     this.#checklist = checklist;
     this.#print.labelled([
@@ -254,7 +255,8 @@ export class LessonDialogue {
 
   /** Says what Enter does next. */
   #suggest(): void {
-    const { isAsking, nextBlock, state, isSolutionHidden } = this.#player;
+    const { nextBlock, state } = this.#player;
+    const { isAsking, isSolutionHidden } = this.#player.step;
     const words = this.#words;
     if (this.#isFreePlay) this.#print.message(words.freePlay, 'dim');
     else if (state.phase === 'done')
@@ -273,7 +275,7 @@ export class LessonDialogue {
 
   async #explain(): Promise<void> {
     const words = this.#words;
-    const feedback = await this.#player.feedback();
+    const feedback = await this.#player.grader.feedback();
     this.#offersRestart = feedback?.deadEnd !== undefined;
     if (feedback === undefined) return this.#suggest();
     const { expected, found, reason, deadEnd } = feedbackText(
@@ -314,9 +316,9 @@ export class LessonDialogue {
   }
 
   #showDifference(): void {
-    const { lesson, section, ownCommands } = this.#player;
+    const { lesson, section, commands } = this.#player;
     this.#print.message(this.#words.differs, 'yellow');
-    const sentences = differenceText(section, ownCommands, lesson.language);
+    const sentences = differenceText(section, commands.ownCommands, lesson.language);
     this.#print.labelled(sentences.map((sentence) => ['- ', sentence]));
     this.#suggest();
   }

@@ -77,7 +77,7 @@ export class StepResult {
     this.#showVerdict(player);
   }
 
-  #showVerdict({ section, state, isRepair }: LessonPlayer): void {
+  #showVerdict({ step: { section, state, isRepair } }: LessonPlayer): void {
     const words = this.#words;
     if (state.grade === undefined) {
       if (section.until.length > 0) this.#print.message(isRepair ? words.repaired : words.stepDone, 'green');

@@ -130,7 +130,7 @@ export class LessonShell {
 
   /** Waits for the step's goal, or for Ctrl-C. */
   wait(): Promise<boolean> {
-    return this.player.wait(() => !this.#isInterrupted);
+    return this.player.autoplay.wait(() => !this.#isInterrupted);
   }
 
   get #prompt(): string {

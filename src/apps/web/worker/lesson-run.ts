@@ -289,7 +289,7 @@ export class LessonRun {
   /** Sends the view if it has changed. */
   sendView(): void {
     const { name, lesson, seed, isTest } = this.#choice;
-    const { state, section, isRepair, isCauseHidden, ownCommands } = this.#player;
+    const { state, section, isRepair, isCauseHidden } = this.#player.step;
     const unmet = this.#unmetNotice.text(lesson.language);
     const view = {
       name,
@@ -302,14 +302,14 @@ export class LessonRun {
       state,
       isDriving: this.#drive !== undefined,
       isBusy: !this.#hasEnded && !this.#player.isAtPrompt,
-      isQuestionOpen: this.#player.isQuestionOpen && this.#drive === undefined,
+      isQuestionOpen: this.#player.step.isQuestionOpen && this.#drive === undefined,
       hasDetour: this.#hasDetour,
       outputs: [...this.#outputs],
       ...(isTask(lesson, state.position) && { checklist: this.#checklist() }),
       tradeOffs: (state.tradeOffs ?? []).map((tradeOff) => lessonTexts[lesson.language].tradeOff(tradeOff)),
       ...(unmet && { unmet }),
       ...(state.phase === 'differs' && {
-        differences: differenceText(section, ownCommands, lesson.language),
+        differences: differenceText(section, this.#player.commands.ownCommands, lesson.language),
       }),
     };
     const text = JSON.stringify([view, lesson.language]);
@@ -329,7 +329,7 @@ export class LessonRun {
     const { state, isAtPrompt } = this.#player;
     const key = JSON.stringify([state.phase, this.run.lines.length, this.run.swarm.changes]);
     if (this.#cachedChecklist?.key !== key && isAtPrompt && this.#drive === undefined)
-      this.#cachedChecklist = { key, areMet: this.#player.checklist() };
+      this.#cachedChecklist = { key, areMet: this.#player.grader.checklist() };
     const goal = sectionAt(variantOf(lesson, seed), state.position)?.until ?? [];
     return goal.map((line, i) => ({
       text: conditionText(line, lesson.language),
@@ -341,7 +341,8 @@ export class LessonRun {
   async #poll(): Promise<void> {
     const player = this.#player;
     // The notice shows the error of a block. Below the block it would stay after the learner has corrected its cause.
-    if (player.hasBlockFailed && this.#outputIndex !== undefined) this.#outputs[this.#outputIndex] = '';
+    if (player.commands.hasBlockFailed && this.#outputIndex !== undefined)
+      this.#outputs[this.#outputIndex] = '';
     // While the result is shown, each poll runs one block.
     this.#recordOutputOf(player.state.phase === 'showing' ? player.nextBlock : undefined);
     const hasStepAdvanced = await player.poll();
@@ -356,7 +357,7 @@ export class LessonRun {
       return;
     }
     if (!player.isAtPrompt) return;
-    if (player.isRefused && this.#drive !== undefined)
+    if (player.grader.isRefused && this.#drive !== undefined)
       this.#drive = { ...this.#drive, deadline: Math.min(this.#drive.deadline, this.run.now + hopelessWait) };
     if (this.#awaitsOwnCommand) await this.#afterOwnCommand();
     else if (this.#drive !== undefined && !this.#drive.isWaiting) this.#afterCommands(this.#drive);
@@ -364,9 +365,10 @@ export class LessonRun {
 
   /** Goes on with the next block, stops before it, or starts to wait for the goal. */
   #afterCommands(drive: Drive): void {
-    const { nextBlock, waitLimit, isSolutionHidden } = this.#player;
+    const { nextBlock, step } = this.#player;
+    const { waitLimit } = this.#player.grader;
     // While the solution is hidden, the learner still has commands to find.
-    const hasRunAll = nextBlock === undefined && !isSolutionHidden;
+    const hasRunAll = nextBlock === undefined && !step.isSolutionHidden;
     const isStuck = waitLimit === 0;
     if (hasRunAll || drive.until === 'goal' || isStuck)
       this.#drive = { ...drive, deadline: this.run.now + waitLimit, isWaiting: true };
@@ -377,11 +379,11 @@ export class LessonRun {
   /** Waits for the goal if the learner's commands will reach it, and otherwise shows what is missing. */
   async #afterOwnCommand(): Promise<void> {
     this.#awaitsOwnCommand = false;
-    const isOnItsWay = this.#player.isOnItsWay();
+    const isOnItsWay = this.#player.grader.isOnItsWay();
     this.#unmetNotice.hide();
     if (isOnItsWay) this.#startDrive('goal');
     // Hide the unmet goal while a question is open, because it would give the answer away.
-    else if (!this.#player.isAsking) await this.#unmetNotice.show();
+    else if (!this.#player.step.isAsking) await this.#unmetNotice.show();
   }
 
   /** Sets the speed of the drive, or gives up at its deadline. */

@@ -2,7 +2,8 @@
 // commands or a wait have not reached the goal. While it is shown, it follows the world.
 
 import type { Language } from '../../../lab/base/language.ts';
-import type { Feedback, LessonPlayer } from '../../../tools/lessons/player.ts';
+import type { Feedback } from '../../../tools/lessons/grader.ts';
+import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { type FeedbackText, feedbackText } from '../../../tools/lessons/unmet-text.ts';
 
 /** The least wall-clock milliseconds between two evaluations. */
@@ -47,7 +48,7 @@ export class UnmetNotice {
     const { clock, isRepeating } = this.#controls;
     if (!this.#isShown || !this.#player.isAtPrompt || isRepeating()) this.invalidate();
     else if (this.#cached === undefined || clock() - this.#cached.at >= refreshInterval)
-      this.#cached = { feedback: await this.#player.feedback(), at: clock() };
+      this.#cached = { feedback: await this.#player.grader.feedback(), at: clock() };
   }
 
   /** Undefined while the notice is hidden or a command runs, and once the goal is reached. */

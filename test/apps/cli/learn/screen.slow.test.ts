@@ -76,7 +76,7 @@ test.each(tierItems(plays, { pathOf: ({ name }) => `docs/lessons/${name}` }))(
     const lesson = readLesson(join(folder, `${language}.md`));
     const words = messages[lesson.language];
     const ended: number[] = [];
-    await play(lesson, (output, { state, section, isAsking, isSolutionHidden, nextBlock }) => {
+    await play(lesson, (output, { step: { state, section, isAsking, isSolutionHidden }, nextBlock }) => {
       if (isAsking) return '1';
       if (state.phase !== 'done') return isSolutionHidden && nextBlock === undefined ? 'solution' : '';
       // On a screen, the ending waits for Enter.
@@ -105,7 +105,7 @@ test('lesson 9 draws the picture of each step, all of it in sight', async () => 
     ['Overlay network shop client.1', 'DNS: api is 10.0.1.2', 'intercepts virtual IP'],
     ['Overlay network shop client.1', '→ api.1: HTTP 200', '→ api.2: HTTP 200', '→ api.3: HTTP 200'],
   ];
-  await play(lesson, (output, { state, isAsking }) => {
+  await play(lesson, (output, { step: { state, isAsking } }) => {
     if (isAsking) return '1';
     if (state.phase !== 'done') return '';
     for (const text of pictures.shift() ?? []) expect(inSight(output)).toContain(squeezed(text));
