@@ -33,6 +33,8 @@ export interface SourceLine {
   readonly text: string;
   /** The comment at the end of a goal's line, which the learner reads in its place. */
   readonly comment?: string;
+  /** A line of an `sh always` block: a condition about the step's past, which stays false once it is false. */
+  readonly isAlways?: true;
 }
 
 export interface CommandBlock {

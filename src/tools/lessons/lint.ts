@@ -112,6 +112,7 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
     { line, text: `the view \`${view}\`` },
     ...before.flatMap(ofBlock),
     ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),
+    ...until.flatMap(({ line, isAlways }) => (isAlways ? { line, text: 'a line of `sh always`' } : [])),
     ...(isGuarded ? [{ line, text: 'a guarded goal' }] : []),
     ...labelled('the mistake', mistakes),
     ...after.flatMap(ofBlock),

@@ -262,10 +262,14 @@ class Parser {
         this.#requireStep(section, line, 'a wrong repair');
         section.wrongRepairs.push({ kind: 'commands', line, commands, expected: [] });
       } else if (flags.join(' ') === 'mistake') this.#mistakes(section, commands.map(withComment), line);
-      else if (!/^until(?: guarded)?(?: restarted)?$/.test(flags.join(' ')))
+      else if (flags.join(' ') === 'always') {
+        if (section.until.length === 0)
+          this.fail(line, 'an `sh always` block belongs below the `sh until` block');
+        section.until.push(...commands.map((each): SourceLine => ({ ...withComment(each), isAlways: true })));
+      } else if (!/^until(?: guarded)?(?: restarted)?$/.test(flags.join(' ')))
         this.fail(
           line,
-          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\`, \`sh wrong\` or \`sh mistake\``,
+          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh always\`, \`sh hidden\`, \`sh solution\`, \`sh wrong\` or \`sh mistake\``,
         );
       else {
         this.#requireStep(section, line, 'an `until` block');
