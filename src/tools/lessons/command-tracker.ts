@@ -43,9 +43,9 @@ export class CommandTracker {
     return uncorrected(this.#changes.flatMap(({ text, isRejected }) => (isRejected ? [] : text)));
   }
 
-  /** The virtual time of the learner's last command that may have changed something. */
-  get changedAt(): number | undefined {
-    return this.#changes.at(-1)?.at;
+  /** Whether the learner may have changed something since the last step that ended. */
+  get hasChanges(): boolean {
+    return this.#changes.length > 0;
   }
 
   /** A step has ended, so no later outcome is blamed on the learner's commands so far. */

@@ -27,6 +27,13 @@ export interface FailedCondition {
   readonly isAfterRestart?: true;
   /** What a repair has destroyed. The conditions may all hold. */
   readonly damage?: Damage;
+  /** The condition is a line of an `sh always` block, and has been false. */
+  readonly isBroken?: true;
+}
+
+/** Whether the goal can no longer become true. */
+export function isFinal({ damage, isBroken }: FailedCondition): boolean {
+  return isBroken === true || (damage !== undefined && isPermanent(damage));
 }
 
 /** The virtual time for which a command may run, and for which a player waits for the goal. */
@@ -68,6 +75,8 @@ export class Goal {
     const damageFailure = damage && { expected: first, found: '', isInvalid: false, damage };
     // A repair often stops a service for a moment, so report a failed condition before a stopped service.
     if (damage !== undefined && damage.kind !== 'stopped') return damageFailure;
+    const broken = this.#brokenCondition();
+    if (broken !== undefined) return broken;
     this.#sandbox.refresh();
     return this.failureInCopy() ?? damageFailure ?? this.#failureLater() ?? this.#failureOfFinalChecks(first);
   }
@@ -111,10 +120,20 @@ export class Goal {
     return this.#conditions.map(({ text }) => this.#sandbox.condition(text).succeeded);
   }
 
-  /** Whether a repair has destroyed something for good. */
+  /** Whether the goal can no longer become true: data or the swarm is lost, or a line of `sh always` has been false. */
   get isLost(): boolean {
     const damage = this.#safeguard?.damage();
-    return damage !== undefined && isPermanent(damage);
+    return (damage !== undefined && isPermanent(damage)) || this.#brokenCondition() !== undefined;
+  }
+
+  /** A line that prints an error proves nothing about the past, because it may only have missed a machine that is off. */
+  #brokenCondition(): FailedCondition | undefined {
+    for (const expected of this.#conditions.filter(({ isAlways }) => isAlways)) {
+      this.#sandbox.refresh();
+      const { succeeded, error, isInvalid } = this.#sandbox.condition(expected.text);
+      if (!succeeded && error === '') return { expected, found: '', isInvalid, isBroken: true };
+    }
+    return undefined;
   }
 
   /** Whether the goal is reached within `limit` if the learner only waits. */

@@ -7,7 +7,6 @@ import type { CommandTracker } from './command-tracker.ts';
 import { type FailedCondition, Goal, hopelessWait, stepTimeout } from './goal.ts';
 import { gradeOf, withMoments } from './grade.ts';
 import { linesOf, questionOf, solutionOf } from './lesson.ts';
-import type { Outlook } from './outlook.ts';
 import { type Reason, reasonFor } from './reason.ts';
 import { Safeguard } from './safeguard.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -24,7 +23,7 @@ export interface Unmet extends FailedCondition {
 }
 
 /** What a learner is told about a step that is not done. */
-export interface Feedback extends Outlook {
+export interface Feedback {
   readonly unmet: Unmet;
   readonly reason: Reason | undefined;
 }
@@ -105,12 +104,11 @@ export class Grader {
   }
 
   /** Describes the present; undefined if the goal is reached. Call it at a prompt. It is slow after each change. */
-  async feedback(): Promise<Feedback | undefined> {
+  feedback(): Feedback | undefined {
     const unmet = this.unmet();
     if (unmet === undefined) return undefined;
     const key = JSON.stringify([this.#step.state, this.#parts.session.swarm.changes, unmet]);
-    if (this.#feedback?.key !== key)
-      this.#feedback = { key, value: { unmet, reason: this.#reason(unmet), ...(await this.outlook()) } };
+    if (this.#feedback?.key !== key) this.#feedback = { key, value: { unmet, reason: this.#reason(unmet) } };
     return this.#feedback.value;
   }
 
@@ -126,11 +124,6 @@ export class Grader {
     return reasonFor(failure.expected.text, sandbox, session.swarm);
   }
 
-  /** Tries the rest of the step in copies of the world. Call it at a prompt. */
-  async outlook(): Promise<Outlook> {
-    return this.#step.isWorking ? await this.#parts.trials.outlook(this.#parts.commands) : {};
-  }
-
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
   isOnItsWay(): boolean {
     return this.#parts.commands.hasOwnCommands && !this.isRefused && this.goal.isReachedByWaiting();
@@ -141,7 +134,7 @@ export class Grader {
     return this.#parts.trials.refusal !== undefined;
   }
 
-  /** Whether waiting cannot help: a suggested command has failed, or a repair has destroyed something. */
+  /** Whether waiting cannot help: a suggested command has failed, or the goal is lost. */
   get isStuck(): boolean {
     const { goal } = this;
     if (!this.#step.isWorking) return false;
@@ -173,7 +166,7 @@ export class Grader {
       if (step.hasDiffered && (await trials.settlesAsWritten(question))) return;
       step.update({ phase: 'differs', grade: { ...grade, isCorrect: undefined } });
       step.hasDiffered = true;
-    } else if (commands.changedAt !== undefined && (await trials.spoilsLaterStep())) return;
+    } else if (commands.hasChanges && (await trials.spoilsLaterStep())) return;
     else {
       step.update({ phase: 'showing', commandsRun: linesOf(step.section).length, ...(grade && { grade }) });
       commands.acceptChanges();

@@ -164,7 +164,6 @@ export class LessonPlayer {
   /** Offers the hidden solution like suggested commands. */
   revealSolution(): void {
     this.#step.revealSolution();
-    this.#trials.forgetOutlook();
     this.#lockExplanations();
   }
 

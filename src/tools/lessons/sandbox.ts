@@ -15,7 +15,6 @@ import { commandLine } from '../../lab/shell/programs/docker.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
-import type { SourceLine } from './lesson.ts';
 import { type Observation, observationIn } from './observation.ts';
 
 export interface CommandResult {
@@ -145,19 +144,6 @@ export class Sandbox {
   /** Runs a command that may change the current copy and advance its time. */
   script(command: string): CommandResult {
     return this.#run(command, this.#writableSystem(), scriptTimeout);
-  }
-
-  /**
-   * Runs assignments on a copy, and returns commands that set the same values.
-   * @param before the copy is of the moment just before this virtual time. Default: it is of the present
-   */
-  declarations(assignments: readonly SourceLine[], before?: number): readonly string[] {
-    if (assignments.length === 0) return [];
-    const isPast = before !== undefined && before > 0 && before <= this.#original.swarm.world.now;
-    this.refresh(isPast ? before - 1 : undefined);
-    const texts = assignments.map(({ text }) => text);
-    const names = texts.map((text) => text.slice(0, text.indexOf('=')));
-    return [this.script(`{ ${texts.join('\n')}\n} > /dev/null; declare -p ${names.join(' ')}`).output];
   }
 
   #writableSystem(): System {

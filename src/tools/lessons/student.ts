@@ -5,7 +5,6 @@ import { Streams } from '../../simulation/sim/random.ts';
 import type { Feedback } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
 import { type Lesson, linesOf } from './lesson.ts';
-import { pause } from './outlook.ts';
 import { LessonPlayer } from './player.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
@@ -121,7 +120,7 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   const { player } = desk;
   const commands = linesOf(player.section).flatMap(({ line, text }) => {
     if (line !== slip?.meant.line) return text;
-    const undo = slip.undo === undefined ? [] : [slip.undo, pause];
+    const undo = slip.undo === undefined ? [] : [slip.undo, 'lab wait 1m'];
     return [slip.typed, `lab wait ${slip.isNoticedLate ? 30 : 2}s`, ...undo, text];
   });
   player.answer('skipped');
@@ -129,11 +128,10 @@ async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure
   for (const [i, command] of commands.entries()) {
     if (hasEnded(desk)) break;
     await desk.enter(command);
-    if (i < commands.length - 1 && demandedAfter === undefined && (await player.grader.outlook()).deadEnd)
-      demandedAfter = command;
+    if (i < commands.length - 1 && demandedAfter === undefined && player.goal.isLost) demandedAfter = command;
   }
   if (!hasEnded(desk)) await desk.wait();
-  if (!hasEnded(desk)) return { kind: 'refused', feedback: await player.grader.feedback() };
+  if (!hasEnded(desk)) return { kind: 'refused', feedback: player.grader.feedback() };
   return demandedAfter === undefined ? undefined : { kind: 'restart', after: demandedAfter };
 }
 

@@ -1,8 +1,8 @@
 // Tells a learner what a step expects and what is there, for the terminal and the playground.
 
-import { equalData } from '../../simulation/model/equal.ts';
-import { joined, type Sentence } from './catalogue/sentence.ts';
+import type { Sentence } from './catalogue/sentence.ts';
 import { lessonTexts } from './catalogue/texts.ts';
+import { isFinal } from './goal.ts';
 import { fileTest, goalText } from './goal-text.ts';
 import type { Feedback, Unmet } from './grader.ts';
 import type { Inline, Language, SourceLine } from './lesson.ts';
@@ -19,41 +19,22 @@ export interface UnmetText {
 }
 
 export interface FeedbackText extends UnmetText {
-  /** The cause, and then the remedy. */
   readonly reason?: Sentence;
-  /** Present if the step has to be restarted. It says why, unless `found` does. */
-  readonly deadEnd?: Sentence;
+  /** The goal can no longer become true, so the step has to be restarted. `found` says why. */
+  readonly deadEnd?: true;
 }
 
 /** @param hasGoal whether the step has an `until` block */
-export function feedbackText(feedback: Feedback, hasGoal: boolean, language: Language): FeedbackText {
-  const { unmet, reason, remedy } = feedback;
-  const t = lessonTexts[language].remedy;
-  const sentences = [
-    reason && reasonText(reason, language),
-    remedy && (remedy.kind === 'undo' ? t.undo(remedy.commands) : t.again),
-  ].filter((sentence) => sentence !== undefined);
-  const now = unmetText(unmet, hasGoal, language);
-  const deadEnd = deadEndText(feedback, now, language);
+export function feedbackText(
+  { unmet, reason }: Feedback,
+  hasGoal: boolean,
+  language: Language,
+): FeedbackText {
   return {
-    ...now,
-    ...(sentences.length > 0 && { reason: joined(sentences, language) }),
-    ...(deadEnd && { deadEnd }),
+    ...unmetText(unmet, hasGoal, language),
+    ...(reason && { reason: reasonText(reason, language) }),
+    ...(isFinal(unmet) && { deadEnd: true }),
   };
-}
-
-function deadEndText({ deadEnd }: Feedback, now: UnmetText, language: Language): Sentence | undefined {
-  const t = lessonTexts[language].deadEnd;
-  if (deadEnd === undefined) return undefined;
-  if (deadEnd.kind === 'damage') return [];
-  if (deadEnd.kind === 'waiting') return t.waiting;
-  const { kind, failure } = deadEnd;
-  const later = failure && unmetText(failure, true, language);
-  if (later === undefined || equalData(later, now)) return t[kind];
-  if (!equalData(later.expected, now.expected)) return [...t[kind], ...t.missed(later.expected)];
-  return later.found.kind === 'sentence'
-    ? [...t[kind], ...t.ended([{ kind: 'text', text: later.found.text }])]
-    : t[kind];
 }
 
 /** @param hasGoal whether the step has an `until` block */
@@ -63,6 +44,12 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
   const t = lessonTexts[language];
   const { notRun, noOutput, untrue, noFile, relapse, restart, commandsSucceed } = t;
   if (damage !== undefined) return damageText(damage, language);
+  if (unmet.isBroken)
+    return {
+      expected: conditionText(expected, language),
+      found: { kind: 'sentence', text: t.broken + t.startAgain },
+      isInvalid,
+    };
   if (laterStep !== undefined)
     return {
       expected: [{ kind: 'text', text: t.laterStepsWork }],

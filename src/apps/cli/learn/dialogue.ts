@@ -45,7 +45,7 @@ export class LessonDialogue {
   #shell: LessonShell;
   /** Which lines of a task's goal held when it was last shown. */
   #checklist: readonly boolean[] = [];
-  /** The learner has been told that the step cannot be finished, and has run no command since. */
+  /** The learner has been told that the goal can no longer become true, and has run no command since. */
   #offersRestart = false;
   /** The lesson or a what-if branch has ended. */
   #isFreePlay = false;
@@ -99,11 +99,10 @@ export class LessonDialogue {
       const hasRunBlock = this.#player.nextBlock !== nextBlock;
       if (this.#player.state.phase !== 'working' || (await this.#endIfReached())) continue;
       // While a question is open, the feedback would give its answer away.
-      const { deadEnd, remedy } = this.#player.step.isAsking ? {} : await this.#player.grader.outlook();
-      this.#offersRestart = deadEnd !== undefined;
+      const { goal, grader, step } = this.#player;
+      this.#offersRestart = !step.isAsking && goal.isLost;
       if (this.#offersRestart && wasDeadEnd) this.#suggest();
-      else if (deadEnd || remedy || this.#player.grader.isStuck || this.#player.grader.isRefused)
-        await this.#explain();
+      else if (grader.isStuck || grader.isRefused) this.#explain();
       else if (hasRunBlock) this.#suggest();
       else this.#showGoal();
     }
@@ -130,7 +129,7 @@ export class LessonDialogue {
       else this.#print.message(words.noSuchChoice(length));
     } else if (line === 'again') await this.#goTo(position);
     else if (line === 'skip') await this.#skip();
-    else if (line === 'why') await this.#explain();
+    else if (line === 'why') this.#explain();
     else if (line === 'evidence') this.#result.showEvidence();
     else if (line === 'show') this.#showSection();
     else if (line === 'solution') {
@@ -177,7 +176,7 @@ export class LessonDialogue {
     const waited = Math.round((this.#shell.now - startedAt) / second) * second;
     if (waited > 0) this.#print.message(this.#words.waited(formatDuration(waited)), 'dim');
     if (isReached) await this.#showResult();
-    else await this.#explain();
+    else this.#explain();
   }
 
   /** A typed number answers the open question or, in free play, picks a what-if branch. */
@@ -273,12 +272,12 @@ export class LessonDialogue {
     }
   }
 
-  async #explain(): Promise<void> {
+  #explain(): void {
     const words = this.#words;
-    const feedback = await this.#player.grader.feedback();
-    this.#offersRestart = feedback?.deadEnd !== undefined;
+    const feedback = this.#player.grader.feedback();
+    this.#offersRestart = this.#player.goal.isLost;
     if (feedback === undefined) return this.#suggest();
-    const { expected, found, reason, deadEnd } = feedbackText(
+    const { expected, found, reason } = feedbackText(
       feedback,
       this.#player.section.until.length > 0,
       this.#options.lesson.language,
@@ -291,7 +290,6 @@ export class LessonDialogue {
     ]);
     if (isTable) this.#print.output(found.text);
     if (reason !== undefined) this.#print.labelled([[words.reason, reason]]);
-    if (deadEnd?.length) this.#print.message('', undefined, deadEnd);
     this.#print.message(this.#offersRestart ? words.enterToRestart : words.stuck, 'dim');
   }
 

@@ -51,7 +51,7 @@ export class LessonRecorder {
     const run = this.#host.lesson()?.run;
     // The branch that `swarmlab run` has made is still there.
     if (run !== undefined) run.replay = undefined;
-    await this.#host.lesson()?.refreshView();
+    this.#host.lesson()?.refreshView();
     this.#send();
   }
 

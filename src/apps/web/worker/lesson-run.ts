@@ -187,7 +187,7 @@ export class LessonRun {
     this.run.isEnglish = false;
   }
 
-  async act(action: LessonAction): Promise<void> {
+  act(action: LessonAction): void {
     const player = this.#player;
     switch (action.do) {
       case 'answer':
@@ -213,7 +213,7 @@ export class LessonRun {
         this.#unmetNotice.hide();
         break;
       case 'check':
-        await this.#unmetNotice.show();
+        this.#unmetNotice.show();
         break;
       case 'next':
         if (player.state.phase !== 'done' || !player.next()) break;
@@ -256,11 +256,11 @@ export class LessonRun {
   }
 
   /** The learner has taken over the clock. */
-  async releaseClock(): Promise<void> {
+  releaseClock(): void {
     this.#drive = undefined;
     this.#runsForCommand = false;
     this.#unmetNotice.invalidate();
-    await this.#unmetNotice.refresh();
+    this.#unmetNotice.refresh();
     this.sendView();
   }
 
@@ -275,14 +275,14 @@ export class LessonRun {
       : await run.advance(Math.min(limit, this.#pollAt), mayContinue);
     if (this.#runsForCommand && !terminals.isBusy) this.#stop();
     if (!this.#hasEnded && !terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
-    await this.#adjustSpeed();
-    await this.refreshView();
+    this.#adjustSpeed();
+    this.refreshView();
     return isReached;
   }
 
   /** Like `sendView`, but first brings the notice of an unmet goal up to date. */
-  async refreshView(): Promise<void> {
-    await this.#unmetNotice.refresh();
+  refreshView(): void {
+    this.#unmetNotice.refresh();
     this.sendView();
   }
 
@@ -359,7 +359,7 @@ export class LessonRun {
     if (!player.isAtPrompt) return;
     if (player.grader.isRefused && this.#drive !== undefined)
       this.#drive = { ...this.#drive, deadline: Math.min(this.#drive.deadline, this.run.now + hopelessWait) };
-    if (this.#awaitsOwnCommand) await this.#afterOwnCommand();
+    if (this.#awaitsOwnCommand) this.#afterOwnCommand();
     else if (this.#drive !== undefined && !this.#drive.isWaiting) this.#afterCommands(this.#drive);
   }
 
@@ -377,24 +377,24 @@ export class LessonRun {
   }
 
   /** Waits for the goal if the learner's commands will reach it, and otherwise shows what is missing. */
-  async #afterOwnCommand(): Promise<void> {
+  #afterOwnCommand(): void {
     this.#awaitsOwnCommand = false;
     const isOnItsWay = this.#player.grader.isOnItsWay();
     this.#unmetNotice.hide();
     if (isOnItsWay) this.#startDrive('goal');
     // Hide the unmet goal while a question is open, because it would give the answer away.
-    else if (!this.#player.step.isAsking) await this.#unmetNotice.show();
+    else if (!this.#player.step.isAsking) this.#unmetNotice.show();
   }
 
   /** Sets the speed of the drive, or gives up at its deadline. */
-  async #adjustSpeed(): Promise<void> {
+  #adjustSpeed(): void {
     if (this.#drive === undefined) return;
     const { clock, setSpeed, skipsWaits } = this.#controls;
     const level = Math.floor((clock() - this.#drive.startedAt) / speedUpInterval);
     if (this.run.now < this.#drive.deadline) setSpeed(skipsWaits ? fullSpeed : (speeds[level] ?? fullSpeed));
     else {
       this.#stop();
-      await this.#unmetNotice.show();
+      this.#unmetNotice.show();
     }
   }
 

@@ -101,7 +101,7 @@ export class Lessons {
         if (this.shown === undefined) this.#show(lesson);
         if (this.#branches.past !== undefined) this.#host.seek(lesson.run.now);
         this.recorder.add(message);
-        await lesson.act(message.action);
+        lesson.act(message.action);
         return;
       case 'close-lesson':
         // The swarm of a test item would give its answer away.

@@ -28,10 +28,10 @@ export class UnmetNotice {
     this.#controls = controls;
   }
 
-  async show(): Promise<void> {
+  show(): void {
     this.#isShown = true;
     this.invalidate();
-    await this.refresh();
+    this.refresh();
   }
 
   hide(): void {
@@ -44,11 +44,11 @@ export class UnmetNotice {
   }
 
   /** Call it whenever time has passed. */
-  async refresh(): Promise<void> {
+  refresh(): void {
     const { clock, isRepeating } = this.#controls;
     if (!this.#isShown || !this.#player.isAtPrompt || isRepeating()) this.invalidate();
     else if (this.#cached === undefined || clock() - this.#cached.at >= refreshInterval)
-      this.#cached = { feedback: await this.#player.grader.feedback(), at: clock() };
+      this.#cached = { feedback: this.#player.grader.feedback(), at: clock() };
   }
 
   /** Undefined while the notice is hidden or a command runs, and once the goal is reached. */

@@ -75,11 +75,6 @@ export function Missing({ view: { unmet, isDriving, isRepair, state } }: StepPro
         )}
       </dl>
       {isInvalid && <p>{w.invalid}</p>}
-      {deadEnd !== undefined && (
-        <p>
-          <InlineText content={deadEnd} />
-        </p>
-      )}
       {!isDriving && deadEnd === undefined && !isRepair && (
         <button
           type="button"

@@ -5,7 +5,7 @@ import { ContainerTracker } from '../../../../lab/observe/running.ts';
 import type { Condition } from '../../../../lab/properties/conditions/condition.ts';
 import type { Session } from '../../../../lab/session/session.ts';
 import type { Damage } from '../../safeguard.ts';
-import { type Sentence, text } from '../sentence.ts';
+import { text } from '../sentence.ts';
 
 export const feedback = {
   notRun: 'This command has not run yet.',
@@ -19,6 +19,7 @@ export const feedback = {
   noFile: 'There is no such file.',
   relapse: 'That is true now, but it does not last.',
   restart: 'That is true now, but would not be again if the containers were killed.',
+  broken: 'That has been false during this step.',
   unharmed: 'Every service keeps its application and its data, and still runs.',
   startAgain: ' That cannot be undone, so start again.',
   damage: damageText,
@@ -30,18 +31,6 @@ export const feedback = {
     if (condition.kind !== 'running') return undefined;
     const { total, healthy } = ContainerTracker.of(swarm).count(condition.service);
     return `${condition.service} runs ${count(total, 'container')}${total > healthy ? `, ${total - healthy} of them not healthy` : ''}.`;
-  },
-  deadEnd: {
-    waiting: text`Waiting does not finish this step: a copy of your swarm has tried it.`,
-    commands: text`Neither waiting nor the suggested commands finish this step: a copy of your swarm has tried both.`,
-    solution: text`Neither waiting nor the lesson's own solution finishes this step: a copy of your swarm has tried both.`,
-    missed: (expected: Sentence) => text` After the commands, this was still not true there: ${expected}`,
-    ended: (found: Sentence) => text` With the commands, the copy ended like this: ${found}`,
-  },
-  remedy: {
-    undo: (commands: readonly string[]) =>
-      text`A copy of your swarm could finish this step after taking back ${commands.join('; ')}.`,
-    again: text`A copy of your swarm could finish this step by repeating its commands, so type them again.`,
   },
 
   otherTiming: text`Your commands ran at other times, or in another order.`,

@@ -16,6 +16,7 @@ export const feedback: typeof english = {
   noFile: '没有这个文件。',
   relapse: '此刻成立，但不能持续。',
   restart: '此刻成立，但如果容器被杀掉，就无法恢复。',
+  broken: '在这一步中，这一点曾经不成立。',
   unharmed: '所有服务照常运行，应用和数据都不变。',
   startAgain: '这无法撤销，请重新开始。',
   damage: damageText,
@@ -23,17 +24,6 @@ export const feedback: typeof english = {
   noSuchName: (kind, name, closest) =>
     `没有名为 ${name} 的${kind === 'service' ? '服务' : '机器'}${closest === undefined ? '' : `，只有名称相近的 ${closest}`}。`,
   observed,
-  deadEnd: {
-    waiting: text`等待无法完成这一步：已在你的集群的副本中试过。`,
-    commands: text`等待或运行建议的命令都无法完成这一步：两者都已在你的集群的副本中试过。`,
-    solution: text`等待或运行本课的解法都无法完成这一步：两者都已在你的集群的副本中试过。`,
-    missed: (expected) => text`运行命令之后，副本仍不满足：${expected}`,
-    ended: (found) => text`运行命令之后，副本的结果是：${found}`,
-  },
-  remedy: {
-    undo: (commands) => text`在你的集群的副本中，撤销 ${commands.join('; ')} 之后就能完成这一步。`,
-    again: text`在你的集群的副本中，重新运行这一步的命令就能完成，请再输入一次。`,
-  },
 
   otherTiming: text`你的命令运行的时机或顺序不同。`,
   alsoRan: (command) => text`你还运行了 ${command}。`,
