@@ -28,6 +28,17 @@ export class Autoplay {
     return true;
   }
 
+  /** Lets the learner's last command take effect. It stops early if the step ends. */
+  async settle(mayContinue: () => boolean = () => true): Promise<void> {
+    const { session, advance } = this.#host;
+    for (let left = this.#player.timeToSettle(); left > 0; left -= pollInterval)
+      if (
+        !(await advance(session.swarm.world.now + pollInterval, mayContinue)) ||
+        (await this.#player.poll())
+      )
+        return;
+  }
+
   /** Plays the rest of the section with the suggested commands. @returns whether it is done */
   async solve(): Promise<boolean> {
     const player = this.#player;

@@ -5,7 +5,7 @@ import type { CommandFailure } from '../../lab/bash/shell.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { BlockRun } from './block-run.ts';
 import type { StepState } from './step-state.ts';
-import { isHarmless, squeezed, uncorrected } from './undo.ts';
+import { isHarmless, isSameCommand, squeezed, uncorrected } from './undo.ts';
 
 interface OwnCommand {
   readonly text: string;
@@ -22,6 +22,8 @@ export class CommandTracker {
   hasOwnCommands = false;
   /** Whether the learner has entered any command of their own in this or an earlier section. */
   hasStrayed = false;
+  /** Whether no suggested command has run since the learner's last change. */
+  isLastChangeOwn = false;
   #step: StepState;
   /** The learner's own commands that may have changed something, since the last step that ended. */
   #changes: OwnCommand[] = [];
@@ -43,6 +45,11 @@ export class CommandTracker {
     return uncorrected(this.#changes.flatMap(({ text, isRejected }) => (isRejected ? [] : text)));
   }
 
+  /** The learner's last line, if it was a command of their own that may have changed something. */
+  get lastChange(): string | undefined {
+    return this.#lastChange?.isRejected === false ? this.#lastChange.text : undefined;
+  }
+
   /** Whether the learner may have changed something since the last step that ended. */
   get hasChanges(): boolean {
     return this.#changes.length > 0;
@@ -60,7 +67,7 @@ export class CommandTracker {
     this.#lastChange = undefined;
     if (squeezed(text) === '' || isUnfinished(text)) return;
     if (step.state.phase === 'differs' && isChange) step.reopen();
-    if (step.isWorking && squeezed(text) === squeezed(step.remaining[0]?.command.text ?? '')) {
+    if (step.isWorking && isSameCommand(text, step.remaining[0]?.command.text ?? '')) {
       this.countAsRun(1);
       return;
     }
@@ -69,6 +76,7 @@ export class CommandTracker {
     if (!isChange) return;
     this.#lastChange = { text, at: now, isRejected: false };
     this.#changes.push(this.#lastChange);
+    this.isLastChangeOwn = true;
   }
 
   onFailure(failure: CommandFailure, now: number): void {
@@ -83,6 +91,7 @@ export class CommandTracker {
     const step = this.#step;
     const block = step.remaining[0]?.block;
     this.#lastChange = undefined;
+    this.isLastChangeOwn = false;
     if (block !== this.running?.block) this.running = block && new BlockRun(block);
     step.update({ commandsRun: step.state.commandsRun + count });
   }

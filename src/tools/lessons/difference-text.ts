@@ -1,8 +1,19 @@
 // Says how the learner's experiment differs from the one that a step asks for.
 
 import type { Sentence } from './catalogue/sentence.ts';
-import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
-import { type Language, linesOf, type Section } from './lesson.ts';
+import { lessonTexts } from './catalogue/texts.ts';
+import { type Language, linesOf, type Section, type SourceLine } from './lesson.ts';
+import { squeezed } from './undo.ts';
+
+interface Difference {
+  readonly command: string;
+  /** The command without its arguments, such as `docker service create`. */
+  readonly name: string;
+  /** The most similar suggested command of that name, and the words in which the two differ. */
+  readonly closest:
+    | { readonly line: SourceLine; readonly added: readonly string[]; readonly missing: readonly string[] }
+    | undefined;
+}
 
 /** The most commands that are named. */
 const maxCommands = 3;
@@ -14,40 +25,53 @@ export function differenceText(
   language: Language,
 ): readonly Sentence[] {
   const t = lessonTexts[language];
-  const suggested = linesOf(section).map(({ text }) => wordsOf(text));
-  const sentences = typed
-    .map((command) => ofCommand(command, suggested, t))
-    .filter((each) => each !== undefined);
+  const sentences = differencesOf(section, typed).map(({ command, name, closest }) => {
+    if (closest === undefined) return t.alsoRan(command);
+    const [added, missing] = [closest.added.join(' '), closest.missing.join(' ')];
+    if (added === '') return t.ranWithout(name, missing);
+    return missing === '' ? t.ranWith(name, added) : t.ranInstead(name, added, missing);
+  });
   return sentences.length === 0 ? [t.otherTiming] : sentences.slice(-maxCommands);
 }
 
-function ofCommand(
-  command: string,
-  suggested: readonly (readonly string[])[],
-  t: LessonTexts,
-): Sentence | undefined {
+/** Whether a command is the step's last suggested one, with other arguments. */
+export function missesLastLine(section: Section, command: string): boolean {
+  const [difference] = differencesOf(section, [command]);
+  return difference?.closest !== undefined && difference.closest.line === linesOf(section).at(-1);
+}
+
+/** Leaves out the commands that do what a suggested one does, alone or together. */
+function differencesOf(section: Section, typed: readonly string[]): readonly Difference[] {
+  const all = typed.map((command) => differenceOf(command, linesOf(section)));
+  return all.filter(({ closest }) => {
+    if (closest === undefined || closest.added.length > 0) return true;
+    // `lab crash a` and `lab crash b` are the parts of `lab crash a b`.
+    const parts = all.flatMap(({ closest: other }) =>
+      other?.line === closest.line && other.added.length === 0 ? other : [],
+    );
+    return closest.missing.some((word) => parts.every(({ missing }) => missing.includes(word)));
+  });
+}
+
+function differenceOf(command: string, suggested: readonly SourceLine[]): Difference {
   const words = wordsOf(command);
   const name = words.slice(0, words[0] === 'docker' ? 3 : 2).join(' ');
   const [closest] = suggested
-    .filter((each) => `${each.join(' ')} `.startsWith(`${name} `))
-    .map((each) => ({ added: without(words, each), missing: without(each, words) }))
+    .map((line) => ({ line, meant: wordsOf(line.text) }))
+    .filter(({ meant }) => `${meant.join(' ')} `.startsWith(`${name} `))
+    .map(({ line, meant }) => ({ line, added: without(words, meant), missing: without(meant, words) }))
     .sort((a, b) => a.added.length + a.missing.length - b.added.length - b.missing.length);
-  if (closest === undefined) return t.alsoRan(command);
-  const { added, missing } = closest;
-  if (added === '' && missing === '') return undefined;
-  if (added === '') return t.ranWithout(name, missing);
-  if (missing === '') return t.ranWith(name, added);
-  return t.ranInstead(name, added, missing);
+  return { command, name, closest };
 }
 
-/** Whether a command waits for its service makes no difference. */
+/** Whether a command waits for its service makes no difference, and neither does the `=` after a flag. */
 function wordsOf(command: string): string[] {
-  return command
-    .replaceAll('\\\n', ' ')
-    .split(/\s+/)
-    .filter((word) => !['', '-d', '--detach'].includes(word));
+  return squeezed(command)
+    .replace(/( --[\w-]+)=/g, '$1 ')
+    .split(' ')
+    .filter((word) => !['-d', '--detach'].includes(word));
 }
 
-function without(words: readonly string[], others: readonly string[]): string {
-  return words.filter((word) => !others.includes(word)).join(' ');
+function without(words: readonly string[], others: readonly string[]): readonly string[] {
+  return words.filter((word) => !others.includes(word));
 }

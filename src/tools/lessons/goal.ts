@@ -8,7 +8,7 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import type { Section, SourceLine } from './lesson.ts';
 import type { Observation } from './observation.ts';
 import { type Damage, isPermanent, type Safeguard } from './safeguard.ts';
-import type { Sandbox } from './sandbox.ts';
+import type { Sandbox, Trace } from './sandbox.ts';
 
 export interface FailedCondition {
   /** The condition, as a line of the lesson file. */
@@ -17,6 +17,8 @@ export interface FailedCondition {
   readonly found: string;
   /** For a `lab expect`: the content of `found` as a sentence for the learner, in each language. */
   readonly observation?: Observation | undefined;
+  /** The output that the condition tests is left out, because it is JSON or would fill the screen. */
+  readonly isUnreadable?: true;
   /** The number that a condition with a sentence has counted and compared. */
   readonly count?: number;
   /** The condition is a mistake in the lesson. */
@@ -29,6 +31,8 @@ export interface FailedCondition {
   readonly damage?: Damage;
   /** The condition is a line of an `sh always` block, and has been false. */
   readonly isBroken?: true;
+  /** Absent if no condition has just failed, as after damage. */
+  readonly trace?: Trace;
 }
 
 /** Whether the goal can no longer become true. */
@@ -51,6 +55,13 @@ const sampleInterval = 3 * second;
 /** The time between two evaluations after the tasks were killed, which need time to restart. */
 const restartInterval = 10 * second;
 
+/** The most lines of output that a learner is shown. */
+const maxFoundLines = 15;
+
+function isReadable(output: string): boolean {
+  return !/^\s*(?:\{|\[\s*\{)/.test(output) && output.split('\n').length <= maxFoundLines;
+}
+
 export class Goal {
   readonly #mustSurviveRestart: boolean;
   readonly #conditions: readonly SourceLine[];
@@ -67,7 +78,7 @@ export class Goal {
     this.#safeguard = safeguard;
   }
 
-  /** The first condition that fails; undefined if the goal is reached. */
+  /** The first condition that fails; undefined if the goal is reached. The sandbox stays at the moment of the failure. */
   failure(): FailedCondition | undefined {
     const [first] = this.#conditions;
     if (first === undefined) return undefined;
@@ -97,21 +108,28 @@ export class Goal {
     }
     // Extracts COMMAND from `test "$(COMMAND)" = 3`, or from `COMMAND | grep -q x` with an optional `!`.
     const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
-    return source === undefined
-      ? failure
-      : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };
+    if (source === undefined) return failure;
+    const found = this.#sandbox.condition(source).output.trimEnd();
+    return isReadable(found) ? { ...failure, found } : { ...failure, isUnreadable: true };
   }
 
-  /** The first mistake whose condition holds once the attempt has settled. With `isInvalid`, it cannot be evaluated. */
+  /**
+   * The first mistake whose condition holds now, and still holds after `lookAhead`, so that it is no passing state.
+   * With `isInvalid`, its condition cannot be evaluated.
+   */
   mistake(): (SourceLine & { readonly isInvalid: boolean }) | undefined {
-    if (this.#mistakes.length === 0) return undefined;
-    this.#sandbox.refresh();
-    this.#sandbox.pass(lookAhead);
-    for (const mistake of this.#mistakes) {
-      const { succeeded, isInvalid } = this.#sandbox.condition(mistake.text);
-      if (succeeded || isInvalid) return { ...mistake, isInvalid };
-    }
-    return undefined;
+    const sandbox = this.#sandbox;
+    const evaluate = (mistake: SourceLine) => {
+      const { succeeded, isInvalid } = sandbox.condition(mistake.text);
+      return succeeded || isInvalid ? { ...mistake, isInvalid } : [];
+    };
+    const present = this.#mistakes.flatMap((mistake) => {
+      sandbox.refresh();
+      return evaluate(mistake);
+    });
+    if (present.length === 0) return undefined;
+    sandbox.pass(lookAhead);
+    return present.flatMap(evaluate)[0];
   }
 
   /** For each condition, whether it holds now. */
@@ -134,6 +152,19 @@ export class Goal {
       if (!succeeded && error === '') return { expected, found: '', isInvalid, isBroken: true };
     }
     return undefined;
+  }
+
+  /** The virtual time until the swarm's last change within `hopelessWait`, in whole polls. It is 0 for a swarm at rest. */
+  timeToSettle(): number {
+    const sandbox = this.#sandbox;
+    let time = 0;
+    sandbox.refresh();
+    for (let waited = pollInterval; waited <= hopelessWait; waited += pollInterval) {
+      const { changes } = sandbox.swarm;
+      sandbox.pass(pollInterval);
+      if (sandbox.swarm.changes !== changes) time = waited;
+    }
+    return time;
   }
 
   /** Whether the goal is reached within `limit` if the learner only waits. */
@@ -186,8 +217,8 @@ export class Goal {
   /** The first condition that fails in the sandbox's copy, as far as time has passed there. */
   failureInCopy(): FailedCondition | undefined {
     for (const expected of this.#conditions) {
-      const { succeeded, error, isInvalid, observation } = this.#sandbox.condition(expected.text);
-      if (!succeeded) return { expected, found: error, isInvalid, observation };
+      const { succeeded, error, isInvalid, observation, trace } = this.#sandbox.condition(expected.text);
+      if (!succeeded) return { expected, found: error, isInvalid, observation, trace };
     }
     return undefined;
   }

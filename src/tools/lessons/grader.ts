@@ -4,10 +4,11 @@
 import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { CommandTracker } from './command-tracker.ts';
+import { missesLastLine } from './difference-text.ts';
 import { type FailedCondition, Goal, hopelessWait, stepTimeout } from './goal.ts';
 import { gradeOf, withMoments } from './grade.ts';
 import { linesOf, questionOf, solutionOf } from './lesson.ts';
-import { type Reason, reasonFor } from './reason.ts';
+import { newTroubleTest, type Reason, reasonFor } from './reason.ts';
 import { Safeguard } from './safeguard.ts';
 import type { Sandbox } from './sandbox.ts';
 import type { StepState } from './step-state.ts';
@@ -25,7 +26,8 @@ export interface Unmet extends FailedCondition {
 /** What a learner is told about a step that is not done. */
 export interface Feedback {
   readonly unmet: Unmet;
-  readonly reason: Reason | undefined;
+  /** They describe the same moment as `unmet`. */
+  readonly reasons: readonly Reason[];
 }
 
 /** The parts of a player that a grader reads. */
@@ -47,10 +49,12 @@ export class Grader {
   readonly #safeguard: Safeguard | undefined;
   /** A snapshot of an exercise's swarm before the repair, for finding the trade-offs of the solution. */
   readonly #beforeRepair: Survey | undefined;
+  /** In a repair: whether a reason is about damage that the learner has done, and not about the hidden cause. */
+  readonly #isNewTrouble: ((reason: Reason) => boolean) | undefined;
   /** The swarm's change count and time at the goal's last evaluation; undefined if a command ran since. */
   #evaluated: { readonly changes: number; readonly at: number } | undefined;
   /** The last feedback, and a key for its state; undefined if a command ran since. */
-  #feedback: { readonly key: string; readonly value: Feedback } | undefined;
+  #feedback: { readonly key: string; readonly value: Feedback | undefined } | undefined;
 
   /** @param isAtStart false if the section began earlier. Nothing is guarded then, because its start is unknown */
   constructor(step: StepState, parts: PlayerParts, isAtStart: boolean) {
@@ -62,6 +66,7 @@ export class Grader {
     this.#parts = parts;
     this.#safeguard = isGuarded ? new Safeguard(session, solution) : undefined;
     this.#beforeRepair = isAtStart && isRepair ? surveyOf(session.swarm) : undefined;
+    this.#isNewTrouble = isAtStart && isRepair ? newTroubleTest(session.swarm) : undefined;
     this.goal = new Goal(section, sandbox, this.#safeguard);
   }
 
@@ -105,23 +110,36 @@ export class Grader {
 
   /** Describes the present; undefined if the goal is reached. Call it at a prompt. It is slow after each change. */
   feedback(): Feedback | undefined {
-    const unmet = this.unmet();
-    if (unmet === undefined) return undefined;
-    const key = JSON.stringify([this.#step.state, this.#parts.session.swarm.changes, unmet]);
-    if (this.#feedback?.key !== key) this.#feedback = { key, value: { unmet, reason: this.#reason(unmet) } };
+    const key = JSON.stringify([this.#step.state, this.#parts.session.swarm.world.now, this.isRefused]);
+    if (this.#feedback?.key !== key) {
+      const unmet = this.unmet();
+      this.#feedback = { key, value: unmet && { unmet, reasons: this.#reasons(unmet) } };
+    }
     return this.#feedback.value;
   }
 
-  /** The learner's mistake, or else why the first condition fails. */
-  #reason({ laterStep }: Unmet): Reason | undefined {
-    const { section, isRepair, isSolutionHidden } = this.#step;
-    const { commands, sandbox, session } = this.#parts;
+  /** The learner's mistake, or else why the first condition fails, and the slip in the learner's last command. */
+  #reasons({ laterStep }: Unmet): readonly Reason[] {
+    const { section, isCauseHidden } = this.#step;
+    const { commands, sandbox } = this.#parts;
     const mistake = commands.hasOwnCommands ? this.goal.mistake() : undefined;
-    if (mistake?.isInvalid === false) return { kind: 'mistake', mistake };
-    if (laterStep !== undefined) return { kind: 'difference', section, typed: commands.ownCommands };
-    const failure = isRepair && isSolutionHidden ? undefined : this.goal.failure();
-    if (failure === undefined || failure.damage !== undefined) return undefined;
-    return reasonFor(failure.expected.text, sandbox, session.swarm);
+    if (mistake?.isInvalid === false) return [{ kind: 'mistake', mistake }];
+    if (laterStep !== undefined) return [{ kind: 'difference', section, typed: commands.ownCommands }];
+    const failure = this.goal.failure();
+    if (failure?.trace === undefined) return [];
+    const reason = reasonFor(failure, sandbox.swarm);
+    if (isCauseHidden) return reason && this.#isNewTrouble?.(reason) ? [reason] : [];
+    return [reason, this.#slip()].filter((each) => each !== undefined);
+  }
+
+  /** Undefined in a task, where the difference would give the solution away. */
+  #slip(): Reason | undefined {
+    const { section, isSolutionHidden } = this.#step;
+    const { ownCommands, isLastChangeOwn } = this.#parts.commands;
+    const last = isLastChangeOwn && !isSolutionHidden ? ownCommands.at(-1) : undefined;
+    if (last === undefined || !missesLastLine(section, last) || this.goal.isReachedByWaiting())
+      return undefined;
+    return { kind: 'difference', section, typed: [last] };
   }
 
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */

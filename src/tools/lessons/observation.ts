@@ -7,6 +7,7 @@ import { factText } from '../../lab/commands/catalogue/zh/errors.ts';
 import { type Condition, nodeOf, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
 import type { Language } from './lesson.ts';
@@ -23,6 +24,9 @@ export function observationIn(session: Session): Observation | 'malformed' | und
   if (condition === undefined) return 'malformed';
   const missing = missingName(condition, session);
   if (missing !== undefined) return missing;
+  const node = nodeOf(condition);
+  if (node !== undefined && isInOtherSwarm(session.swarm.world, node))
+    return inEachLanguage((t) => t.inOtherSwarm(node));
   // A copy of the world knows its services only from a manager.
   if (found === undefined)
     return session.swarm.state() === undefined ? inEachLanguage((t) => t.noManager) : undefined;

@@ -204,11 +204,6 @@ export class LessonPlayer {
     return terminals.shellAt(firstMachine(session)) === this.#loginShell;
   }
 
-  /** Whether a command runs in the background. */
-  get hasJobs(): boolean {
-    return this.#host.terminals.jobs.areRunning();
-  }
-
   /** Whether no command is running or incomplete. */
   get isAtPrompt(): boolean {
     const { terminals, session } = this.#host;
@@ -233,6 +228,19 @@ export class LessonPlayer {
       this.#step.update({ phase: 'done' });
     }
     return this.state !== before;
+  }
+
+  /**
+   * The virtual time that should pass after the learner's last line, so that the feedback and the next command meet
+   * its effect, as they would in a real swarm. A lesson about Raft gets none after a `lab` command, because its faults
+   * have to follow each other within an election timeout.
+   */
+  timeToSettle(): number {
+    const { lastChange } = this.commands;
+    // A sandbox has no background jobs.
+    if (lastChange === undefined || !this.#step.isWorking || this.#host.terminals.jobs.areRunning()) return 0;
+    if (this.lesson.showsRaft && !/^\s*(?:docker|ssh|systemctl) /.test(lastChange)) return 0;
+    return this.goal.timeToSettle();
   }
 
   /** Advances time, by at most `stepTimeout`, until the typed commands end. @returns whether they have */

@@ -123,7 +123,10 @@ export class Playthrough {
     await player.finishCommands();
     if (this.#verifyEnded() && this.#verifyOutput([]) && player.goal.isReachedByWaiting())
       this.#fail(line, 'the wrong repair counts; add to the goal what it breaks or leaves broken');
-    else if (mistakeLine !== undefined) this.#checkMistake(line, 'the wrong attempt', mistakeLine);
+    else if (mistakeLine !== undefined) {
+      await this.#host.advance(this.#host.session.swarm.world.now + lookAhead, () => true);
+      this.#checkMistake(line, 'the wrong attempt', mistakeLine);
+    }
   }
 
   /** @param expected the line of the mistake that must be told. Default: none may be */

@@ -1,5 +1,6 @@
 // Tells a learner why a step of a lesson is not done yet. The goal of a step is a list of shell commands
-// (conditions) that must succeed. This file finds the reason why one of them fails.
+// (conditions) that must succeed. This file finds the reason why one of them has failed, in the same copy of the world
+// and at the same moment, with the code of `lab explain`.
 
 import { chinese } from '../../lab/explain/catalogue/chinese.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
@@ -16,8 +17,8 @@ import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { joined, type Sentence } from './catalogue/sentence.ts';
 import { differenceText } from './difference-text.ts';
+import type { FailedCondition } from './goal.ts';
 import { type Language, type Section, type SourceLine, withCode } from './lesson.ts';
-import type { Sandbox } from './sandbox.ts';
 
 export type Reason =
   /** A line of the step's `sh mistake` block. */
@@ -26,24 +27,49 @@ export type Reason =
   | { readonly kind: 'difference'; readonly section: Section; readonly typed: readonly string[] }
   | { readonly kind: 'cause'; readonly cause: Cause }
   /** What happened to a request that the condition has sent in a copy of the world. */
-  | { readonly kind: 'request'; readonly explanation: Draft };
+  | { readonly kind: 'request'; readonly explanation: Draft; readonly isFailed: boolean };
 
 /**
- * Explains the last request that a condition sends. If it sends none, finds a lost quorum, or an unhealthy service
- * that its commands name. Undefined if there is nothing to explain.
- * @param present the learner's swarm. A cause is read from it, because the sandbox's copy may be in the future
+ * Explains the last request that a condition has sent. If it has sent none, finds an unhealthy service that its
+ * commands name, or a lost quorum. Undefined if there is nothing to explain.
+ * @param copy the swarm in which the condition has just failed
  */
-export function reasonFor(condition: string, sandbox: Sandbox, present: Swarm): Reason | undefined {
-  const { words, hasRequested } = sandbox.condition(condition);
-  const record = hasRequested ? RunRecord.of(sandbox.swarm.world) : undefined;
+export function reasonFor({ expected, trace }: FailedCondition, copy: Swarm): Reason | undefined {
+  if (trace === undefined) return undefined;
+  const record = trace.hasRequested ? RunRecord.of(copy.world) : undefined;
   const request = record && requestsOf(record).at(-1);
   if (record !== undefined && request !== undefined) {
-    const subject = hasFailed(record, request) ? 'request' : 'request route';
-    return { kind: 'request', explanation: draftExplanation(record, subject) };
+    const isFailed = hasFailed(record, request);
+    const explanation = draftExplanation(record, isFailed ? 'request' : 'request route');
+    return { kind: 'request', explanation, isFailed };
   }
-  const names = words.flatMap((word) => word.split(/[ .:]/));
-  const cause = causeAmong(present, names) ?? quorumCause(present);
+  // A pattern of `grep` may be the only place that names the service.
+  const names = [...trace.words, expected.text].flatMap((word) => word.split(/[ .:'"]/));
+  const cause = troubleAmong(copy, names);
   return cause && { kind: 'cause', cause };
+}
+
+/** The failures of tasks that have been replaced are no reason, because the service runs now. */
+function troubleAmong(swarm: Swarm, names: readonly string[]): Cause | undefined {
+  const causes = [...new Set(names)].map((name) => causeAmong(swarm, [name]));
+  return causes.find((cause) => cause !== undefined && cause.kind !== 'replaced') ?? quorumCause(swarm);
+}
+
+/**
+ * Notes which services are well, and whether the managers are.
+ * @returns a test for whether a later reason is about one of them, and so gives away nothing that is wrong now
+ */
+export function newTroubleTest(swarm: Swarm): (reason: Reason) => boolean {
+  const hasQuorum = quorumCause(swarm) === undefined;
+  const names =
+    swarm
+      .state()
+      ?.list('service')
+      .map(({ spec }) => spec.name) ?? [];
+  const wellServices = names.filter((name) => causeAmong(swarm, [name]) === undefined);
+  return (reason) =>
+    reason.kind === 'cause' &&
+    ('service' in reason.cause ? wellServices.includes(reason.cause.service.spec.name) : hasQuorum);
 }
 
 export function reasonText(reason: Reason, language: Language): Sentence {
@@ -52,8 +78,10 @@ export function reasonText(reason: Reason, language: Language): Sentence {
     return joined(differenceText(reason.section, reason.typed, language), language);
   const catalogue = { en: english, zh: chinese }[language];
   if (reason.kind === 'request') {
-    const { line, chain } = localize(reason.explanation, catalogue);
-    return withCode(catalogue.sentences([line, chain.at(-1)?.sentence ?? '']));
+    const { line, chain, details = [] } = localize(reason.explanation, catalogue);
+    // The line of a failed request tells its outcome, and that of a route does not.
+    const more = reason.isFailed ? details[0] : chain.at(-1)?.sentence;
+    return withCode(catalogue.sentences([line, more ?? []].flat()));
   }
   const { line, details } = causeText(reason.cause);
   return withCode(catalogue.sentences([line, ...details.slice(0, 1)].map((each) => render(each, catalogue))));

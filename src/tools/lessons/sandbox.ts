@@ -17,6 +17,15 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { type Observation, observationIn } from './observation.ts';
 
+/** What a command has done in the copy. */
+export interface Trace {
+  /** The words of the programs that it has run. */
+  readonly words: readonly string[];
+  readonly hasRequested: boolean;
+  /** The virtual time of the copy at which it has ended. */
+  readonly endedAt: number;
+}
+
 export interface CommandResult {
   readonly succeeded: boolean;
   readonly output: string;
@@ -24,10 +33,7 @@ export interface CommandResult {
   readonly error: string;
   /** The command can never succeed: it is unknown, malformed or not read-only. */
   readonly isInvalid: boolean;
-  /** The words of the programs that it has run. */
-  readonly words: readonly string[];
-  /** Whether it has sent a request. */
-  readonly hasRequested: boolean;
+  readonly trace: Trace;
   /** If the error comes from `lab expect`: what it found, as a sentence for the learner. */
   readonly observation?: Observation | undefined;
 }
@@ -199,15 +205,15 @@ export class Sandbox {
       status === undefined ? 'the command does not end' : errors.text.replace(/^bash: line \d+: /gm, '');
     const observation = observationIn(this.#session);
     const isInvalid = status === 127 || observation === 'malformed' || invalidCommand.test(error);
+    const hasRequested = journal
+      .slice(inputs)
+      .some(({ input }) => input.kind === 'command' && input.body.kind === 'requests.start');
     const result = {
       succeeded: status === 0 && !isInvalid,
       output: output.text,
       error: error.trim(),
       isInvalid,
-      words,
-      hasRequested: journal
-        .slice(inputs)
-        .some(({ input }) => input.kind === 'command' && input.body.kind === 'requests.start'),
+      trace: { words, hasRequested, endedAt: this.now },
     };
     const isOnlyError = result.error !== '' && !result.error.includes('\n');
     return isOnlyError && !isInvalid ? { ...result, observation } : result;

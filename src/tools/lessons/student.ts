@@ -2,6 +2,7 @@
 // solution one line at a time, gets one of them wrong, and corrects it. The seed chooses the slips.
 
 import { Streams } from '../../simulation/sim/random.ts';
+import { isFinal } from './goal.ts';
 import type { Feedback } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
 import { type Lesson, linesOf } from './lesson.ts';
@@ -80,7 +81,7 @@ export async function playClumsily(open: OpenDesk, seed: string): Promise<Attend
   return { slips, findings };
 }
 
-/** A desk without a screen. As in a terminal, no virtual time passes while the student types. */
+/** A desk without a screen. As in a terminal, virtual time passes only until a command has taken effect. */
 export async function openDesk(lesson: Lesson, seed: string, step: number): Promise<Desk> {
   const host = createHost(lesson, seed, {
     print: (_machine, text, isTyped) => isTyped || player.onOutput(text),
@@ -96,6 +97,7 @@ export async function openDesk(lesson: Lesson, seed: string, step: number): Prom
       host.type(command);
       await player.finishCommands();
       await player.poll();
+      await player.autoplay.settle();
     },
     wait: async () => void (await player.autoplay.wait()),
     next: async () => {
@@ -143,8 +145,6 @@ function isRefusal(failure: Failure | undefined): boolean {
   return failure?.kind === 'refused';
 }
 
-function isExplained({ reason, unmet, remedy }: Feedback): boolean {
-  // Docker itself has rejected a command, as during an election, and the student is told to repeat it.
-  const isRepeatable = unmet.commandError !== undefined && remedy?.kind === 'again';
-  return reason?.kind === 'mistake' || unmet.damage !== undefined || isRepeatable;
+function isExplained({ reasons, unmet }: Feedback): boolean {
+  return reasons.some(({ kind }) => kind === 'mistake') || unmet.damage !== undefined || isFinal(unmet);
 }

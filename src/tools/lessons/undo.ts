@@ -1,5 +1,7 @@
 // What a learner's command changes, and which command takes that back.
 
+import { compareStrings } from '../../lab/base/wording.ts';
+
 /** Commands that only look or wait. */
 const harmless =
   /^(?:docker (?:\S+ )?(?:ls|ps|inspect|logs|info)|lab (?:wait|expect|explain|why-not|status|story|log|messages)|cat|ls|help|clear|curl|sleep)\b(?!.*\| *(?:xargs|tee|docker|bash|sh)\b)[^;&>\n]*$|^[\w -]+ --help$/;
@@ -25,9 +27,21 @@ export function isHarmless(command: string): boolean {
   return harmless.test(command.trim());
 }
 
+/** Whether a line waits for a time or a condition. Unlike `docker events` or `watch`, such a command ends by itself. */
+export function isWait(command: string): boolean {
+  return /(?:^|[;&]) *(?:lab wait|sleep) /.test(command);
+}
+
 /** A command on one line, with single spaces. */
 export function squeezed(command: string): string {
   return command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
+}
+
+/** The words of a command that only looks may come in any order, as in `inspect app --pretty`. */
+export function isSameCommand(one: string, other: string): boolean {
+  const normalized = (command: string): string =>
+    isHarmless(command) ? squeezed(command).split(' ').sort(compareStrings).join(' ') : squeezed(command);
+  return normalized(one) === normalized(other);
 }
 
 /** Undefined for a list or a pipeline, and if no command is known to take it back. */

@@ -1,6 +1,6 @@
 // Tells a learner what a step expects and what is there, for the terminal and the playground.
 
-import type { Sentence } from './catalogue/sentence.ts';
+import { joined, type Sentence } from './catalogue/sentence.ts';
 import { lessonTexts } from './catalogue/texts.ts';
 import { isFinal } from './goal.ts';
 import { fileTest, goalText } from './goal-text.ts';
@@ -26,13 +26,14 @@ export interface FeedbackText extends UnmetText {
 
 /** @param hasGoal whether the step has an `until` block */
 export function feedbackText(
-  { unmet, reason }: Feedback,
+  { unmet, reasons }: Feedback,
   hasGoal: boolean,
   language: Language,
 ): FeedbackText {
+  const sentences = reasons.map((reason) => reasonText(reason, language));
   return {
     ...unmetText(unmet, hasGoal, language),
-    ...(reason && { reason: reasonText(reason, language) }),
+    ...(sentences.length > 0 && { reason: joined(sentences, language) }),
     ...(isFinal(unmet) && { deadEnd: true }),
   };
 }
@@ -69,7 +70,12 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
       isInvalid,
     };
   // With a sentence in its place, the learner does not see the command that had no output.
-  const silent = expected.comment === undefined ? noOutput : count === undefined ? untrue : t.counted(count);
+  const silent =
+    expected.comment === undefined && !unmet.isUnreadable
+      ? noOutput
+      : count === undefined
+        ? untrue
+        : t.counted(count);
   const nothing = fileTest.test(expected.text) ? noFile : silent;
   const later = isAfterRestart ? restart : isLater && relapse;
   const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);

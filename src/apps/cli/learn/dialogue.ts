@@ -8,6 +8,7 @@ import { formatDuration, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Messages } from '../../../tools/lessons/catalogue/en/terminal.ts';
 import { differenceText } from '../../../tools/lessons/difference-text.ts';
+import type { Feedback } from '../../../tools/lessons/grader.ts';
 import {
   commandBlocks,
   isExercise,
@@ -98,6 +99,11 @@ export class LessonDialogue {
       this.#offersRestart = false;
       const hasRunBlock = this.#player.nextBlock !== nextBlock;
       if (this.#player.state.phase !== 'working' || (await this.#endIfReached())) continue;
+      await this.#shell.settle();
+      if (!this.#player.step.isWorking) {
+        await this.#showResult();
+        continue;
+      }
       // While a question is open, the feedback would give its answer away.
       const { goal, grader, step } = this.#player;
       this.#offersRestart = !step.isAsking && goal.isLost;
@@ -273,10 +279,14 @@ export class LessonDialogue {
   }
 
   #explain(): void {
-    const words = this.#words;
     const feedback = this.#player.grader.feedback();
     this.#offersRestart = this.#player.goal.isLost;
-    if (feedback === undefined) return this.#suggest();
+    if (feedback === undefined) this.#suggest();
+    else this.#showFeedback(feedback);
+  }
+
+  #showFeedback(feedback: Feedback): void {
+    const words = this.#words;
     const { expected, found, reason } = feedbackText(
       feedback,
       this.#player.section.until.length > 0,

@@ -128,6 +128,11 @@ export class LessonShell {
     return output.join('');
   }
 
+  /** Lets the learner's last command take effect, unless Ctrl-C is pressed. */
+  settle(): Promise<void> {
+    return this.player.autoplay.settle(() => !this.#isInterrupted);
+  }
+
   /** Waits for the step's goal, or for Ctrl-C. */
   wait(): Promise<boolean> {
     return this.player.autoplay.wait(() => !this.#isInterrupted);

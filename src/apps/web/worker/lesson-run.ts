@@ -1,7 +1,7 @@
 // A lesson in the playground. Loaded on demand. A lesson has its own branch: a run with its own timeline.
 //
 // The lesson controls the clock. Time stands still while the learner reads or types. It runs while a command of the
-// learner does, and during a "drive":
+// learner does, until that command has taken effect, and during a "drive":
 //
 //   1. The commands of a block (a group of suggested commands) run. For a solution, the later blocks run too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
@@ -27,7 +27,7 @@ import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { fittedTable } from '../../../tools/lessons/table.ts';
 import { isTask } from '../../../tools/lessons/task.ts';
-import { isHarmless } from '../../../tools/lessons/undo.ts';
+import { isHarmless, isWait } from '../../../tools/lessons/undo.ts';
 import { conditionText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
 import type { LessonAction, LessonView } from '../protocol.ts';
@@ -47,6 +47,8 @@ export interface LessonControls extends NoticeControls {
 const speeds = [2, 2, 5, 5, 10, 60, 60, 60];
 /** The speed after those. */
 const fullSpeed = 600;
+/** The speed at which a command of the learner takes effect. That lasts for at most a second. */
+const settleSpeed = 30;
 /** Wall-clock milliseconds. */
 const speedUpInterval = 1_000;
 /** Characters of output that are kept for each block. */
@@ -71,8 +73,9 @@ interface Drive {
    * - `block`: the drive stops, so that the learner can run the next one
    * - `goal`: it waits for the goal without the next one
    * - `solution`: it runs the next one
+   * - `rest`: no block runs, and the drive only lets a command of the learner take effect
    */
-  readonly until: 'block' | 'goal' | 'solution';
+  readonly until: 'block' | 'goal' | 'solution' | 'rest';
   /** Wall-clock time. */
   readonly startedAt: number;
   /** Virtual time. */
@@ -102,6 +105,8 @@ export class LessonRun {
   hasFreePlay = false;
   /** The clock runs only until the learner's command ends or asks for input. */
   #runsForCommand = false;
+  /** The wall-clock time at which the learner's running command began, if that command only waits. */
+  #waitStartedAt: number | undefined;
   /** The learner has run a command other than the suggested ones. */
   #hasDetour = false;
   /** Which conditions of the step's goal hold, and a key for the state in which they were evaluated. */
@@ -239,6 +244,7 @@ export class LessonRun {
     player.onCommand(this.#command);
     this.#pollAt = this.run.now;
     if (queryOutput === undefined) this.#unmetNotice.invalidate();
+    if (queryOutput === undefined && text.trim() !== '' && this.#drive?.until === 'rest') this.#stop();
     if (player.state.commandsRun > state.commandsRun) {
       this.#recordOutputOf(nextBlock);
       this.#recordOutput(queryOutput ?? '');
@@ -251,6 +257,7 @@ export class LessonRun {
       // After the end of the lesson, the swarm is the learner's, and time runs on.
       this.#runsForCommand = !(isLast && phase === 'done');
       this.hasFreePlay ||= !this.#runsForCommand && !isHarmless(text);
+      this.#waitStartedAt = this.#runsForCommand && isWait(text) ? this.#controls.clock() : undefined;
       this.#controls.setSpeed(1);
     }
   }
@@ -370,40 +377,47 @@ export class LessonRun {
     // While the solution is hidden, the learner still has commands to find.
     const hasRunAll = nextBlock === undefined && !step.isSolutionHidden;
     const isStuck = waitLimit === 0;
-    if (hasRunAll || drive.until === 'goal' || isStuck)
+    if (hasRunAll || drive.until === 'goal' || isStuck || this.#player.grader.isOnItsWay())
       this.#drive = { ...drive, deadline: this.run.now + waitLimit, isWaiting: true };
     else if (drive.until === 'solution') this.#runNext();
     else this.#stop();
   }
 
-  /** Waits for the goal if the learner's commands will reach it, and otherwise shows what is missing. */
+  /** Waits for the goal if the learner's commands will reach it. Otherwise it lets the last one take effect. */
   #afterOwnCommand(): void {
+    const player = this.#player;
     this.#awaitsOwnCommand = false;
-    const isOnItsWay = this.#player.grader.isOnItsWay();
-    this.#unmetNotice.hide();
-    if (isOnItsWay) this.#startDrive('goal');
-    // Hide the unmet goal while a question is open, because it would give the answer away.
-    else if (!this.#player.step.isAsking) this.#unmetNotice.show();
+    if (player.grader.isOnItsWay()) this.#startDrive('goal');
+    else this.#startDrive('rest', player.timeToSettle());
   }
 
-  /** Sets the speed of the drive, or gives up at its deadline. */
+  /** Sets the speed of the drive or of the learner's wait. At the drive's deadline, it shows what is missing. */
   #adjustSpeed(): void {
-    if (this.#drive === undefined) return;
-    const { clock, setSpeed, skipsWaits } = this.#controls;
-    const level = Math.floor((clock() - this.#drive.startedAt) / speedUpInterval);
-    if (this.run.now < this.#drive.deadline) setSpeed(skipsWaits ? fullSpeed : (speeds[level] ?? fullSpeed));
+    const drive = this.#drive;
+    if (drive === undefined) {
+      if (this.#runsForCommand && this.#waitStartedAt !== undefined) this.#speedUp(this.#waitStartedAt);
+    } else if (this.run.now < drive.deadline)
+      this.#speedUp(drive.startedAt, drive.until === 'rest' ? settleSpeed : 0);
     else {
       this.#stop();
-      this.#unmetNotice.show();
+      // Hide the unmet goal while a question is open, because it would give the answer away.
+      if (!this.#player.step.isAsking) this.#unmetNotice.show();
     }
   }
 
-  #startDrive(until: Drive['until']): void {
+  /** @param since the wall-clock time at which the wait began */
+  #speedUp(since: number, minSpeed = 0): void {
+    const { clock, setSpeed, skipsWaits } = this.#controls;
+    const level = Math.floor((clock() - since) / speedUpInterval);
+    setSpeed(skipsWaits ? fullSpeed : Math.max(minSpeed, speeds[level] ?? fullSpeed));
+  }
+
+  #startDrive(until: Drive['until'], duration = stepTimeout): void {
     this.#drive = {
       until,
       startedAt: this.#controls.clock(),
-      deadline: this.run.now + stepTimeout,
-      isWaiting: false,
+      deadline: this.run.now + duration,
+      isWaiting: until === 'rest',
     };
     this.#awaitsOwnCommand = false;
     this.#runsForCommand = false;

@@ -24,6 +24,7 @@ export const feedback = {
   startAgain: ' That cannot be undone, so start again.',
   damage: damageText,
   noManager: 'No manager runs.',
+  inOtherSwarm: (machine: string) => `${machine} is in another swarm now.`,
   noSuchName: (kind: 'service' | 'machine', name: string, closest: string | undefined) =>
     `There is no ${kind} ${name}${closest === undefined ? '' : `; the closest name is ${closest}`}.`,
   /** What a failed `lab expect` has observed. Undefined if its own message applies. */

@@ -21,6 +21,7 @@ export const feedback: typeof english = {
   startAgain: '这无法撤销，请重新开始。',
   damage: damageText,
   noManager: '没有管理节点在运行。',
+  inOtherSwarm: (machine) => `${machine} 现在属于另一个集群。`,
   noSuchName: (kind, name, closest) =>
     `没有名为 ${name} 的${kind === 'service' ? '服务' : '机器'}${closest === undefined ? '' : `，只有名称相近的 ${closest}`}。`,
   observed,
