@@ -5,12 +5,12 @@ import { computed, effect } from '@preact/signals';
 import { equalData } from '../../../../simulation/model/equal.ts';
 import { nextItem, withAttempt } from '../../../../tools/lessons/final-test.ts';
 import { testFor, withTest } from '../../../../tools/lessons/progress.ts';
-import type { LessonRecord } from '../../protocol.ts';
 import { awaitsExercise, lessonView } from '../state/lesson.ts';
 import { tell } from '../state/worker-link.ts';
 import type { CourseLesson } from './course.ts';
 import { currentProgress, progress, updateProgress } from './progress.ts';
 import { closeLesson, course, openAs, shownScore, takeReloaded } from './state.ts';
+import { keepWork, workIn } from './test-work.ts';
 
 /** The test that the open lesson is an item of. */
 export const currentTest = computed(() => {
@@ -29,9 +29,6 @@ export const awaitsPrediction = computed(() => {
   return isOpen && lessonView.value?.isQuestionOpen === true;
 });
 
-/** The last item that was open in each test, with the learner's work, by the seed of the test. */
-const records = new Map<string, LessonRecord>();
-
 /**
  * Opens the next item of a test, or the score of a finished one. After a reload, it opens the item that was open.
  * @param seed default: that of the open test, or of a new one
@@ -39,7 +36,7 @@ const records = new Map<string, LessonRecord>();
 export function continueTest(lessons: readonly CourseLesson[], seed?: string): void {
   const test = testFor(currentProgress(), lessons, seed);
   updateProgress((before) => withTest(before, test));
-  const [item, left, reloaded] = [nextItem(test), records.get(test.seed), takeReloaded()];
+  const [item, left, reloaded] = [nextItem(test), workIn(test.seed), takeReloaded()];
   const record = reloaded?.test === test.seed ? reloaded : left?.name === item?.name ? left : undefined;
   const lesson = lessons.find(({ name }) => name === (record ?? item)?.name);
   if (lesson !== undefined)
@@ -61,7 +58,7 @@ effect(() => {
   const seed = view?.record?.test;
   if (view?.record === undefined || seed === undefined || course.value.length === 0) return;
   const { name, lesson, state, record } = view;
-  records.set(seed, record);
+  keepWork(seed, record);
   const before = testFor(currentProgress(), course.value, seed);
   const after = withAttempt(before, name, lesson, state);
   if (!equalData(before, after)) updateProgress((stored) => withTest(stored, after));
