@@ -157,7 +157,8 @@ export class LessonDialogue {
   /** Enter: continues to the next step, restarts the step, runs the next block, or waits. */
   async #proceed(): Promise<void> {
     const player = this.#player;
-    if (player.state.phase === 'differs' || this.#offersRestart) return this.#goTo(player.state.position);
+    if (this.#offersRestart) return this.#goTo(player.state.position);
+    if (player.state.phase === 'differs') return this.#suggest();
     if (player.state.phase === 'done') {
       if (this.#options.isTest) this.#isTestItemOver = true;
       else if (player.next()) await this.#startSection();
@@ -266,7 +267,7 @@ export class LessonDialogue {
     if (this.#isFreePlay) this.#print.message(words.freePlay, 'dim');
     else if (state.phase === 'done')
       this.#print.message(this.#result.hasEvidence ? words.enterOrEvidence : words.enterToContinue, 'dim');
-    else if (state.phase === 'differs') this.#print.message(words.enterToRepeat, 'dim');
+    else if (state.phase === 'differs') this.#print.message(words.correctOrRepeat, 'dim');
     else if (this.#offersRestart) this.#print.message(words.enterToRestart, 'dim');
     else if (isAsking)
       this.#print.message(this.#options.isTest ? words.askTestAnswer : words.askAnswer, 'dim');

@@ -3,7 +3,7 @@
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { questionOf, whatIfsOf } from '../../../../tools/lessons/lesson.ts';
+import { type Position, questionOf, whatIfsOf } from '../../../../tools/lessons/lesson.ts';
 import { pace, part } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
 import { showsEverything } from '../state/subject.ts';
@@ -49,6 +49,21 @@ export function TradeOffs({ view: { tradeOffs } }: StepProps): JSX.Element | nul
   );
 }
 
+/** A restart discards the learner's work, so it is a minor choice while commands can still finish the step. */
+function RestartButton({
+  label,
+  position,
+}: {
+  readonly label: string;
+  readonly position: Position;
+}): JSX.Element {
+  return (
+    <button type="button" class="button second" onClick={() => replay({ kind: 'go-to-step', position })}>
+      {label}
+    </button>
+  );
+}
+
 export function Missing({ view: { unmet, isDriving, isRepair, state } }: StepProps): JSX.Element | null {
   const w = words.value;
   if (unmet === undefined) return null;
@@ -75,21 +90,13 @@ export function Missing({ view: { unmet, isDriving, isRepair, state } }: StepPro
         )}
       </dl>
       {isInvalid && <p>{w.invalid}</p>}
-      {!isDriving && deadEnd === undefined && !isRepair && (
-        <button
-          type="button"
-          class="button second"
-          onClick={() => replay({ kind: 'go-to-step', position: state.position })}
-        >
-          {w.restart}
-        </button>
-      )}
+      {!isDriving && !deadEnd && !isRepair && <RestartButton label={w.restart} position={state.position} />}
     </div>
   );
 }
 
 /** Why the prediction is not graded. */
-export function Differences({ view: { differences = [] } }: StepProps): JSX.Element {
+export function Differences({ view: { differences = [], state } }: StepProps): JSX.Element {
   const w = words.value;
   return (
     <div class="box differs">
@@ -102,6 +109,7 @@ export function Differences({ view: { differences = [] } }: StepProps): JSX.Elem
           </li>
         ))}
       </ul>
+      <RestartButton label={w.repeatExperiment} position={state.position} />
     </div>
   );
 }
@@ -128,6 +136,10 @@ function playFreely(): void {
   showsEverything.value = true;
   seek(end.value);
   tell({ kind: 'speed', speed: pace.value });
+  goToTerminal();
+}
+
+export function goToTerminal(): void {
   part.value = 'terminal';
   focusTerminal();
 }

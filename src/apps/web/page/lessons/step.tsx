@@ -17,7 +17,7 @@ import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
 import { dropSecondClick } from './double-click.ts';
 import { Reason } from './evidence.tsx';
 import { InlineText, ProseText } from './prose.tsx';
-import { Checklist, Differences, Ending, Missing, TradeOffs, Verdict } from './result.tsx';
+import { Checklist, Differences, Ending, goToTerminal, Missing, TradeOffs, Verdict } from './result.tsx';
 import {
   act,
   closeLesson,
@@ -162,7 +162,7 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   const { state, isDriving, isBusy, unmet, isRepair, isTest } = step.view;
   const restart = (): void => replay({ kind: 'go-to-step', position: state.position });
   if (isPreparing.value) return [w.preparing];
-  if (state.phase === 'differs') return [w.repeatExperiment, restart];
+  if (state.phase === 'differs') return [w.correctExperiment, goToTerminal];
   if (unmet?.deadEnd) return [isRepair ? w.restartExercise : w.restart, restart];
   if (state.phase === 'done') {
     if (isTest) return [leaveLabel(), leaveTestItem];
@@ -266,7 +266,7 @@ function Buttons(step: StepProps): JSX.Element {
         class={`button main ${action === undefined || isAsking(step) ? 'second' : ''}`}
         aria-disabled={action === undefined}
         // A restart discards the learner's work, so it takes a click.
-        aria-keyshortcuts={phase === 'differs' || view.unmet?.deadEnd ? undefined : 'ArrowRight'}
+        aria-keyshortcuts={view.unmet?.deadEnd ? undefined : 'ArrowRight'}
         onClick={action}
       >
         {label}

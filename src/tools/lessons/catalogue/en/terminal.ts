@@ -32,7 +32,7 @@ export const terminal = {
   solution: 'One solution:',
   reason: 'Reason: ',
   differs: 'Your prediction is not graded, because this was not the experiment that the question asks about.',
-  enterToRepeat: 'Correct that with commands of your own, or press Enter to restart the step.',
+  correctOrRepeat: 'Correct that with commands of your own, or type `again` to restart the step.',
   resumed: (step: number) => `Continuing at step ${step}. Type \`step 1\` to start over.`,
   usage: 'Press Enter to run the suggested commands, or type your own. `help` lists the lesson commands.',
   help: [

@@ -31,7 +31,7 @@ export const terminal: Messages = {
   solution: '参考解法：',
   reason: '原因：',
   differs: '你做的实验与题目所问的不同，所以不评判你的预测。',
-  enterToRepeat: '可以用自己的命令改正，也可以按回车重做这一步。',
+  correctOrRepeat: '可以用自己的命令改正，也可以输入 `again` 重做这一步。',
   resumed: (step) => `从第 ${step} 步继续。输入 \`step 1\` 可以从头开始。`,
   usage: '按回车运行建议的命令，也可以自己输入命令。输入 `help` 查看课程命令。',
   help: [

@@ -47,6 +47,7 @@ export const lessonTexts = {
   differs: 'Your prediction is not graded.',
   differsMore:
     'This was not the experiment that the question asks about. Correct it in the terminal, or run it again.',
+  correctExperiment: 'Correct it in the terminal',
   repeatExperiment: 'Run it again',
   damagedLink: 'The lesson in this link is damaged or cut short. Copy the whole link again.',
   noSuchFile: (path: string) =>

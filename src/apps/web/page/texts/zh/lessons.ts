@@ -45,6 +45,7 @@ export const lessonTexts: typeof english = {
   reason: '原因',
   differs: '不评判你的预测。',
   differsMore: '你做的实验与题目所问的不同。可以在终端里改正，也可以重做实验。',
+  correctExperiment: '在终端里改正',
   repeatExperiment: '重做实验',
   damagedLink: '链接里的课程已损坏或不完整，请重新复制完整的链接。',
   noSuchFile: (path) => `无法加载课程 ${path}。它必须是与本页面同一站点上的文件。`,
