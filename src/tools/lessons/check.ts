@@ -72,7 +72,7 @@ function problemOf(finding: Finding, line: number): Problem | undefined {
   const slips = finding.slips.map(({ typed, step: at }) => `\`${typed}\` in step ${at + 1}`).join(' and ');
   const cause = slips === '' ? 'when they are typed one at a time' : `after a student has corrected ${slips}`;
   if (finding.kind === 'restart') {
-    const message = `${step} demands a restart after \`${finding.after}\`, although its commands finish it ${cause}; write commands that also work from that state`;
+    const message = `${step} demands a restart after \`${finding.after}\`, although its commands finish it ${cause}; keep in \`sh always\` only the conditions that stay false`;
     return { line, message };
   }
   const refusal = `${step} refuses its right commands ${cause}`;

@@ -11,6 +11,8 @@ export interface Slip {
   readonly typed: string;
   /** What the student types before the right line. Undefined if the right line is correction enough. */
   readonly undo: string | undefined;
+  /** A command that leads from the slip to what was meant, without taking the slip back. */
+  readonly repair: string | undefined;
 }
 
 /** Commands in which a wrong node can be corrected. */
@@ -18,24 +20,36 @@ const namesNodes =
   /^(?:docker (?:service (?:create|update)|node (?:update|promote|demote))|lab (?:crash|isolate|close-port|open-port)) /;
 /** Commands in which a missing flag can be corrected. */
 const takesFlags =
-  /^(?:docker (?:service (?:create|update)|network create|stack deploy|swarm init|node rm)|tar) /;
+  /^(?:docker (?:service (?:create|update)|network create|stack deploy|swarm init|node rm)|lab node add|tar) /;
 /** Flags without a value. */
 const switches =
   /^(?:-[diqt]|--(?:attachable|autolock|detach|force|force-new-cluster|init|no-[\w-]+|prune|quiet|read-only|with-registry-auth)|-[\w-]+=.*)$/;
 /** Flags that change nothing in the swarm, or without which the student would not find the service again. */
 const keptFlags = /^(?:-[dq]|--(?:detach|quiet|name))\b/;
+/** Flags of `service create` that `service update` has with the suffix `-add`. */
+const listFlags = /^--(?:config|constraint|env|label|mount|network|placement-pref|publish|secret)$/;
+const longFlags: ReadonlyMap<string, string> = new Map([
+  ['-e', '--env'],
+  ['-p', '--publish'],
+]);
 
 export function slipsOf(lines: readonly SourceLine[], swarm: Swarm): Slip[] {
   return lines.flatMap((meant) => {
     const line = squeezed(meant.text);
     // Only a single command has a single correction.
     if (/[\n;&|<>$]/.test(meant.text.replace(/\\\n|'[^']*'/g, ''))) return [];
-    const words = line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
+    const words = wordsIn(line);
     const slips = (kind: Slip['kind'], all: readonly string[]): Slip[] =>
       all.map((typed) => {
         // The right update replaces an image and adds a flag, but it would keep the constraint of a wrong node.
         const isReplaced = line.startsWith('docker service update') && kind !== 'node';
-        return { kind, meant, typed, undo: isReplaced ? undefined : undoOf(typed) };
+        return {
+          kind,
+          meant,
+          typed,
+          undo: isReplaced ? undefined : undoOf(typed),
+          repair: repairOf(words, typed),
+        };
       });
     return [
       ...slips('image', withWrongImage(words)),
@@ -43,6 +57,33 @@ export function slipsOf(lines: readonly SourceLine[], swarm: Swarm): Slip[] {
       ...slips('flag', takesFlags.test(line) ? withoutFlag(words) : []),
     ];
   });
+}
+
+function wordsIn(line: string): readonly string[] {
+  return line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
+}
+
+/** Undefined if only a new object helps, as after a missing `--mode`. */
+function repairOf(meant: readonly string[], typedLine: string): string | undefined {
+  const typed = wordsIn(typedLine);
+  const line = meant.join(' ');
+  const [, manager] = /^lab node add (\S+) --role manager$/.exec(line) ?? [];
+  if (manager !== undefined) return `docker node promote ${manager}`;
+  const [, service] = /^docker service create .*--name (\S+)/.exec(line) ?? [];
+  if (service === undefined) return undefined;
+  const update = (...flags: readonly string[]): string =>
+    ['docker service update -d', ...flags, service].join(' ');
+  const at = meant.findIndex((word, i) => word !== typed[i]);
+  const [before, right = '', wrong = ''] = [meant[at - 1], meant[at], typed[at]];
+  if (typed.length === meant.length) {
+    if (before === '--constraint') return update('--constraint-rm', wrong, '--constraint-add', right);
+    return at === flagsIn(meant).end ? update('--image', right) : undefined;
+  }
+  // Two equal flags in a row first differ in their values.
+  const start = right.startsWith('-') ? at : at - 1;
+  const [flag = '', ...value] = meant.slice(start, start + meant.length - typed.length);
+  const name = longFlags.get(flag) ?? flag;
+  return name === '--mode' ? undefined : update(listFlags.test(name) ? `${name}-add` : name, ...value);
 }
 
 /**

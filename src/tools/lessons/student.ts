@@ -1,11 +1,12 @@
 // A clumsy student, who tests that a lesson survives slips. In each step, the student types the commands or the
-// solution one line at a time, gets one of them wrong, and corrects it. The seed chooses the slips.
+// solution one line at a time, gets one of them wrong, and corrects it: by taking it back, or by a command that
+// repairs its result. The seed chooses the slips.
 
 import { Streams } from '../../simulation/sim/random.ts';
 import { isFinal } from './goal.ts';
 import type { Feedback } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
-import { type Lesson, linesOf } from './lesson.ts';
+import { type Lesson, linesOf, type SourceLine } from './lesson.ts';
 import { LessonPlayer } from './player.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
@@ -29,6 +30,8 @@ interface StepSlip extends Slip {
   readonly step: number;
   /** Whether the student lets the slip take its full effect before correcting it. */
   readonly isNoticedLate: boolean;
+  /** Whether the student tries `repair` first. If the step then stays open, the slip is taken back after all. */
+  readonly triesRepair: boolean;
 }
 
 export type Finding = {
@@ -49,6 +52,9 @@ interface Attendance {
   readonly slips: readonly StepSlip[];
   readonly findings: readonly Finding[];
 }
+
+/** Long enough for an election, or for a machine to return. */
+const pause = 'lab wait 1m';
 
 /** Plays each step with the slips so far. If the step is refused, retries it with only its own slip, and then with none. */
 export async function playClumsily(open: OpenDesk, seed: string): Promise<Attendance> {
@@ -115,26 +121,42 @@ function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
   const all = slipsOf(linesOf(desk.player.section), desk.session.swarm);
   const kind = pick([...new Set(all.map((each) => each.kind))]);
   const slip = pick(all.filter((each) => each.kind === kind));
-  return slip === undefined ? [] : [{ ...slip, step, isNoticedLate: stream.draw(2) === 1 }];
+  if (slip === undefined) return [];
+  const isNoticedLate = stream.draw(2) === 1;
+  // A step without a goal needs its own commands.
+  const mayRepair = slip.repair !== undefined && desk.player.section.until.length > 0;
+  return [{ ...slip, step, isNoticedLate, triesRepair: mayRepair && stream.draw(3) > 0 }];
 }
 
 async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure | undefined> {
   const { player } = desk;
-  const commands = linesOf(player.section).flatMap(({ line, text }) => {
-    if (line !== slip?.meant.line) return text;
-    const undo = slip.undo === undefined ? [] : [slip.undo, 'lab wait 1m'];
-    return [slip.typed, `lab wait ${slip.isNoticedLate ? 30 : 2}s`, ...undo, text];
-  });
-  player.answer('skipped');
+  const lines = linesOf(player.section).map(({ text }) => text);
   let demandedAfter: string | undefined;
-  for (const [i, command] of commands.entries()) {
-    if (hasEnded(desk)) break;
-    await desk.enter(command);
-    if (i < commands.length - 1 && demandedAfter === undefined && player.goal.isLost) demandedAfter = command;
-  }
-  if (!hasEnded(desk)) await desk.wait();
+  const typeAndWait = async (commands: readonly string[]): Promise<void> => {
+    for (const command of commands) {
+      if (hasEnded(desk)) return;
+      await desk.enter(command);
+      if (!hasEnded(desk) && player.goal.isLost) demandedAfter ??= command;
+    }
+    if (!hasEnded(desk)) await desk.wait();
+  };
+  player.answer('skipped');
+  for (const commands of slip === undefined ? [lines] : attemptsAfter(slip, linesOf(player.section)))
+    await typeAndWait(commands);
+  // Docker may have rejected a right command, as during an election, so the student repeats the commands.
+  if (player.commands.error !== undefined) await typeAndWait([pause, ...lines]);
   if (!hasEnded(desk)) return { kind: 'refused', feedback: player.grader.feedback() };
   return demandedAfter === undefined ? undefined : { kind: 'restart', after: demandedAfter };
+}
+
+/** What the student types in a step with a slip. The second attempt, if there is one, follows a repair that has failed. */
+function attemptsAfter(slip: StepSlip, lines: readonly SourceLine[]): readonly (readonly string[])[] {
+  const at = lines.findIndex(({ line }) => line === slip.meant.line);
+  const texts = lines.map(({ text }) => text);
+  const start = [...texts.slice(0, at), slip.typed, `lab wait ${slip.isNoticedLate ? 30 : 2}s`];
+  const undoing = [...(slip.undo === undefined ? [] : [slip.undo, pause]), ...texts.slice(at)];
+  if (!slip.triesRepair || slip.repair === undefined) return [[...start, ...undoing]];
+  return [[...start, slip.repair, ...texts.slice(at + 1)], undoing];
 }
 
 function hasEnded({ player }: Desk): boolean {

@@ -98,7 +98,7 @@ test('lesson 5.1 shows a mistyped constraint, and 5.2 soon gives up with the rea
   const startedAt = session.swarm.world.now;
   expect(await player.autoplay.solve()).toBe(false);
   expect(session.swarm.world.now - startedAt).toBeLessThan(minute);
-  const { reason } = (await player.grader.feedback()) ?? {};
+  const [reason] = player.grader.feedback()?.reasons ?? [];
   expect(plainText(reason ? reasonText(reason, 'en') : [])).toMatch(/disk==sdd.*disk==ssd/);
 });
 

@@ -41,11 +41,11 @@ async function sit(lesson: Lesson | string, step = 1, seed = '1') {
       do expect(await player.autoplay.solve(), player.grader.unmet()?.expected.text).toBe(true);
       while (player.next());
     },
-    told: async () => {
-      const feedback = await player.grader.feedback();
+    told: () => {
+      const feedback = player.grader.feedback();
       const { expected, found, reason, deadEnd } = feedbackText(feedback ?? expect.unreachable(), true, 'en');
       const text = `${plainText(expected)} ${found.text} ${plainText(reason ?? [])}`;
-      return { text, deadEnd: deadEnd && plainText(deadEnd) };
+      return { text, deadEnd };
     },
   };
 }
@@ -67,10 +67,8 @@ describe('a state from which a later step fails', () => {
     const { player, type, told, finish, solveRest } = await sit(lesson);
     await type(global);
     expect(await player.autoplay.wait()).toBe(false);
-    expect(await told()).toEqual({
-      text: expect.stringMatching(
-        /step 2 then failed.*You added --mode global.*taking back docker service create/,
-      ),
+    expect(told()).toEqual({
+      text: expect.stringMatching(/step 2 then failed.*You added --mode global to docker service create\.$/),
       deadEnd: undefined,
     });
     await finish('docker service rm db', createDb);
@@ -93,31 +91,36 @@ describe('a state from which a later step fails', () => {
   });
 });
 
-test('a dead end is one, and quotes no error of a command that was not typed', async () => {
-  const { type, told } = await sit(
+test('a goal that the solution cannot reach any more demands no restart', async () => {
+  const { type, told, finish } = await sit(
     small(fence('sh solution', 'docker service scale -d web=2'), fence('sh until', 'lab expect tasks web 2')),
   );
   await type('docker service rm web');
-  expect((await told()).deadEnd).toBe(
-    "Neither waiting nor the lesson's own solution finishes this step: a copy of your swarm has tried both.",
-  );
+  expect(told()).toEqual({ text: expect.stringContaining('There is no service web.'), deadEnd: undefined });
+  await finish('docker service create -d --name web --replicas 2 nginx');
 });
 
-test('the rest of a solution is tried, with the variables of its earlier lines', async () => {
-  const solution = ['name=$(docker service ls --format {{.Name}})', 'docker service rm $name', 'touch $name'];
-  const { type, player } = await sit(
-    small(fence('sh solution', ...solution), fence('sh until', 'test -f web')),
-  );
-  await type('lab wait 1s', 'docker service remove web');
-  expect(await player.grader.outlook()).toEqual({});
-});
-
-test('suggested commands that have run too early may be repeated', async () => {
+test('a line of `sh always` ends a step for good, unless it has failed with an error', async () => {
   const { type, told } = await sit(
-    small(fence('sh', 'docker service scale -d web=2'), fence('sh until', 'lab expect tasks web 2')),
+    small(fence('sh until', 'test -f done'), fence('sh always', 'test "$(cat log)" = fine # All is fine.')),
   );
-  await type('docker service scale -d web=2', 'docker service scale --detach web=1');
-  expect(await told()).toEqual({ text: expect.stringContaining('type them again'), deadEnd: undefined });
+  expect(told().deadEnd).toBeUndefined();
+  await type('echo outage > log');
+  expect(told()).toEqual({
+    text: 'All is fine. That has been false during this step. That cannot be undone, so start again. ',
+    deadEnd: true,
+  });
+});
+
+test('a mistake is told only if it is true now, and lasts', async () => {
+  const mistakes = [
+    'test $(date +%s) -gt $(($(echo $STEP_START | cut -d. -f1) + 60)) # Later.',
+    'test $(date +%s) -lt $(($(echo $STEP_START | cut -d. -f1) + 60)) # Passing.',
+    'true # Lasting.',
+  ];
+  const { type, told } = await sit(small(fence('sh mistake', ...mistakes), fence('sh until', 'test -f a')));
+  await type('touch b');
+  expect(told().text).toMatch(/Lasting\.$/);
 });
 
 test('a correction finishes a step with a question, whose answer stays', async () => {
@@ -141,11 +144,11 @@ test('a correction finishes a step with a question, whose answer stays', async (
   expect(player.state.grade).toMatchObject({ right: [0], isCorrect: false });
 });
 
-test('on the page, no time passes between commands, or while one is incomplete', async () => {
+test('on the page, time passes only until a command has taken effect, and not while one is incomplete', async () => {
   const { enter, session } = await openPageDesk(lessonText(fence('sh until', 'test -f done')), 0, '1');
   const startedAt = session.swarm.world.now;
   for (const line of [createDb, 'cat > a <<END', 'text', 'END']) await enter(line);
-  expect(session.swarm.world.now - startedAt).toBeLessThan(1_000_000);
+  expect(session.swarm.world.now - startedAt).toBeLessThan(10_000_000);
 });
 
 describe('in the course', inFullRun, () => {
@@ -204,7 +207,7 @@ describe('in the course', inFullRun, () => {
   ])('19.1 refuses %j, says why, and accepts a new backup', async (commands, why) => {
     const { type, told, finish } = await sit('19');
     await type(...commands, 'lab wait 1m');
-    expect(await told()).toEqual({ text: expect.stringContaining(why), deadEnd: undefined });
+    expect(told()).toEqual({ text: expect.stringContaining(why), deadEnd: undefined });
     await finish('systemctl stop docker', backup, 'systemctl start docker');
   });
 
@@ -220,7 +223,7 @@ describe('in the course', inFullRun, () => {
   ])('%s.%i demands no restart after %j', async (id, step, commands) => {
     const { type, told } = await sit(id, step);
     await type(...commands);
-    expect((await told()).deadEnd).toBeUndefined();
+    expect(told().deadEnd).toBeUndefined();
   });
 
   test.each([
@@ -246,7 +249,7 @@ describe('in the course', inFullRun, () => {
   ])('%s.%i tells the truth after %j', async (id, step, commands, truth) => {
     const { type, told } = await sit(id, step);
     await type(...commands, 'lab wait 1m');
-    expect((await told()).text).toMatch(truth);
+    expect(told().text).toMatch(truth);
   });
 
   test('a repair may run a local build of its application, and no other', async () => {

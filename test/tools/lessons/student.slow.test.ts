@@ -18,8 +18,11 @@ const folders = tierItems(readdirSync('docs/lessons'), {
 
 test.each(folders)('%s survives a clumsy student', inBothTiers, async (folder) => {
   const [text, seed] = [readFileSync(`docs/lessons/${folder}/en.md`, 'utf8'), String(firstSeed)];
-  const { findings } = await playClumsily((step) => openPageDesk(text, step, seed), seed);
-  expect(findings.filter(({ kind }) => kind !== 'explained')).toEqual([]);
+  const falseClaims: string[] = [];
+  const open = (step: number) =>
+    openPageDesk(text, step, seed, (_feedback, claims) => falseClaims.push(...claims));
+  const { findings } = await playClumsily(open, seed);
+  expect([...findings.filter(({ kind }) => kind !== 'explained'), ...falseClaims]).toEqual([]);
 });
 
 test.each([
@@ -37,6 +40,31 @@ test.each([
 ])('the slips of %s', (text, expected) => {
   const { swarm } = new Session({ seed: '1', cluster: { managers: 1, workers: 1 }, fresh: true });
   expect(slipsOf([{ line: 1, text }], swarm).map(({ typed, undo }) => [typed, undo])).toEqual(expected);
+});
+
+test.each([
+  [
+    'docker service create -d --name a --constraint node.hostname==worker1 -e A=1 -e B=2 --mode global app',
+    [
+      '--image app',
+      '--constraint-rm node.hostname==manager1 --constraint-add node.hostname==worker1',
+      '--constraint-add node.hostname==worker1',
+      '--env-add A=1',
+      '--env-add B=2',
+    ].map((flags) => `docker service update -d ${flags} a`),
+  ],
+  ['lab node add manager2 --role manager', ['docker node promote manager2']],
+])('the repairs of the slips in %s', (text, expected) => {
+  const { swarm } = new Session({ seed: '1', cluster: { managers: 1, workers: 1 }, fresh: true });
+  expect(slipsOf([{ line: 1, text }], swarm).flatMap(({ repair }) => repair ?? [])).toEqual(expected);
+});
+
+test('the student notices a reason that is false at the moment of the finding', async () => {
+  const text = lessonText(fence('sh mistake', 'true # `manager1` is off.'), fence('sh until', 'test -f a'));
+  const falseClaims: string[] = [];
+  const desk = await openPageDesk(text, 0, '1', (_feedback, claims) => falseClaims.push(...claims));
+  await desk.enter('touch b');
+  expect(falseClaims).toEqual(['step 1, after `touch b`: manager1 is off']);
 });
 
 test('the check tells a teacher the step, the slip and the remedy', async () => {

@@ -1,15 +1,14 @@
 // Plays every lesson with wrong commands in the playground's worker. The feedback must be true after each and a minute
-// later, a dead end must be one, and the main button must end the step, or restart it
-// where the feedback names a remedy.
+// later, a dead end must be one, and the main button must end the step, or say what is missing. A restart must
+// then end it.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { LessonView } from '../../../src/apps/web/protocol.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
-import { Grader } from '../../../src/tools/lessons/grader.ts';
 import {
   commandBlocks,
   type Lesson,
@@ -69,14 +68,11 @@ const mistakes = lessonsAndKinds.flatMap(({ folder, kind }) => {
   return wrong === undefined ? [] : [{ folder, text, kind, ...wrong }];
 });
 
-afterEach(() => vi.restoreAllMocks());
-
 const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   state.commandsRun <
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
 test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
-  const feedbacks = vi.spyOn(Grader.prototype, 'feedback');
   const { page, run, player } = await openOnPage(text, step, seed);
   const view = (): LessonView => page.view() ?? expect.unreachable();
   const isWorking = (): boolean => view().state.phase === 'working';
@@ -87,11 +83,11 @@ test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line
       await page.send({ kind: 'speed', speed: 20 });
   };
   const audit = async (): Promise<void> => {
-    if (view().unmet === undefined) await page.act({ do: 'check' });
-    const feedback = await feedbacks.mock.results.at(-1)?.value;
+    await page.act({ do: 'check' });
+    const feedback = view().isBusy ? undefined : player.grader.feedback();
     if (!isWorking() || feedback === undefined) return;
     expect(view().unmet).toEqual(feedbackText(feedback, player.section.until.length > 0, 'en'));
-    expect(falseClaimsIn(feedback, player, run.session), context).toEqual([]);
+    expect(falseClaimsIn(feedback, { player, session: run.session, typed: [line] }), context).toEqual([]);
   };
 
   await page.act({ do: 'answer', choice: 0 });
@@ -106,21 +102,18 @@ test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line
   // A task has no main button that could solve it, until its solution is shown.
   const isDeadEnd = view().unmet?.deadEnd !== undefined;
   await page.act({ do: 'solution' });
-  if (isDeadEnd) {
+  const pressMainButton = async (): Promise<void> => {
     while (isWorking() && hasCommandsLeft(view()) && !view().isBusy) await page.act({ do: 'run' });
     await page.act({ do: 'wait' });
-    expect(view().state.phase, `the dead end of ${context}`).toBe('working');
-  }
-
-  // The buttons are those of `mainAction` in the lesson panel.
-  for (let presses = 0; view().state.phase !== 'done'; presses++) {
-    expect(presses, `the main button after ${context}`).toBeLessThan(12);
-    const { state, unmet, isBusy } = view();
-    const hasRemedy =
-      unmet !== undefined && (await feedbacks.mock.results.at(-1)?.value)?.remedy !== undefined;
-    if (state.phase === 'differs' || unmet?.deadEnd !== undefined || hasRemedy) {
-      await page.send({ kind: 'go-to-step', position: state.position });
-      await page.act({ do: 'solution' });
-    } else await page.act({ do: hasCommandsLeft(view()) && !isBusy ? 'run' : 'wait' });
-  }
+  };
+  await pressMainButton();
+  const { state, unmet, differences } = view();
+  if (isDeadEnd) expect(state.phase, `the dead end of ${context}`).toBe('working');
+  if (state.phase === 'done') return;
+  expect(unmet ?? differences, `the feedback after ${context}`).toBeDefined();
+  await audit();
+  await page.send({ kind: 'go-to-step', position: state.position });
+  await page.act({ do: 'solution' });
+  await pressMainButton();
+  expect(view().state.phase, `the restart after ${context}`).toBe('done');
 });

@@ -124,10 +124,13 @@ test('a whole final test ends with its score', inFullRun, () => {
   expect(stdout).toMatch(/10 of 10.*Score: 0 of 10.*Lessons to repeat:/s);
 });
 
-test('after a mistake that the suggested command cannot repair, Enter restarts the step', inFullRun, () => {
-  const lines = ['docker service rm db', '', '', ''];
-  const { stdout } = learn(['5', '--step', '2'], lines, { XDG_STATE_HOME: join(folder, 'dead-end') });
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(
-    /There is no service db.*Neither waiting nor.*Press Enter to restart the step.*Step 2 of 5.*Step done/,
+test('Enter restarts a step only once its goal can no longer become true', inFullRun, () => {
+  const output = (args: string[], ...lines: string[]) =>
+    learn(args, lines, { XDG_STATE_HOME: join(folder, 'dead-end') }).stdout.replace(/\s+/g, ' ');
+  const open = output(['5', '--step', '2'], 'docker service rm db', '', '');
+  expect(open).toMatch(/There is no service db.*Type `hint`/);
+  expect(open).not.toContain('Press Enter to restart');
+  expect(output(['7', '--step', '5'], 'docker service scale -d web=0', '', '', '')).toMatch(
+    /That cannot be undone.*Press Enter to restart the step.*Step 5 of 6.*Step done/,
   );
 });

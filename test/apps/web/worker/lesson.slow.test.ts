@@ -172,7 +172,7 @@ test('a failed command ends the wait at once', async () => {
   const before = frame()?.end ?? 0;
   await act({ do: 'run' });
   expect(view()).toMatchObject({
-    unmet: { deadEnd: expect.anything(), found: { text: expect.stringContaining('not found') } },
+    unmet: { found: { text: expect.stringContaining('not found') } },
   });
   expect((frame()?.end ?? 0) - before).toBeLessThan(2_000_000);
 });
@@ -222,38 +222,46 @@ test('the command with which a stack report ends replays its finding', async () 
 const openCourse = (folder: string, step: number) =>
   openLesson(readFileSync(`docs/lessons/${folder}/en.md`, 'utf8'), step - 1);
 
-test('a reason follows the world, and a step that its command cannot finish names the command to take back', async () => {
+test('a reason follows the world', async () => {
   const { view, type, act } = await openCourse('05-placement', 2);
   await type('docker node update --label-add disk=sdd worker2');
   expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/disk==ssd/);
   expect(view()?.unmet?.deadEnd).toBeUndefined();
   await type('docker node update --label-add disk=ssd worker2');
   await act({ do: 'wait' });
-  expect(plainText(view()?.unmet?.reason ?? [])).toMatch(
-    /^db already has another node.* after taking back docker node update --label-add disk=ssd worker2\.$/,
-  );
+  expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/^db already has another node/);
   expect(view()?.unmet?.deadEnd).toBeUndefined();
+});
+
+test("a wait of the learner's own speeds up, and a command without an end does not", async () => {
+  const secondsIn8 = async (line: string) => {
+    const { type, pass, frame } = await openLesson(scaling, 1);
+    const before = frame()?.end ?? 0;
+    await type(line);
+    await pass(8);
+    return Math.round(((frame()?.end ?? 0) - before) / 1_000_000);
+  };
+  expect(await secondsIn8('lab wait 45s')).toBe(45);
+  expect(await secondsIn8('docker events')).toBeLessThan(10);
 });
 
 test('a cause disappears with its symptom', async () => {
   const { view, type, pass, send } = await openLesson(scaling, 1);
-  await type('docker service update -d --image nginx:2 web');
+  await type('docker service update -d --image nginx:2 --update-monitor 40s web');
   await send({ kind: 'speed', speed: 1 });
   await pass(1);
   expect(plainText(view()?.unmet?.reason ?? [])).toContain('update');
-  await pass(20);
+  await pass(50);
   expect(view()?.unmet).toMatchObject({ found: { text: 'The managers count 1 running task.' } });
   expect(view()?.unmet?.reason).toBeUndefined();
 });
 
-test('a rollback that would return to the bad image is not offered', inFullRun, async () => {
+test('a rollback that would return to the bad image is named', inFullRun, async () => {
   const { view, type, pass } = await openCourse('15-rollback', 3);
   await type('docker service update -d --image app:1 app; lab wait 20s');
   await pass(25);
   expect(plainText(view()?.unmet?.reason ?? [])).toMatch(/^Each update replaces the previous definition/);
-  expect(plainText(view()?.unmet?.deadEnd ?? [])).toMatch(
-    /tried both.*ended like this: The update is rollback_paused/,
-  );
+  expect(view()?.unmet?.deadEnd).toBeUndefined();
 });
 
 test('a command that fails only until the next election is no dead end', inFullRun, async () => {
