@@ -38,10 +38,10 @@ export function squeezed(command: string): string {
 }
 
 /** The words of a command that only looks may come in any order, as in `inspect app --pretty`. */
-export function isSameCommand(one: string, other: string): boolean {
-  const normalized = (command: string): string =>
-    isHarmless(command) ? squeezed(command).split(' ').sort(compareStrings).join(' ') : squeezed(command);
-  return normalized(one) === normalized(other);
+export function isSameCommand(typed: string, suggested: string): boolean {
+  const sorted = (command: string): string => squeezed(command).split(' ').sort(compareStrings).join(' ');
+  const normalized = isHarmless(suggested) ? sorted : squeezed;
+  return normalized(typed) === normalized(suggested);
 }
 
 /** Undefined for a list or a pipeline, and if no command is known to take it back. */

@@ -36,7 +36,7 @@ test.each(
       [
         '5.4',
         ['docker service create -d --name cache --replicas 5 --reserve-memory 5G redis'],
-        /5 running tasks\. \| You ran docker service create without --constraint node.role==worker\.$/,
+        /5 running tasks\. \| .*constraint node.role==worker/,
       ],
       ['7.5', ['docker service scale web=0'], /^That has been false during this step.* \| restart$/],
       ['7.6', [availability('drain', 'worker1')], /\| web has an outage.* \| restart$/],

@@ -138,9 +138,9 @@ test('a correction finishes a step with a question, whose answer stays', async (
   expect(differenceText(player.section, player.commands.ownCommands, 'en').map(plainText)).toEqual([
     'You ran docker service scale with web=3 instead of web=2.',
   ]);
-  await type('docker service update -d --replicas 0 web');
+  await type('docker service rm web');
   expect([player.state.phase, player.answer(0)]).toEqual(['working', false]);
-  await finish('docker service scale -d web=2');
+  await finish('docker service create -d --name web --replicas 2 nginx');
   expect(player.state.grade).toMatchObject({ right: [0], isCorrect: false });
 });
 

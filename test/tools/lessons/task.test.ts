@@ -63,6 +63,8 @@ test('a mistake is told once the attempt has settled, and only if its condition 
   });
   expect(player.goal.mistake()).toBeUndefined();
   await type('docker service scale -d web=1');
+  expect(player.goal.mistake()).toBeUndefined();
+  await player.autoplay.settle();
   expect(player.goal.mistake()?.comment).toBe('Too few.');
 });
 

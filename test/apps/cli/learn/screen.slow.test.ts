@@ -121,11 +121,11 @@ test('a task lists its goal, the evidence is one command away, and the ending wa
     fence('sh', 'lab explain web.2'),
     'The reason.',
   );
-  const lines = ['touch done', 'docker service scale -d web=2', '', 'evidence', ''];
+  const lines = ['touch done', 'docker service scale -d web=2', 'evidence', ''];
   const outputs: string[] = [];
   const respond = (output: string) => lines[outputs.push(output) - 1];
   await play(parseLesson('a.md', text), respond, screen);
-  const [start, touched, , result, evidence, ending] = outputs;
+  const [start, touched, result, evidence, ending] = outputs;
   expect(start).toContain('Goal:\n  [ ] `web` has 2 running tasks.\n  [ ] There is a file `done`.');
   expect(start).not.toContain('scale');
   expect(touched).toContain('[✓] There is a file');

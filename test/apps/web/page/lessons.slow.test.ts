@@ -367,6 +367,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       expect(await page.locator('.differs li').textContent()).toContain('--update-failure-action rollback');
       expect(await page.locator('.choices .right, .choices .wrong').count()).toBe(0);
       await audit(page, 'differs');
+      await button(page, en.correctExperiment).waitFor();
       await button(page, en.repeatExperiment).click();
       await inPhase(page, 'working');
       await page.locator('button.typed').click();
@@ -434,6 +435,21 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await audit(page, 'no point');
     await button(page, en.showScore).click();
     await page.getByText(en.score(0, 2)).waitFor();
+  });
+
+  test('an exercise of the final test keeps its commands when the page is closed', inFullRun, async () => {
+    const page = await open('#lesson=test', laptop, () => {
+      const tests = [{ seed: '1', items: [{ name: 'e01-shop-is-down', seed: '2' }] }];
+      localStorage['swarmlab.lessons'] ??= JSON.stringify({ version: 1, tests });
+    });
+    await inPhase(page, 'working');
+    await typeLine(page, mouse, 'touch notes');
+    await page.getByText(en.notRepaired).waitFor();
+    const [url, next] = [page.url(), await page.context().newPage()];
+    await page.close();
+    await next.goto(url);
+    await next.getByText(en.notRepaired).waitFor();
+    await next.getByText('touch notes').waitFor();
   });
 
   test(
