@@ -325,11 +325,13 @@ function silenceBehind(scope: ServiceScope, slots: readonly Slot[], { tasks, obs
 /** Finds a new task of an update that cannot start. `shortfallOf` misses it while the old task serves. */
 function stuckSuccessor(scope: ServiceScope, slots: readonly Slot[]): Shortfall | undefined {
   for (const slot of slots) {
-    const waiting = slot.filter(
-      ({ status: { state }, spec }) =>
-        state <= TaskState.Pending ||
-        (state === TaskState.Starting && mistakeIn(spec.container.healthCheck?.test) !== undefined),
-    );
+    const waiting = slot
+      .filter(shouldRun)
+      .filter(
+        ({ status: { state }, spec }) =>
+          state <= TaskState.Pending ||
+          (state === TaskState.Starting && mistakeIn(spec.container.healthCheck?.test) !== undefined),
+      );
     const gap = waiting.length === 0 ? undefined : gapOf(scope, slot, waiting);
     if (gap === undefined || !isBlocked({ obstacle: gap.obstacle })) continue;
     return {
