@@ -66,7 +66,7 @@ const claims: readonly (readonly [RegExp, (scene: Scene, ...names: string[]) => 
   [/(\w+\d) is drained/g, (scene, name) => machine(scene, name)?.availability === 'drain'],
   [/(\w+\d) is not active/g, (scene, name) => machine(scene, name)?.availability !== 'active'],
   [/(\w+\d) is demoted/g, (scene, name) => machine(scene, name)?.role === 'worker'],
-  [/(\w+\d) has left the swarm/g, ({ swarm }, name = '') => swarm.memoryOf(name)?.identity === undefined],
+  [/(\w+\d) has dropped out/g, ({ swarm }, name = '') => swarm.memoryOf(name)?.identity === undefined],
   [/There is no service called (\w+)/g, (scene, name) => spec(scene, name) === undefined],
   [
     /(\w+) (?:and|no longer shares a network with) (\w+)(?: share no network|, which it still needs)/g,

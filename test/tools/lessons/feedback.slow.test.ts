@@ -14,10 +14,14 @@ const update = 'docker service update -d';
 const deploy = 'docker stack deploy -d -c shop.yml';
 const availability = (value: string, node: string) => `docker node update --availability ${value} ${node}`;
 
-/** @param place a lesson, its step from 1, and perhaps a seed, such as `e2.1.2` */
+/**
+ * @param place a lesson, its step from 1, and perhaps a seed, such as `e2.1.2`. The suffix
+ * `without mistakes` removes the lesson's `sh mistake` blocks, which would hide the general reason
+ */
 async function play(place: string, commands: readonly string[]) {
-  const [id = '', step, seed = '1'] = place.split('.');
-  const text = readFileSync(`${findInCourse(id)?.folder}/en.md`, 'utf8');
+  const [id = '', step, seed = '1'] = place.replace(/ .*/, '').split('.');
+  const file = readFileSync(`${findInCourse(id)?.folder}/en.md`, 'utf8');
+  const text = place.endsWith('without mistakes') ? file.replace(/```sh mistake\n.*?```\n/gs, '') : file;
   const told: string[] = [];
   const desk = await openPageDesk(text, Number(step) - 1, seed, (feedback, falseClaims) => {
     const { found, reason = [], deadEnd } = feedbackText(feedback, true, 'en');
@@ -34,25 +38,44 @@ test.each(
     [
       ['6.6', ['lab heal'], /^The managers count 0 running tasks on worker1\. \| worker1 is back/],
       [
-        '5.4',
+        '5.4 without mistakes',
         ['docker service create -d --name cache --replicas 5 --reserve-memory 5G redis'],
-        /5 running tasks\. \| .*constraint node.role==worker/,
+        /5 running tasks\. \| You ran docker service create without --constraint node.role==worker\.$/,
       ],
       ['7.5', ['docker service scale web=0'], /^That has been false during this step.* \| restart$/],
       ['7.6', [availability('drain', 'worker1')], /\| web has an outage.* \| restart$/],
       [
-        '8.1',
+        '8.1 without mistakes',
         [`${update} --publish-add 80:8080 web`],
         /no service publishes 8080\/tcp, and web only 80\/tcp/,
       ],
       [
-        '8.2',
+        '8.2 without mistakes',
         ['lab balancer lb manager1:80 worker1:80 worker2:80'],
         /status 503.*with manager1:80 .*instead of manager1:8080/,
       ],
       ['9.6', ['docker service create -d --name stock --network shop alpine'], /\| stock has another image/],
-      ['12.3', [`${update} --image registry.example.com/app:lastest app`], /No such image: \S+app:lastest/],
-      ['12.3', [`${update} --force app`], /\| You ran docker service update with --force instead of --image/],
+      [
+        '12.3 without mistakes',
+        [`${update} --image registry.example.com/app:lastest app`],
+        /No such image: \S+app:lastest/,
+      ],
+      [
+        '12.3 without mistakes',
+        [`${update} --force app`],
+        /\| You ran docker service update with --force instead of --image/,
+      ],
+      [
+        '10.4',
+        [
+          'lab restart worker1',
+          `${update} --constraint-add node.hostname==manager1 db`,
+          'lab wait 30s',
+          'docker service rollback -d db',
+          'lab wait 1m',
+        ],
+        /^db has not converged\. \| (?!.*no suitable node)./,
+      ],
       ['16.5', ['echo theme=dark > site.conf', `${deploy} shop`], /^That is not true yet\. \| $/],
       [
         '19.2',
@@ -70,7 +93,7 @@ test.each(
         ],
         /^(?!There is no leader).*\| The backup is not restored/,
       ],
-      ['e2.1.2', ['docker swarm init --force-new-cluster'], /\| manager1 has left the swarm/],
+      ['e2.1.2', ['docker swarm init --force-new-cluster'], /\| manager1 has dropped out/],
       [
         'e5.1',
         [`${update} --constraint-add node.hostname==worker1 --constraint-add node.hostname==worker2 db`],
@@ -164,9 +187,8 @@ test.each(
         'e2.1.2',
         [
           'docker swarm init --force-new-cluster',
-          'for m in manager2 manager3; do ssh $m docker swarm unlock < /root/swarm-key.txt; done; lab wait 1m',
-          "ssh manager2 'docker node demote manager1; sleep 10; docker node rm -f manager1'",
-          'docker swarm join --token $(ssh manager2 docker swarm join-token -q manager) manager2:2377',
+          'systemctl restart docker',
+          'for m in manager1 manager2 manager3; do ssh $m docker swarm unlock < /root/swarm-key.txt & done; lab wait 2m',
           'docker service scale -d web=4',
         ],
       ],

@@ -2,6 +2,7 @@
 
 import { assert, vi } from 'vitest';
 import { LessonRun } from '../../../src/apps/web/worker/lesson-run.ts';
+import { stepTimeout } from '../../../src/tools/lessons/goal.ts';
 import type { Feedback } from '../../../src/tools/lessons/grader.ts';
 import { LessonPlayer } from '../../../src/tools/lessons/player.ts';
 import type { Desk } from '../../../src/tools/lessons/student.ts';
@@ -45,7 +46,8 @@ export async function openPageDesk(
     enter: async (command) => {
       typed.push(command);
       await page.type(command);
-      while (run.terminals.isBusy || page.view()?.isDriving) await page.pause(5);
+      for (const start = run.now; run.terminals.isBusy || page.view()?.isDriving; await page.pause(5))
+        assert(run.now - start < 3 * stepTimeout, `\`${command}\` does not end`);
       // The worker stops at each poll, so a clock that is left running needs a turn for each second.
       for (let second = 0; second < typingTime && page.frame()?.speed !== 0; second++) await page.pause(1);
       await page.pause(typingTime);
