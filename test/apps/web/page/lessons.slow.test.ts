@@ -449,7 +449,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.close();
     await next.goto(url);
     await next.getByText(en.notRepaired).waitFor();
-    await next.getByText('touch notes').waitFor();
+    await next.getByText('touch notes').first().waitFor();
   });
 
   test(
