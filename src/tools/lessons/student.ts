@@ -8,6 +8,7 @@ import type { Feedback } from './grader.ts';
 import { createHost, type LessonHost } from './host.ts';
 import { type Lesson, linesOf, type SourceLine } from './lesson.ts';
 import { LessonPlayer } from './player.ts';
+import { indexOf } from './seeds.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
 /** Where the student plays a lesson. */
@@ -64,7 +65,7 @@ export async function playClumsily(open: OpenDesk, seed: string): Promise<Attend
   /** The slips that the world of `desk` has seen. */
   let earlier: readonly StepSlip[] = [];
   for (let step = 0; step < desk.player.lesson.steps.length; step++) {
-    const slip = drawSlip(desk, random);
+    const slip = drawSlip(desk, random, (indexOf(seed) + step) % 2 === 1);
     slips.push(...slip);
     let failure = await playStep(desk, slip[0]);
     let blamed: readonly StepSlip[] = [...earlier, ...slip];
@@ -113,8 +114,11 @@ export async function openDesk(lesson: Lesson, seed: string, step: number): Prom
   };
 }
 
-/** One slip, or none if the step allows none. Each kind is as likely as the others. */
-function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
+/**
+ * One slip, or none if the step allows none. Each kind is as likely as the others.
+ * @param prefersRepair it alternates, so that two seeds in a row correct each step in both ways
+ */
+function drawSlip(desk: Desk, random: Streams, prefersRepair: boolean): readonly StepSlip[] {
   const { step } = desk.player.state.position;
   const stream = random.stream(`${desk.player.lesson.title}/${step}`);
   const pick = <T>(items: readonly T[]): T | undefined => items[stream.draw(Math.max(1, items.length))];
@@ -125,7 +129,7 @@ function drawSlip(desk: Desk, random: Streams): readonly StepSlip[] {
   const isNoticedLate = stream.draw(2) === 1;
   // A step without a goal needs its own commands.
   const mayRepair = slip.repair !== undefined && desk.player.section.until.length > 0;
-  return [{ ...slip, step, isNoticedLate, triesRepair: mayRepair && stream.draw(3) > 0 }];
+  return [{ ...slip, step, isNoticedLate, triesRepair: mayRepair && prefersRepair }];
 }
 
 async function playStep(desk: Desk, slip: StepSlip | undefined): Promise<Failure | undefined> {

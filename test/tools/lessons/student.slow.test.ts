@@ -80,13 +80,13 @@ test('the check tells a teacher the step, the slip and the remedy', async () => 
         `! docker events --since ${since} --until 0s | grep -q 'service remove'`,
       ),
     );
-    return slipProblems(parseLesson('a.md', text), ['1', '2', '3']);
+    return slipProblems(parseLesson('a.md', text), ['1']);
   };
   expect(await problems('0')).toEqual([
     {
       line: 24,
       message: expect.stringMatching(
-        /^step 1 refuses its right commands after a student has corrected `docker service create -d --name db erdis` in step 1: this line then fails in step 2; .*\$STEP_START.* \(seed \d\)$/,
+        /^step 1 refuses its right commands after a student has corrected `docker service create -d --name db erdis` in step 1: this line then fails in step 2; .*\$STEP_START.* \(seed 1\)$/,
       ),
     },
   ]);
