@@ -66,11 +66,11 @@ function wordsIn(line: string): readonly string[] {
 /** Undefined if only a new object helps, as after a missing `--mode`. */
 function repairOf(meant: readonly string[], typedLine: string): string | undefined {
   const typed = wordsIn(typedLine);
-  const line = meant.join(' ');
-  const [, manager] = /^lab node add (\S+) --role manager$/.exec(line) ?? [];
-  if (manager !== undefined) return `docker node promote ${manager}`;
-  const [, service] = /^docker service create .*--name (\S+)/.exec(line) ?? [];
-  if (service === undefined) return undefined;
+  const command = meant.slice(0, 3).join(' ');
+  if (command === 'lab node add' && meant.includes('manager') && !typed.includes('manager'))
+    return `docker node promote ${meant[3]}`;
+  if (command !== 'docker service create' || !meant.includes('--name')) return undefined;
+  const service = meant[meant.indexOf('--name') + 1] ?? '';
   const update = (...flags: readonly string[]): string =>
     ['docker service update -d', ...flags, service].join(' ');
   const at = meant.findIndex((word, i) => word !== typed[i]);
