@@ -55,6 +55,10 @@ export class HtmlFile {
     this.#file = file;
   }
 
+  get path(): string {
+    return this.#file.path;
+  }
+
   write(text: string): void {
     this.#file.write(text);
   }

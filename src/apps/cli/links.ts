@@ -3,47 +3,72 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { linkText } from '../../lab/session/plan/link.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { maskedTexts } from '../../tools/io/hiding/masks.ts';
+import { titleCause } from '../../tools/report/failure-entry.ts';
 import { watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
-import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
-import { underSchedule } from '../../tools/report/rerun.ts';
-import type { CheckOptions, TestDefinition } from '../../tools/run/check-test.ts';
+import { type LinkFlags, type PlaygroundLink, withLinkHint } from '../../tools/report/playground-link.ts';
+import type { Entry, Report } from '../../tools/report/report.ts';
+import { expectedFailure, type WatchableRun } from '../../tools/report/rerun.ts';
+import type { CheckOptions } from '../../tools/run/check-test.ts';
 import { differenceWarning, type Original } from '../../tools/run/difference.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
-import { planToVerdict, replay } from '../../tools/run/plan.ts';
+import { replay, type VerdictOptions } from '../../tools/run/plan.ts';
+import { planToCause } from '../../tools/run/plan-to-cause.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
-import { causesOf } from '../../tools/tolerance/cause-groups.ts';
-import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
 
-interface LinkOptions extends Pick<CheckOptions, 'skipsRepair' | 'keepsGoing'> {
-  readonly original?: Original;
-  readonly watched?: Watched;
+/** Each link costs five more runs. */
+const maxLinks = 24;
+
+/** Gives each failed run of a report its link. A page without links says how to get them. */
+export async function withLinks(report: Report, flags: LinkFlags): Promise<Report> {
+  const { playground, json, html } = flags;
+  if (playground === undefined || (json && html === undefined)) return withLinkHint(report, flags);
+  const linked = report.entries.filter(({ failedRun }) => failedRun !== undefined).slice(0, maxLinks);
+  const entries: Entry[] = [];
+  for (const entry of report.entries) {
+    const { failedRun } = entry;
+    const link = failedRun &&
+      'name' in failedRun &&
+      linked.includes(entry) && {
+        ...(await linkToRun(playground, failedRun)),
+        name: failedRun.name,
+      };
+    entries.push(link ? { ...entry, link } : entry);
+  }
+  return { ...report, entries };
 }
 
-/**
- * Makes the link to a workload under a fault schedule.
- * @param subject undefined if the workload is not available
- */
-export async function linkToRun(
-  address: string,
-  subject: TestDefinition | undefined,
-  { seed, faults, replay: command }: Pick<Counterexample, 'seed' | 'faults' | 'replay'>,
-): Promise<PlaygroundLink> {
-  if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
-  const checked = await underSchedule(
-    subject,
-    seed,
-    faults,
-  )({}).catch((error) => stepErrorText('repeat the run', error));
+async function linkToRun(address: string, failedRun: WatchableRun): Promise<PlaygroundLink> {
+  const { run, command, skipsRepair = false } = failedRun;
+  if (run === undefined) return { missing: 'the file that was tested could not be run here' };
+  const checked = await run({}).catch((error) => stepErrorText('repeat the run', error));
   if (typeof checked === 'string') return { missing: checked };
-  const { run } = checked;
-  const plan = run.plan();
+  const failure = expectedFailure(checked, failedRun);
+  if (failure === undefined) return { missing: 'the run did not fail in the same way again' };
+  const plan = checked.run.plan();
   if (plan === undefined) return { missing: 'the session was saved without its commands' };
-  const { skipsRepair = false, keepsGoing = false } = subject;
-  return await linkToPlan(address, plan, { skipsRepair, keepsGoing, original: { checked, command } });
+  const { results, keepsGoing } = checked.run.session.properties;
+  return await linkToPlan(address, plan, {
+    skipsRepair,
+    keepsGoing,
+    original: { checked, command },
+    property: results.findLast(({ text }) => text === failure.property),
+    cause: failedRun.cause ?? titleCause({ checked, failure }),
+  });
+}
+
+interface LinkOptions
+  extends Pick<CheckOptions, 'skipsRepair' | 'keepsGoing'>,
+    Pick<VerdictOptions, 'property'> {
+  readonly original?: Original;
+  /** The link opens at a moment at which this cause is true. */
+  readonly cause?: Cause | undefined;
+  /** For a finding of the stack check, which opens at the violation of its replay. */
+  readonly watched?: Watched;
 }
 
 /**
@@ -53,7 +78,7 @@ export async function linkToRun(
 export async function linkToPlan(
   address: string,
   given: Plan,
-  { original, watched, ...options }: LinkOptions = {},
+  { original, property, cause, watched, ...options }: LinkOptions = {},
 ): Promise<PlaygroundLink> {
   const settings = { ...options, sharesSometimes: true };
   const exposed = new Set<string>();
@@ -61,11 +86,19 @@ export async function linkToPlan(
     const whole = await replay(given, original?.checked, settings);
     const shared = withoutValues(given, whole.run.session.swarm);
     const { difference, broken } = await replay(shared, whole, settings);
-    const { plan, digest } = await planToVerdict(shared, { ...options, onSession: watchValues(exposed) });
+    const onSession = watchValues(exposed);
+    const { plan, digest, failure, moment } = await planToCause(shared, cause, {
+      ...options,
+      property,
+      onSession,
+    });
     if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
     if (difference !== undefined || Math.abs((broken?.at ?? 0) - (whole.broken?.at ?? 0)) >= second)
       return { missing: 'the run takes another course without the values of its files and variables' };
-    const url = `${address}#${await linkText({ plan, digest, release, watched: watched && maskedTexts(watched, 'replay') })}`;
+    if (moment === undefined && (failure ?? watched) !== undefined)
+      return { missing: 'no moment of its replay shows this failure' };
+    const opening = watched ? maskedTexts(watched, 'replay') : moment;
+    const url = `${address}#${await linkText({ plan, digest, release, watched: opening })}`;
     if (original === undefined || whole.difference === undefined) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {
@@ -73,25 +106,4 @@ export async function linkToPlan(
       missing: error instanceof ScenarioFailure ? error.message : stepErrorText('repeat the run', error),
     };
   }
-}
-
-/** Each link costs four more runs. */
-const maxCauseLinks = 24;
-
-/**
- * Makes the links for the counterexamples that the report of a tolerance search shows.
- * @param address the address of the playground; without it there are no links
- * @param subjects the workload of each file
- */
-export async function causeLinks(
-  address: string | undefined,
-  { files }: ToleranceReport,
-  subjects: readonly TestDefinition[],
-): Promise<ReadonlyMap<Counterexample, PlaygroundLink>> {
-  const links = new Map<Counterexample, PlaygroundLink>();
-  if (address === undefined) return links;
-  for (const [i, file] of files.entries())
-    for (const { breakages } of causesOf(file).flat().slice(0, maxCauseLinks))
-      links.set(breakages[0].example, await linkToRun(address, subjects[i], breakages[0].example));
-  return links;
 }

@@ -209,7 +209,7 @@ export function addPageOptions(command: Command): Command {
 export function playgroundOption(): Option {
   return new Option(
     '--playground <address>',
-    'link each counterexample and finding to the playground at this address',
+    'link each failure to the playground at this address',
   ).argParser(pageAddress);
 }
 

@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import openInBrowser from 'open';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
+import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
@@ -32,7 +33,7 @@ interface World {
   readonly name: string;
   readonly text: string;
   readonly isPaused: boolean;
-  readonly watched?: Watched;
+  readonly watched?: Watched | OpeningMoment | undefined;
 }
 
 /** The URL path under which the page fetches the file from the command line. */
@@ -63,9 +64,14 @@ export function playCommand(
         'play shows one file: name one, or add --html class.html to write them all into one page',
       );
     if (path === undefined) return await servePlayground(undefined, { port, open });
-    const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
+    const { text, hasFailed, moment } = await recordFile(file && fileOrIncluded(file), flags);
     return await servePlayground(
-      { name: basename(path), text: present ? await forAudience(text, path) : text, isPaused: hasFailed },
+      {
+        name: basename(path),
+        text: present ? await forAudience(text, path) : text,
+        isPaused: hasFailed,
+        watched: moment,
+      },
       { port, open, present },
     );
   });

@@ -160,9 +160,10 @@ const run = program
     new OutputOption(
       '--html',
       outputKinds.html,
-      'write a self-contained page with the chapters and the timeline, or with --seeds the measurements',
+      'write a self-contained HTML report, with the chapters of the run or the measurements of --seeds',
     ),
   )
+  .addOption(playgroundOption())
   .addOption(
     new OutputOption(
       '--csv',
@@ -203,8 +204,6 @@ addReplayOptions(run)
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
     if (flags.vary !== undefined)
       return await compare({ command: 'run', flags: { ...flags, seed } }, command);
-    if (flags.seeds !== undefined && flags.html !== undefined && flags.measure === undefined)
-      command.error('error: with --seeds, --html draws only measurements: add --measure, or run one seed');
     const { runCommand } = await import('./run/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });
   });
@@ -358,7 +357,7 @@ const tolerance = program
 addSweepOptions(addStackOptions(tolerance.addOption(strictOption()).addOption(failOnOption())));
 addMerge(
   tolerance,
-  ['--require', '--strict', '--fail-on', '--verbose', '--json', '--html'],
+  ['--require', '--strict', '--fail-on', '--verbose', '--json', '--html', '--playground'],
   async (paths, merge) => {
     const { toleranceMergeCommand } = await import('./tolerance.ts');
     await search(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));

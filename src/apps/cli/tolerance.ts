@@ -8,6 +8,7 @@ import { eventBudget } from '../../tools/campaign/counterexample.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { GrowingText } from '../../tools/report/growing-text.ts';
+import type { Report } from '../../tools/report/report.ts';
 import { type StepOptions, stepOptionsOf } from '../../tools/run/report-steps.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
@@ -17,7 +18,12 @@ import { causesOf } from '../../tools/tolerance/cause-groups.ts';
 import { type PreparedSearch, prepareSearch } from '../../tools/tolerance/prepare.ts';
 import { reopenSearches } from '../../tools/tolerance/reopen.ts';
 import { diagnosed } from '../../tools/tolerance/report/diagnosis.ts';
-import { openingText, type SearchContext, searchText } from '../../tools/tolerance/report/report.ts';
+import {
+  fileReports,
+  openingText,
+  type SearchContext,
+  searchText,
+} from '../../tools/tolerance/report/report.ts';
 import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
 import { type ReviewedReport, reviewedReport } from '../../tools/tolerance/review.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
@@ -28,7 +34,7 @@ import { announcement } from '../../tools/tolerance/text.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';
 import { deferSignals, mayDiagnose } from './ending.ts';
 import { type HtmlFile, type HtmlFlags, withHtmlFile } from './html-file.ts';
-import { causeLinks } from './links.ts';
+import { withLinks } from './links.ts';
 import { announceSettings } from './run/programs.ts';
 import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
@@ -83,8 +89,7 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const printer = new ReportPrinter(reviewed, flags);
     const failures = await printer.diagnose(isDiagnosed ? prepared : [], options);
     const subjects = prepared.map(({ runner }) => runner.subject);
-    const links = await causeLinks(flags.playground, reviewed.report, subjects);
-    await printer.end({ failures, subjects, links }, html, shard && shardJson(shard, id, searches));
+    await printer.end({ failures, subjects }, html, shard && shardJson(shard, id, searches));
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems, hasBailed }) => problems.length === 0 && !hasBailed)
@@ -212,9 +217,13 @@ class ReportPrinter {
 
   async end(diagnosis: SearchContext, html: HtmlFile | undefined, shard?: ShardJson): Promise<void> {
     const [report, context] = [this.#report, { ...this.#context, ...diagnosis }];
+    const reports: Report[] = [];
+    for (const each of fileReports(report, context)) reports.push(await withLinks(each, this.#flags));
     if (this.#flags.json === true) print(JSON.stringify({ ...report, ...(shard && { shard }) }));
-    else this.#text.show(searchText(report, context, textOptionsOf(process.stdout, this.#flags)));
-    html?.write(await (await import('../../tools/tolerance/report/html.ts')).toleranceHtml(report, context));
+    else this.#text.show(searchText(report, context, textOptionsOf(process.stdout, this.#flags), reports));
+    html?.write(
+      await (await import('../../tools/tolerance/report/html.ts')).toleranceHtml(report, context, reports),
+    );
   }
 }
 

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 
 const contentTypes: ReadonlyMap<string, string> = new Map([
@@ -28,7 +29,7 @@ export interface PageStart {
   /** Whether time stands still once that file is open. */
   readonly isPaused?: boolean;
   /** The services and data to highlight, if that file is the replay of a finding. */
-  readonly watched?: Watched | undefined;
+  readonly watched?: Watched | OpeningMoment | undefined;
   /** Whether the page opens as a presentation. */
   readonly present?: boolean | undefined;
   /** The URL of this server's run stream. */

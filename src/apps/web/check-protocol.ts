@@ -4,6 +4,7 @@
 import type { Language } from '../../lab/base/language.ts';
 import type { Change } from '../../lab/fixes/change.ts';
 import type { Severity } from '../../tools/project/load/finding-records.ts';
+import type { NodeLabel } from '../../tools/project/load/stack-file.ts';
 import type { UnsetVariable } from '../../tools/project/load/variables.ts';
 import type { Row, Table } from '../../tools/report/report.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
@@ -36,6 +37,8 @@ export interface CheckOrder extends CheckRequest {
   readonly language: Language;
   /** The user's answers to the check's questions. They are written to `swarmlab.yml` before the check. */
   readonly answers?: readonly Change[];
+  /** The labels that the commands of the applied fixes add. */
+  readonly labels?: readonly NodeLabel[];
 }
 
 export type CheckProgress =
@@ -89,6 +92,8 @@ export interface FileFix {
   /** The files that the fix changes, with their new content. */
   readonly files: readonly UserFile[];
   readonly diff: string;
-  /** Commands that a real swarm also needs. The simulated swarm is generated to fit the files. */
+  /** The commands that a swarm needs before the files are deployed. */
   readonly commands: readonly string[];
+  /** The labels that those commands add, each on the simulated machine that has the data. A stored fix may lack them. */
+  readonly labels?: readonly NodeLabel[];
 }

@@ -18,6 +18,7 @@ import type { Step } from '../../tools/chapters/steps/step.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/step-state.ts';
 import type { FeedbackText } from '../../tools/lessons/unmet-text.ts';
+import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
 import type { Replay, Watched } from '../../tools/stack-check/grid/replay.ts';
 import type { PropertyEvent, PropertyView } from './property-view.ts';
 import type { TrialFocus } from './trial-focus.ts';
@@ -190,8 +191,13 @@ export type WorldSource =
   | { readonly kind: 'link'; readonly text: string }
   /** The live run of a server. */
   | { readonly kind: 'live'; readonly address: string }
-  /** A plan, a saved session, the output of `docker inspect`, or a stored page. `watched`: it replays a finding. */
-  | { readonly kind: 'file'; readonly name: string; readonly text: string; readonly watched?: Watched };
+  /** A plan, a saved session, the output of `docker inspect`, or a stored page. `watched`: it replays a failure. */
+  | {
+      readonly kind: 'file';
+      readonly name: string;
+      readonly text: string;
+      readonly watched?: Watched | OpeningMoment | undefined;
+    };
 
 /** After `failed`, a notice has the reason. */
 export type BeginOutcome = 'opened' | 'has work' | 'failed';

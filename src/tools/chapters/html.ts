@@ -1,11 +1,8 @@
-// The page of `swarmlab run --html`: the chapters, the checks and the timeline of each run.
+// Renders the chapters of a run for the page of `swarmlab run --html`.
 
 import { formatTime } from '../../lab/base/time.ts';
-import { count } from '../../lab/base/wording.ts';
 import { type Content, type Html, html } from '../report/html/html.ts';
-import { listSection, note, page, plate, preformatted, scrolling, section } from '../report/html/page.ts';
-import { verdictTags } from '../report/report.ts';
-import type { Verdict } from '../sweep/evidence.ts';
+import { note, plate, preformatted, scrolling } from '../report/html/page.ts';
 import type { ChapterTexts } from './catalogue/en/chapters.ts';
 import { figuresOf } from './figures.ts';
 import { linesOf } from './lines.ts';
@@ -14,42 +11,8 @@ import type { Picture } from './picture.ts';
 import type { RecordedChapter } from './record.ts';
 import { type Cell, cellsPerTick, type UpdateChart, updateChart } from './update-chart.ts';
 
-export interface NarratedRun {
-  readonly title: string;
-  readonly verdict: Verdict;
-  /** The outcome in one line. */
-  readonly summary: string;
-  /** The causes of its failure, each with its outage and its fix. */
-  readonly diagnosis: Content;
-  readonly chapters: readonly RecordedChapter[];
-  readonly caveats: readonly string[];
-  readonly timeline: Content;
-}
-
-/** @param runs one for each scenario of the file */
-export function storyHtml(file: string, runs: readonly NarratedRun[], t: ChapterTexts): string {
-  const verdict = runs.find((run) => run.verdict !== 'held')?.verdict ?? 'held';
-  const isAlone = runs.length === 1;
-  const headline = (isAlone && runs[0]?.title) || count(runs.length, 'scenario');
-  return page(
-    {
-      title: `swarmlab run ${file}`,
-      verdict: verdictTags[verdict],
-      headline,
-      facts: runs.map(({ summary }) => summary),
-    },
-    runs.map(({ title, diagnosis, chapters, caveats, timeline }) => [
-      isAlone && diagnosis,
-      section(isAlone ? t.headings.timeline : title, plate(timeline)),
-      !isAlone && diagnosis,
-      section(
-        t.headings.chapters,
-        note(t.legend),
-        chapters.map((chapter, i) => chapterHtml(chapter, i, chapters[i - 1]?.picture, t)),
-      ),
-      listSection(t.headings.caveats, caveats),
-    ]),
-  );
+export function chaptersHtml(chapters: readonly RecordedChapter[], t: ChapterTexts): Content {
+  return [note(t.legend), chapters.map((chapter, i) => chapterHtml(chapter, i, chapters[i - 1]?.picture, t))];
 }
 
 const cellsPerSlot = 80;

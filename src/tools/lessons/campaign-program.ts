@@ -42,13 +42,13 @@ import { planCases } from '../search/plan.ts';
 import { CaseSearch } from '../search/search.ts';
 import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
 import { checkStack } from '../stack-check/check.ts';
-import { findingReplay, type Watched } from '../stack-check/grid/replay.ts';
+import type { Watched } from '../stack-check/grid/replay.ts';
 import { stagedPlan } from '../stack-check/grid/staged-plan.ts';
 import { localizeResult } from '../stack-check/localize.ts';
 import { fixStack } from '../stack-check/remedies/check-with-fixes.ts';
 import { stackReport } from '../stack-check/report/report.ts';
 import { verdictOf } from '../stack-check/result.ts';
-import { numberedFinding, showFinding } from '../stack-check/show.ts';
+import { numberedReplay, showFinding } from '../stack-check/show.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import type { ReplayTexts } from './catalogue/en/replay.ts';
@@ -348,5 +348,5 @@ async function stackTest({ file, text, flags }: ReplayRequest): Promise<Test> {
 async function replayFinding({ file, text, flags }: ReplayRequest): Promise<ReplayResult> {
   const result = await checkStack({ ...stackOf(file, text), env: new Map() });
   const number = Number(flags.get('--play')?.at(-1));
-  return { ...(await stagedPlan(findingReplay(numberedFinding(result, '--play', number)))), status: 0 };
+  return { ...(await stagedPlan(numberedReplay(result, number))), status: 0 };
 }

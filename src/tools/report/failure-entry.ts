@@ -102,6 +102,14 @@ export function causeKey(found: RunFailure): string {
   return [found.culprit?.location ?? key ?? title, ...races].join(' ');
 }
 
+/** The cause that the title of the entry names. Undefined if the title names only what has failed. */
+export function titleCause(found: RunFailure): Cause | undefined {
+  const { location, verdict, ownMachine } = found.failure;
+  if (location !== undefined || ownMachine !== undefined || verdict === 'not tested') return undefined;
+  const cause = causeInRun(found);
+  return cause === undefined || cause.kind === 'unknown' ? undefined : atViolation(cause, found);
+}
+
 /** Whether the state of the swarm says why a command or an assertion has failed. */
 export function hasReason(found: RunFailure): boolean {
   return diagnosisOf(found).why !== undefined;

@@ -9,7 +9,7 @@ import { commandForUser } from '../io/user-shell.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { Verdict } from '../sweep/evidence.ts';
 import type { NamedLink } from './playground-link.ts';
-import type { FailedRun } from './rerun.ts';
+import type { FailedRun, WatchableRun } from './rerun.ts';
 
 export type Level = 'short' | 'full';
 
@@ -71,8 +71,8 @@ export interface Entry extends Part {
    * Full level: the faults and last events of the run, preformatted. It is lazy because it replays the run.
    */
   readonly log?: (() => string | undefined) | undefined;
-  /** The run whose timeline HTML draws. */
-  readonly timeline?: FailedRun | undefined;
+  /** HTML draws the timeline of this run. A watchable run also gets a link with `--playground`. */
+  readonly failedRun?: FailedRun | WatchableRun | undefined;
   readonly link?: NamedLink | undefined;
 }
 

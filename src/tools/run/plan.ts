@@ -2,15 +2,17 @@
 
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { verdictsLine } from '../../lab/properties/lines.ts';
+import type { PropertyResult } from '../../lab/properties/result.ts';
 import { interruptLine } from '../../lab/session/plan/command-history.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
-import { setupOfPlan } from '../../lab/session/races.ts';
-import { Session } from '../../lab/session/session.ts';
-import { Terminals } from '../../lab/shell/terminals.ts';
+import { maxPlanTime } from '../../lab/session/plan/read.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Terminals } from '../../lab/shell/terminals.ts';
 import { formatDuration, minute, parseDuration } from '../../simulation/model/duration.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from './check-test.ts';
 import { differenceOf } from './difference.ts';
+import { PlanPlayer } from './plan-player.ts';
 import { planWorkload, typeLines } from './plan-workload.ts';
 
 /**
@@ -62,16 +64,18 @@ export async function replay(
 export interface VerdictOptions {
   /** As `--no-repair`. */
   readonly skipsRepair?: boolean;
+  /** The property whose verdict the plan must reach, as the recorded run has stated it. Default: any property. */
+  readonly property?: PropertyResult | undefined;
   /** Called before the first line. */
   readonly onSession?: (session: Session) => void;
 }
 
 export interface JudgedPlan {
-  /** If a property fails only after the end of the given one, it goes on to that moment. */
+  /** If the property fails only after the end of the given plan, this plan goes on to that moment. */
   readonly plan: Plan;
-  /** At its end. */
+  /** The digest at the end of `plan`. */
   readonly digest: string;
-  /** The first property that does not hold. */
+  /** Undefined if the property holds. */
   readonly failure: PropertyFailure | undefined;
 }
 
@@ -84,34 +88,46 @@ const maxCommandTime = 10 * minute;
  * @throws ScenarioFailure if a line cannot be typed
  */
 export async function planToVerdict(given: Plan, options: VerdictOptions = {}): Promise<JudgedPlan> {
-  const session = new Session(setupOfPlan(given), { hasStory: false });
+  const player = new PlanPlayer(given, options.onSession);
+  const { session, terminals } = player;
   const { properties } = session;
-  options.onSession?.(session);
-  const terminals = new Terminals({ session, print: () => {} });
-  const now = (): number => session.swarm.world.now;
-  const machines = (): readonly string[] => session.swarm.machines.map(({ name }) => name);
+  const awaitedFailure = (): PropertyFailure | undefined =>
+    properties.failures.find((failure) => isFailureOf(options.property, failure, session));
   const endHere = async (plan: Plan): Promise<JudgedPlan> => {
-    await terminals.advance(now(), () => true);
-    const until = formatDuration(now());
-    return { plan: { ...plan, until }, digest: session.swarm.world.digest, failure: properties.failures[0] };
+    await terminals.advance(player.now, () => true);
+    const until = formatDuration(player.now);
+    return { plan: { ...plan, until }, digest: session.swarm.world.digest, failure: awaitedFailure() };
   };
 
-  const end = given.until === undefined ? undefined : Math.max(now(), parseDuration(given.until));
-  const lines = timedLines(given, machines()[0] ?? '').filter(({ at }) => at <= (end ?? at));
-  for (const { at, on, type } of lines) {
-    await terminals.advance(at, () => true);
-    terminals.type(on, type);
-  }
-  await terminals.advance(end ?? now() + maxCommandTime, () => end !== undefined || terminals.isBusy);
+  if (given.until === undefined) {
+    await player.typeUntil(Number.POSITIVE_INFINITY);
+    await terminals.advance(player.now + maxCommandTime, () => terminals.isBusy);
+  } else await player.playUntil(Math.max(player.now, parseDuration(given.until)));
   const asGiven = await endHere(given);
-  if (properties.hasFailed || properties.isEmpty) return asGiven;
+  if (asGiven.failure !== undefined || properties.isEmpty) return asGiven;
 
-  const idle = machines().find((name) => terminals.promptOf(name)?.endsWith('$ '));
-  const [at, on = ''] = [formatDuration(now()), idle ?? machines()[0]];
+  const machines = session.swarm.machines.map(({ name }) => name);
+  const idle = machines.find((name) => terminals.promptOf(name)?.endsWith('$ '));
+  const [at, on = ''] = [formatDuration(player.now), idle ?? machines[0]];
   const last = [...(idle === undefined ? [interruptLine] : []), verdictsLine(options.skipsRepair)];
   for (const type of last) terminals.type(on, type);
-  await terminals.advance(maxPlanTime, () => terminals.isBusy && !properties.hasFailed);
-  if (!properties.hasFailed) return asGiven;
+  await terminals.advance(maxPlanTime, () => terminals.isBusy && awaitedFailure() === undefined);
+  if (awaitedFailure() === undefined) return asGiven;
   const typed = given.lines.filter((line) => parseDuration(line.at) <= parseDuration(at));
   return await endHere({ ...given, lines: [...typed, ...last.map((type) => ({ at, on, type }))] });
+}
+
+/** Compares conditions and not texts, because the plan of a project spells out the names of services. */
+function isFailureOf(
+  property: PropertyResult | undefined,
+  failure: PropertyFailure,
+  { properties }: Session,
+): boolean {
+  if (property === undefined) return true;
+  const failed = properties.results.findLast(({ text }) => text === failure.property);
+  return (
+    failed?.operator === property.operator &&
+    failed.within === property.within &&
+    equalData(failed.condition, property.condition)
+  );
 }

@@ -15,6 +15,7 @@ import { printable } from '../report/printable.ts';
 import { play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
+import { findingReplay, isPlayable, type Replay, whyNotPlayable } from './grid/replay.ts';
 import { localizeFinding } from './localize.ts';
 import type { StackResult } from './result.ts';
 
@@ -22,11 +23,21 @@ import type { StackResult } from './result.ts';
  * @param number starts at 1
  * @throws ScenarioFailure if there is no such finding
  */
-export function numberedFinding({ findings }: StackResult, flag: string, number: number): Finding {
+function numberedFinding({ findings }: StackResult, flag: string, number: number): Finding {
   const finding = findings[number - 1];
   if (finding !== undefined) return finding;
   const hint = findings.length === 0 ? 'the check has no findings' : `the last one is ${findings.length}`;
   throw new ScenarioFailure(`${flag} ${number}: no finding has this number; ${hint}`);
+}
+
+/**
+ * The replay that `--play` shows.
+ * @throws ScenarioFailure if there is no such finding, or if no run shows it
+ */
+export function numberedReplay(result: StackResult, number: number): Replay {
+  const finding = numberedFinding(result, '--play', number);
+  if (isPlayable(finding)) return findingReplay(finding);
+  throw new ScenarioFailure(`--play ${number}: ${whyNotPlayable}; use --show ${number} to read about it`);
 }
 
 /** @throws as `numberedFinding` */

@@ -7,7 +7,6 @@ import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
 import type { RunFailure } from '../../../tools/diagnosis/diagnose.ts';
 import type { UserTest } from '../../../tools/diagnosis/user-test.ts';
 import { Progress } from '../../../tools/io/progress.ts';
-import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Run } from '../../../tools/report/rerun.ts';
 import { optionalStep } from '../../../tools/run/optional-step.ts';
 import { mayDiagnose } from '../ending.ts';
@@ -21,8 +20,6 @@ export interface Replayer {
   readonly command: (outcome: SeedOutcome) => string | undefined;
   /** Returns undefined if the run cannot be repeated in this process. */
   readonly run: (found: SeedFailure) => Run | undefined;
-  /** @param address the address of the playground */
-  readonly link: (address: string, outcome: SeedOutcome) => Promise<PlaygroundLink | undefined>;
   /** Returns the failure with its log, and with the smallest schedule or plan in its outcome. */
   readonly shrink: (found: SeedFailure, steps: ShrinkSteps) => Promise<SeedFailure>;
   /** Returns the failure with its outage and odds, under all its faults. Absent if runs have no fault schedule. */
@@ -39,8 +36,6 @@ interface ShrinkSteps {
 interface Options {
   /** `skip` leaves the runs as they are, and `examine` only adds their outages and odds. */
   readonly shrinking: 'run' | 'skip' | 'examine';
-  /** The address of the playground to which counterexamples link. */
-  readonly playground: string | undefined;
   readonly onShrunk?: ShrinkSteps['onShrunk'] | undefined;
 }
 
@@ -51,7 +46,7 @@ interface Options {
 export async function investigate(
   outcome: SeedOutcome,
   replayer: Replayer,
-  { shrinking, playground, onShrunk }: Options,
+  { shrinking, onShrunk }: Options,
 ): Promise<SeedFailure | undefined> {
   const { broken: failure } = outcome;
   if (failure === undefined) return undefined;
@@ -78,6 +73,5 @@ export async function investigate(
     return replayer.examine && (await mayDiagnose()) ? await replayer.examine(original, mayTry) : original;
   });
   progress.end();
-  const link = playground === undefined ? undefined : await replayer.link(playground, found.outcome);
-  return { ...found, replay: replayOf(found.outcome), run: replayer.run(found), link };
+  return { ...found, replay: replayOf(found.outcome), run: replayer.run(found) };
 }

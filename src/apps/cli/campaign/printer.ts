@@ -14,7 +14,6 @@ import { investigate, type Replayer } from './counterexamples.ts';
 
 interface Flags {
   readonly verbose?: boolean;
-  readonly playground?: string;
 }
 
 export class ReportPrinter {
@@ -22,11 +21,9 @@ export class ReportPrinter {
   first: SeedFailure | undefined;
   readonly #text = new GrowingText(print);
   readonly #options: TextOptions;
-  readonly #playground: string | undefined;
 
   constructor(flags: Flags) {
     this.#options = textOptionsOf(process.stdout, flags);
-    this.#playground = flags.playground;
   }
 
   /** Shrinks and diagnoses a failed run, and prints each part of its entry when that is known. */
@@ -34,7 +31,6 @@ export class ReportPrinter {
     const show = (entry: Entry): void => this.#text.show(firstEntryText(entry, this.#options));
     this.first = await investigate(outcome, replayer, {
       shrinking: 'run',
-      playground: this.#playground,
       onShrunk: (found) => show(openingEntry(found)),
     });
     if (this.first?.checked !== undefined) show(failureEntry(this.first, this.first.replay));

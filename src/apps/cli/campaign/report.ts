@@ -16,6 +16,7 @@ import type { StepOptions } from '../../../tools/run/report-steps.ts';
 import { type CaveatOptions, reviewed } from '../../../tools/sweep/review.ts';
 import { deferSignals } from '../ending.ts';
 import type { HtmlFile } from '../html-file.ts';
+import { withLinks } from '../links.ts';
 import { investigate, type Replayer } from './counterexamples.ts';
 import { ReportPrinter } from './printer.ts';
 import { counterexamplesToSave } from './saving.ts';
@@ -84,14 +85,14 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
         ? { ...first, outcome: { ...first.outcome, run: outcome.run } }
         : await investigate(outcome, replayer, {
             shrinking: json !== true ? 'run' : isShard ? 'skip' : 'examine',
-            playground: json !== true || html !== undefined ? playground : undefined,
           });
     if (found !== undefined) failures.push(found);
   }
   const shrunk = (outcome: SeedOutcome): SeedOutcome =>
     failures.find((each) => each.outcome.run === outcome.run)?.outcome ?? outcome;
   const wholeWall = wall && wall + performance.now() - start;
-  const report = campaignReport(summary, failures, { replayOf: replayer.command, wall: wholeWall, facts });
+  const unlinked = campaignReport(summary, failures, { replayOf: replayer.command, wall: wholeWall, facts });
+  const report = await withLinks(unlinked, { json, html: html?.path, playground });
   if (json === true) {
     print(summaryLine(summary, wall, failures));
     for (const { message } of notes) printError(`note: ${message}`);

@@ -16,7 +16,6 @@ import { underSchedule } from '../../../tools/report/rerun.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
-import { linkToRun } from '../links.ts';
 import type { Replayer } from './counterexamples.ts';
 
 interface Campaign extends Pick<RepeatedCampaign, 'seeds' | 'saved' | 'caveats'> {
@@ -59,12 +58,6 @@ export function scheduleReplayer(
       const subject = subjectOf(outcome);
       return subject && underSchedule(subject, replaySeed(outcome), outcome.schedule ?? 'none');
     },
-    link: (address, outcome) =>
-      linkToRun(address, subjectOf(outcome), {
-        seed: replaySeed(outcome),
-        faults: outcome.schedule ?? 'none',
-        replay: command(outcome) ?? '',
-      }),
     shrink: async (original, { mayContinue, mayFix, onShrunk }) => {
       const { failure, replay } = original;
       const subject = subjectOf(original.outcome);

@@ -27,6 +27,7 @@ import { type StackFile, sourcesOf } from '../../../tools/project/load/stack-fil
 import { openProject, stackFilesOf } from '../../../tools/project/project.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { fenced, reportMarkdown } from '../../../tools/report/markdown.ts';
+import { withLinkHint } from '../../../tools/report/playground-link.ts';
 import { printable } from '../../../tools/report/printable.ts';
 import { linkParagraphs, reportText } from '../../../tools/report/text.ts';
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
@@ -247,7 +248,7 @@ async function runCheck(
       playground === undefined
         ? []
         : await (await import('./playground.ts')).findingLinks(playground, result);
-    const report = stackReport(withFixes, { ...options, links });
+    const report = withLinkHint(stackReport(withFixes, { ...options, links }), flags);
     const title = `swarmlab check ${options.args}`;
     html?.write(await (await import('../../../tools/report/html/report.ts')).reportHtml(title, report));
     if (json === true) print(reportJson(withFixes));

@@ -28,8 +28,10 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   readonly step?: boolean;
   /** Leaves out the checks that held, and the details of the outcome. No flag sets it. */
   readonly isTour?: true;
-  /** The file to write the page of the run to. With `seeds`, it needs `measure`. */
+  /** The file to write the report to. */
   readonly html?: string;
+  /** The address of the playground to which the report links. */
+  readonly playground?: string;
   /** The file to write the figures of each run to. */
   readonly csv?: string;
   readonly json?: boolean;

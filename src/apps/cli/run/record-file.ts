@@ -23,8 +23,10 @@ import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
 import { stopWatching } from '../../../tools/io/watchdog.ts';
 import { guessLines } from '../../../tools/project/guess-lines.ts';
+import { titleCause } from '../../../tools/report/failure-entry.ts';
 import { differenceWarning, stateDifference } from '../../../tools/run/difference.ts';
-import { planToVerdict, replay } from '../../../tools/run/plan.ts';
+import { replay } from '../../../tools/run/plan.ts';
+import { type OpeningMoment, planToCause } from '../../../tools/run/plan-to-cause.ts';
 import type { RunFlags } from './flags.ts';
 import { failureLines, replayOf, runProgram } from './program.ts';
 import { announceSettings, isScenario, otherRunsOf, programsIn, type Runnable } from './programs.ts';
@@ -36,6 +38,8 @@ export interface RecordedFile {
   readonly hasFailed: boolean;
   /** Whether a mistake in a scenario's code has ended it, such as a TypeError. That is no result of the swarm. */
   readonly hasMistake?: boolean;
+  /** For a single run with a violation: the moment that shows its cause. */
+  readonly moment?: OpeningMoment | undefined;
 }
 
 /**
@@ -62,6 +66,7 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
       text,
       hasFailed: runs.some((run) => run.hasFailed),
       hasMistake: runs.some((run) => run.hasMistake),
+      moment: runs.length === 1 ? runs[0]?.moment : undefined,
     };
   } catch (error) {
     throw inFile(file, error);
@@ -97,8 +102,8 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   const chapters = recorder?.chapters(failureLines(outcome)) ?? [];
   const settings = { skipsRepair: flags.repair === false, keepsGoing: flags.keepGoing === true };
   // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
-  const isViolated = session.properties.hasFailed;
-  const isStory = !isViolated && program.guesses === undefined;
+  const [failure] = session.properties.failures;
+  const isStory = failure === undefined && program.guesses === undefined;
   const shown = isStory
     ? narratedPlan(recorded, { title: program.title ?? program.name, zh: program.zh }, chapters)
     : recorded;
@@ -111,8 +116,10 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   if (difference !== undefined)
     printError(differenceWarning('the page', difference, replayOf(request, flags)));
   const hasMistake = isScenario(program) && isMistake(checked.run.failure?.cause);
-  if (!isViolated) return { plan: shown, hasFailed: !result.passed, hasMistake };
-  return { plan: (await planToVerdict(recorded, settings)).plan, hasFailed: true, hasMistake };
+  if (failure === undefined) return { plan: shown, hasFailed: !result.passed, hasMistake };
+  const property = session.properties.results.findLast(({ text }) => text === failure.property);
+  const judged = await planToCause(recorded, titleCause({ checked, failure }), { ...settings, property });
+  return { plan: judged.plan, hasFailed: true, hasMistake, moment: judged.moment };
 }
 
 /** A failed assertion, wait or command is a result of the run. Anything else that a scenario throws is a mistake. */

@@ -13,12 +13,10 @@ import { explanationText } from '../../../lab/explain/text.ts';
 import type { StoryLine } from '../../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../../lab/observe/story/story-text.ts';
 import { explainSession } from '../../../lab/operations/explain.ts';
-import { isSameFailure } from '../../../lab/properties/failure.ts';
 import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { plainSeed } from '../../../simulation/sim/seed.ts';
-import type { NarratedRun } from '../../../tools/chapters/html.ts';
 import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
 import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
@@ -28,7 +26,6 @@ import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { recordsMember } from '../../../tools/report/figures.ts';
 import { measurementJson } from '../../../tools/report/measurements.ts';
-import type { Report } from '../../../tools/report/report.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
 import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
@@ -38,11 +35,11 @@ import type { Judgement } from '../../../tools/sweep/judge.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
 import { shownCaveats } from '../caveat-flags.ts';
 import { deferSignals } from '../ending.ts';
-import { printChapters, textsFor, titleOf } from './chapters.ts';
+import { printChapters, textsFor } from './chapters.ts';
 import { figuresOf, figureTexts } from './figures.ts';
 import type { RunFlags } from './flags.ts';
+import type { ShownRun } from './page.ts';
 import {
-  checkProgram,
   failureLines,
   judgeRuns,
   outageNotes,
@@ -79,7 +76,7 @@ export async function runOnce(
   flags: RunFlags,
   options: CheckOptions,
   onJudged: (judgement: Judgement<ProgramOutcome>) => void,
-  onPage?: (page: NarratedRun) => void,
+  onPage?: (run: ShownRun) => void,
 ): Promise<number> {
   const { file, program, name } = request;
   const isForReader = !flags.json && !flags.quiet;
@@ -112,8 +109,8 @@ export async function runOnce(
   onJudged(review);
   const result = reviewedResult(outcome.result, review);
   const diagnosis =
-    checked && (isForReader || onPage) && (await failureReport(request, checked, review, flags));
-  const report = diagnosis && isForReader ? await failureText(diagnosis, checked, flags) : undefined;
+    checked && (isForReader || onPage) ? await failureReport(request, checked, review, flags) : undefined;
+  const report = diagnosis && isForReader ? failureText(diagnosis, flags) : undefined;
   const wallMilliseconds = performance.now() - start;
   writer.endLine();
   const chapters = recorder?.chapters(failureLines({ ...outcome, result })) ?? [];
@@ -123,7 +120,15 @@ export async function runOnce(
   if (flags.isTour && result.passed)
     print(textsFor(flags).tourPassed(result.assertions, Math.round(result.time / second)));
   else printOutcome(finished, flags);
-  onPage?.(await pageOf(finished, checked, diagnosis, chapters, flags));
+  onPage?.({
+    request,
+    verdict: result.passed ? 'held' : (checked?.broken?.verdict ?? 'not tested'),
+    summary: summaryText(finished, noColour),
+    report: diagnosis,
+    figures: figuresOf([program], [outcome]),
+    chapters,
+    caveats: review.caveats.map(({ text }) => text),
+  });
 
   // The swarm could not be formed, so there is nothing to explain or record.
   if (checked === undefined) return result.exitCode;
@@ -131,33 +136,6 @@ export async function runOnce(
   if (flags.plan !== undefined)
     await savePlan(flags.plan, request, flags, checked, recorder?.isNarrated ? chapters : undefined);
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
-}
-
-async function pageOf(
-  finished: FinishedRun,
-  checked: CheckedRun | undefined,
-  diagnosis: Report | undefined,
-  chapters: readonly RecordedChapter[],
-  flags: RunFlags,
-): Promise<NarratedRun> {
-  const { request, outcome, result, review } = finished;
-  const broken = checked?.broken;
-  const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
-  const { figuresHtml } = await import('../../../tools/report/html/measurements.ts');
-  const { reportParts } = await import('../../../tools/report/html/report.ts');
-  const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
-  return {
-    title: titleOf(request.program, flags),
-    verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
-    summary: summaryText(finished, noColour),
-    diagnosis: diagnosis && (await reportParts(diagnosis)),
-    chapters,
-    caveats: review.caveats.map(({ text }) => text),
-    timeline: [
-      await rerunChart({ run, isExpected: (each) => isSameFailure(broken, each) }, /* isWhole */ true),
-      figuresOf([request.program], [outcome]).map(figuresHtml),
-    ],
-  };
 }
 
 /** A run that has passed still fails if it has not tested what it should, as when no fault exposed its property. */

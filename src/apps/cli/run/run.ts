@@ -1,13 +1,11 @@
 // `swarmlab run`: checks the flags, and runs a script, a plan, a stack or the scenarios of a file, with one
 // seed or many.
 
-import { basename } from 'node:path';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { chosenSeed } from '../../../lab/session/seed-format.ts';
-import type { NarratedRun } from '../../../tools/chapters/html.ts';
 import { maskedTraceLine } from '../../../tools/io/hiding/trace.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
@@ -18,9 +16,9 @@ import { type CsvWriter, openCsv } from '../csv-file.ts';
 import { interruptionText, stopDeferring } from '../ending.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
-import { textsFor } from './chapters.ts';
 import { csvRows } from './figures.ts';
 import type { RunFlags } from './flags.ts';
+import type { ShownRun } from './page.ts';
 import { announceSettings, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
 
@@ -73,7 +71,7 @@ async function runEach(
   html: HtmlFile | undefined,
   writeCsv: CsvWriter | undefined,
 ): Promise<number> {
-  const pages: NarratedRun[] = [];
+  const shown: ShownRun[] = [];
   const rows: CsvRow[] = [];
   let exitCode: number = exitCodes.passed;
   for (const [i, program] of programs.entries()) {
@@ -89,14 +87,13 @@ async function runEach(
       flags,
       options,
       (judgement) => rows.push(...csvRows(programs, judgement)),
-      html && ((page) => pages.push(page)),
+      html && ((run) => shown.push(run)),
     ).catch(rethrowIn(file));
     exitCode ||= code;
   }
   await writeCsv?.(rows);
-  html?.write(
-    (await import('../../../tools/chapters/html.ts')).storyHtml(basename(file), pages, textsFor(flags)),
-  );
+  const [first, ...others] = shown;
+  if (first !== undefined) html?.write(await (await import('./page.ts')).runPage([first, ...others], flags));
   return exitCode;
 }
 

@@ -1,7 +1,6 @@
 // `swarmlab run --seeds`: runs a file once per seed, and prints each failure with a command to replay it.
 
 import { basename } from 'node:path';
-import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
@@ -12,12 +11,20 @@ import { unlessAbandoned } from '../../../tools/io/abandon.ts';
 import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { EarlyLines } from '../../../tools/report/early-lines.ts';
-import { failureEntry } from '../../../tools/report/failure-entry.ts';
+import { failureEntry, propertyRows } from '../../../tools/report/failure-entry.ts';
 import { recordsMember } from '../../../tools/report/figures.ts';
 import { measurementJson } from '../../../tools/report/measurements.ts';
 import { repeatRow } from '../../../tools/report/repeat.ts';
-import { type Entry, lastOf, listRows, numbered, row, verdictTags } from '../../../tools/report/report.ts';
-import { reportText } from '../../../tools/report/text.ts';
+import {
+  type Entry,
+  lastOf,
+  listRows,
+  numbered,
+  onlyAt,
+  type Report,
+  row,
+  verdictTags,
+} from '../../../tools/report/report.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
@@ -27,7 +34,6 @@ import type { CsvWriter } from '../csv-file.ts';
 import { mayDiagnose } from '../ending.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { painted, runSweep } from '../run-sweep.ts';
-import { textOptionsOf } from '../text-options.ts';
 import { csvRows, distinctRuns, failedRuns, figuresOf, figureTexts } from './figures.ts';
 import type { RunFlags } from './flags.ts';
 import {
@@ -42,6 +48,7 @@ import {
   runProgram,
 } from './program.ts';
 import type { Runnable } from './programs.ts';
+import { failureText, watchableEntry, withRunLinks } from './report.ts';
 
 /** How many failures are printed in full. The rest are listed by seed. */
 const maxDetailedFailures = 20;
@@ -100,7 +107,10 @@ export async function runSeeds(
   const ran = [...new Set(outcomes.map(({ result }) => result.seed))];
   const runs = distinctRuns(outcomes).length;
   const failed = failedRuns(judgement);
-  if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), ran, flags);
+  const isForReader = !flags.json && !flags.quiet;
+  const report =
+    isForReader || html ? await seedsReport(distinctRuns(judgement.failed), ran, flags) : undefined;
+  if (report !== undefined && isForReader) printError(`${failureText(report, flags)}\n`);
   const wallMilliseconds = Math.round(performance.now() - start);
   if (problems.length === 0 && ran.length < new Set(seeds).size) {
     printError(
@@ -145,17 +155,15 @@ export async function runSeeds(
   const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
   for (const text of flags.json ? [] : figures.flatMap(figureTexts)) print(inert(text));
   await writeCsv?.(csvRows(programs, judgement));
-  html?.write(
-    (await import('../../../tools/report/html/measurements.ts')).measurementsPage(
-      {
-        title: `swarmlab run ${basename(file)}`,
-        verdict: verdictTags[verdict],
-        headline: `${counts}: ${summary.passed} passed, ${failed.length} failed`,
-      },
-      figures,
-      [...caveats.map(({ text }) => text), ...remarks],
-    ),
-  );
+  const [request] = requests.values();
+  if (html !== undefined && request !== undefined) {
+    const { seedsPage } = await import('./page.ts');
+    const headline = `${basename(file)}: ${counts}: ${summary.passed} passed, ${failed.length} failed`;
+    const whole = { entries: [], ...report, verdict: verdictTags[verdict], headline };
+    html.write(
+      await seedsPage(request, flags, whole, figures, [...caveats.map(({ text }) => text), ...remarks]),
+    );
+  }
   print(
     flags.json
       ? JSON.stringify(summary, measurementJson)
@@ -215,20 +223,20 @@ function failedCommandLines(outcomes: readonly SeedsOutcome[]): readonly string[
   );
 }
 
-async function printFailures(
+/** Returns undefined if no run has failed. */
+async function seedsReport(
   failed: readonly SeedsOutcome[],
   seeds: readonly string[],
   flags: RunFlags,
-): Promise<void> {
+): Promise<Report | undefined> {
   const [first] = failed;
-  if (first === undefined) return;
+  if (first === undefined) return undefined;
   const causes = groupsOf(failed, ({ request, cause }) => [request.program.name, cause]);
   const entries: Entry[][] = [];
   for (const cause of causes.slice(0, maxDetailedFailures))
     entries.push([{ ...(await entryOf(cause, seeds, flags)), log: () => failuresLog(cause, flags) }]);
   const headline = `${first.request.file}: ${count(failed.length, 'failed run')}, ${count(causes.length, 'cause')}`;
-  const report = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
-  printError(`${reportText(report, textOptionsOf(process.stderr, flags))}\n`);
+  return await withRunLinks({ verdict: verdictTags.violated, headline, entries: numbered(entries) }, flags);
 }
 
 /** Describes one cause. It runs the first seed again to diagnose it, because a sweep does not keep its worlds. */
@@ -249,22 +257,21 @@ async function entryOf(
       ),
     ),
     ...listRows('output', output === '' ? [] : lastOf(outputLines + 2, output.split('\n'))),
-    ...listRows(
-      'error',
-      problems.flatMap((text) => text.split('\n')),
-    ),
   ];
+  const errors = listRows(
+    'error',
+    problems.flatMap((text) => text.split('\n')),
+  );
   const replay = replayOf(request, flags);
   const checked = (await mayDiagnose())
     ? (await unlessAbandoned(runProgram(request, flags, { sharesSometimes: true })))?.checked
     : undefined;
   if (checked?.broken === undefined)
-    return { title: `${program.name} fails.`, rows: [...observed, ...repeatRow(replay)] };
-  return failureEntry(
-    await diagnoseRun(request, flags, seeds, { checked, failure: checked.broken }),
-    replay,
-    observed,
-  );
+    return { title: `${program.name} fails.`, rows: [...observed, ...errors, ...repeatRow(replay)] };
+  const found = await diagnoseRun(request, flags, seeds, { checked, failure: checked.broken });
+  // The log of the full level has the error of each seed.
+  const rows = [...onlyAt('full', propertyRows(found)), ...observed, ...onlyAt('short', errors)];
+  return watchableEntry(failureEntry(found, replay, rows), found, request, flags);
 }
 
 /** Lists each failed run with its output and the command that repeats it. */

@@ -14,7 +14,6 @@ import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
 import { selfTestName } from '../../../tools/self-test/self-test.ts';
 import { shrink } from '../../../tools/self-test/shrink.ts';
 import type { Replayer } from '../campaign/counterexamples.ts';
-import { linkToPlan } from '../links.ts';
 
 /** @param test undefined if the shards do not record it */
 export function planReplayer(test: TestRecord | undefined): Replayer {
@@ -30,7 +29,6 @@ export function planReplayer(test: TestRecord | undefined): Replayer {
           checkTest({ workload: planWorkload(plan), seed: plan.seed }, { ...options, invariants }))
       );
     },
-    link: async (address, { plan }) => plan && (await linkToPlan(address, plan)),
     shrink: async (found, { mayContinue }) => {
       const { outcome, failure } = found;
       if (outcome.plan === undefined) return found;

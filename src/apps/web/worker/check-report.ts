@@ -3,12 +3,12 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { groupsOf } from '../../../lab/base/groups.ts';
-import { openStack, sourcesOf } from '../../../tools/project/load/stack-file.ts';
+import { type NodeLabel, openStack, sourcesOf } from '../../../tools/project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../../../tools/project/project.ts';
 import { withEntries } from '../../../tools/stack-check/acceptance.ts';
 import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
 import type { Finding } from '../../../tools/stack-check/finding.ts';
-import { findingReplay } from '../../../tools/stack-check/grid/replay.ts';
+import { findingReplay, isPlayable } from '../../../tools/stack-check/grid/replay.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/remedies/apply.ts';
 import type { ResultWithFixes, StackRemedy } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
@@ -79,8 +79,8 @@ export function reportWithFixes(result: ResultWithFixes, context: ReportContext)
 }
 
 function findingSummary(finding: Finding): Omit<ReportedFinding, 'rows'> {
-  const { name, severity, breaks, staging } = finding;
-  return { name, severity, breaks, ...(staging.properties.length > 0 && { replay: findingReplay(finding) }) };
+  const { name, severity, breaks } = finding;
+  return { name, severity, breaks, ...(isPlayable(finding) && { replay: findingReplay(finding) }) };
 }
 
 /**
@@ -117,5 +117,8 @@ function fileFix(
     files: edits.map(({ name, text }) => ({ name, text })),
     diff: edits.map(({ name, before, text }) => unifiedDiff(name, before, text)).join(''),
     commands: [...new Set(fixes.flatMap(({ commands }) => commands))],
+    labels: fixes.flatMap(({ label }): readonly NodeLabel[] =>
+      label ? [[label.machine, `${label.key}=yes`, 'fix']] : [],
+    ),
   };
 }

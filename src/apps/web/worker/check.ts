@@ -46,7 +46,7 @@ function withAnswers(order: CheckOrder, post: Post): CheckOrder {
 }
 
 async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
-  const { path, name, language } = order;
+  const { path, name, language, labels = [] } = order;
   const t = await catalogueOf(language);
   const tree = treeOf(order);
   const onChoice = (lines: readonly string[]): void => post({ kind: 'choice', lines });
@@ -54,7 +54,10 @@ async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
   // The page has no files beside a single stack file, and only some files of a folder.
   const wouldHave = (file: string): boolean => !isOneFile && mayBeRead(file);
   const project = await withoutRejected(loadProject(tree, [path], { name }, { onChoice, wouldHave }));
-  const stacks = stackFilesOf(project);
+  const stacks = stackFilesOf(project).map((stack) => ({
+    ...stack,
+    nodeLabels: [...(stack.nodeLabels ?? []), ...labels],
+  }));
   const settings = { ...readSettings(...project.settings), skipped: project.skipped };
   const builder = new GridBuilder(t);
   const context = { project, isOneFile, t };

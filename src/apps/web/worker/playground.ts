@@ -282,8 +282,7 @@ export class Playground {
     if (pausedAt !== undefined) {
       this.#pace.speed = 0;
       this.#pastPlayer.seek(pausedAt);
-    }
-    if (!isRestored) this.#pastPlayer.pauseAtFirstViolation();
+    } else if (!isRestored) this.#pastPlayer.pauseAtFirstViolation();
     this.#sendFrame();
     return 'opened';
   }

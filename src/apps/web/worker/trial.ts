@@ -1,6 +1,7 @@
 // What to watch in the replay of a trial of the stack check, and from when.
 
 import { isRecord } from '../../../simulation/model/is-record.ts';
+import type { OpeningMoment } from '../../../tools/run/plan-to-cause.ts';
 import type { Replay, Watched } from '../../../tools/stack-check/grid/replay.ts';
 import { dataPlacesOf } from '../../../tools/stack-check/sample-data.ts';
 import { violationsIn } from '../property-view.ts';
@@ -27,9 +28,10 @@ export function watchedOf(trial: TrialFocus | undefined, { lines }: Run): Watche
   return { service, route, about, sources: loss?.sources };
 }
 
-/** Validates the `Watched` of a link. Returns undefined if it is malformed, because the link opens without it. */
-export function readWatched(value: unknown): Watched | undefined {
+/** Validates what a link tells the page to watch. Returns undefined if that is malformed, because the link opens without it. */
+export function readWatched(value: unknown): Watched | OpeningMoment | undefined {
   if (!isRecord(value)) return undefined;
+  if (typeof value.at === 'number') return { at: value.at };
   const { service, route, about, sources } = value;
   const isAbout = about === 'data' || about === 'update' || about === 'tasks';
   if (typeof service !== 'string' || !isAbout || !isNames(route)) return undefined;

@@ -24,6 +24,7 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { printable } from '../../../tools/report/printable.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
+import type { OpeningMoment } from '../../../tools/run/plan-to-cause.ts';
 import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
@@ -106,9 +107,10 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
   }
 }
 
-function withFocus(opened: OpenedWorld, watched: Watched | undefined): OpenedWorld {
+function withFocus(opened: OpenedWorld, watched: Watched | OpeningMoment | undefined): OpenedWorld {
   const [branch] = opened.branches ?? [];
   if (watched === undefined || branch === undefined) return opened;
+  if ('at' in watched) return { ...opened, pausedAt: watched.at };
   return { branches: [{ ...branch, trial: focusOf(watched, branch.run) }] };
 }
 

@@ -7,14 +7,12 @@ import { isSameFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import type { RunFailure } from '../../diagnosis/diagnose.ts';
 import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
-import { causeKey, failureEntry, faultRows, propertyRows } from '../../report/failure-entry.ts';
-import type { PlaygroundLink } from '../../report/playground-link.ts';
+import { causeKey, failureEntry, faultRows, propertyRows, titleCause } from '../../report/failure-entry.ts';
 import { heldRows } from '../../report/properties.ts';
 import { namedTogether } from '../../report/property-names.ts';
 import { repeatRow } from '../../report/repeat.ts';
 import {
   atMost,
-  codeRow,
   type Entry,
   listRows,
   numbered,
@@ -24,9 +22,9 @@ import {
   row,
   verdictTags,
 } from '../../report/report.ts';
-import type { Run } from '../../report/rerun.ts';
+import { type Run, withWatchableRun } from '../../report/rerun.ts';
 import { causeKinds } from '../../run/cause.ts';
-import { exportHint, playCommandLine } from '../../run/command-line.ts';
+import { exportHint } from '../../run/command-line.ts';
 import { withCaveatCount } from '../../sweep/caveat-text.ts';
 import type { PropertyEvidence } from '../../sweep/evidence.ts';
 import { isSaved, type SeedOutcome, violationsOf } from '../outcome.ts';
@@ -43,7 +41,6 @@ export interface SeedFailure extends RunFailure {
   readonly leaderNote?: string | undefined;
   readonly log?: Entry['log'];
   readonly run?: Run | undefined;
-  readonly link?: PlaygroundLink | undefined;
 }
 
 interface Options {
@@ -126,23 +123,26 @@ function violationGroups(failed: readonly SeedOutcome[]): readonly Group<Violati
 
 /** @param similar the violations in all runs that have the same cause as this counterexample */
 function entryOf(found: SeedFailure, similar: Group<Violation> | undefined): Entry {
-  const { checked, failure, outcome, replay, run, link, isShrunk, leaderNote } = found;
+  const { checked, failure, outcome, replay, run, isShrunk, leaderNote } = found;
   const entry = failureEntry(found, replay, checked === undefined ? recordedRows(found) : undefined);
   const details = [
     ...(similar === undefined ? [] : row('found as', violationText(similar))),
     ...(similar?.some(({ property }) => property !== failure.property) ? violatedRows(similar) : []),
     ...row('leader', leaderNote),
     ...row('note', !isShrunk && outcome.schedule && 'The faults were not shrunk.'),
-    ...codeRow('watch', playCommandLine(replay)),
   ];
   const name = `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${outcome.seed}`;
-  return {
-    ...entry,
-    rows: [...entry.rows, ...onlyAt('full', details)],
-    log: () => `${name}: ${found.log?.() ?? `${failure.property}: ${failure.found}`}`,
-    timeline: { run, isExpected: (each) => isSameFailure(each, failure) },
-    link: link && { ...link, name: `Seed ${outcome.seed}` },
-  };
+  const log = (): string => `${name}: ${found.log?.() ?? `${failure.property}: ${failure.found}`}`;
+  return withWatchableRun(
+    { ...entry, rows: [...entry.rows, ...onlyAt('full', details)], log },
+    {
+      run,
+      isExpected: (each) => isSameFailure(each, failure),
+      name: `Seed ${outcome.seed}`,
+      command: replay,
+      cause: titleCause(found),
+    },
+  );
 }
 
 /** Describes a failure from its recorded outcome, for a run that was not repeated here. */

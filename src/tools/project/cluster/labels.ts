@@ -179,7 +179,8 @@ function nodesOf(label: Label, scripted: ScriptedLabels): readonly string[] {
 
 /** The node on which a script runs is any manager, and not the one that happens to have its name. */
 function isNamedBy({ name }: Machine, label: Label, scripted: ScriptedLabels): boolean {
-  return name !== scriptHost && nodesOf(label, scripted).includes(name);
+  const named = scripted.filter(([node, , source]) => node !== scriptHost || source === 'fix');
+  return nodesOf(label, named).includes(name);
 }
 
 function shareNode(one: Label, other: Label, scripted: ScriptedLabels): boolean {

@@ -59,8 +59,11 @@ export interface StackFile extends Source {
   readonly env: ReadonlyMap<string, string>;
 }
 
-/** A label that a command gives to a node (empty if unknown). An `example` does not show how many nodes have it. */
-export type NodeLabel = readonly [node: string, label: string, source?: 'example'];
+/**
+ * A label that a command gives to a node (empty if unknown). An `example` does not show how many nodes have it. A `fix`
+ * names a machine of the generated swarm.
+ */
+export type NodeLabel = readonly [node: string, label: string, source?: 'example' | 'fix'];
 
 export interface OpenStack extends StackFile {
   /** Each file before interpolation. */

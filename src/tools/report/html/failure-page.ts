@@ -27,7 +27,7 @@ export async function withPage<Found extends RunFailure>(
   const entry: Entry = {
     ...failureEntry(found, undefined),
     log: () => checked && eventLog(checked.run.session, failure.subject),
-    timeline: hasTimedOut ? undefined : { run, isExpected: (each) => isSameFailure(each, failure) },
+    failedRun: hasTimedOut ? undefined : { run, isExpected: (each) => isSameFailure(each, failure) },
   };
   const after = hasTimedOut && notMeasured('a client that has not returned is not run again');
   const report = { verdict: verdictTags[verdict], headline: property, entries: [entry] };

@@ -4,10 +4,9 @@ import type { MeasurementSummary } from '../../sweep/measurements.ts';
 import type { RunFigures } from '../figures.ts';
 import { didNotEnd, lengthsOf, measurementLines } from '../measurements.ts';
 import { recordLine } from '../records.ts';
-import type { Report } from '../report.ts';
 import { histogram } from './histogram.ts';
-import { type Html, html } from './html.ts';
-import { list, listSection, note, page, plate, section } from './page.ts';
+import { type Content, type Html, html } from './html.ts';
+import { list, note, plate, section } from './page.ts';
 
 /** Each measurement, and then the records. */
 export function figuresHtml({ measurements, records, seeds }: RunFigures): readonly Html[] {
@@ -26,20 +25,15 @@ function measurementHtml(summary: MeasurementSummary): Html {
   return html`<h3>${headline}</h3>${chart}${details.map(note)}`;
 }
 
-/** The page of many seeds. @param figures those of each scenario */
-export function measurementsPage(
-  header: Pick<Report, 'verdict' | 'headline'> & { readonly title: string },
-  figures: readonly RunFigures[],
-  remarks: readonly string[],
-): string {
-  return page(header, [
-    figures.map((each) =>
-      section(
-        each.scenario ?? 'Outages',
-        note('In the charts and percentiles, each seed counts with its longest outage.'),
-        html`<div class="columns">${figuresHtml(each).map((part) => plate(part))}</div>`,
-      ),
-    ),
-    listSection('Caveats', remarks),
-  ]);
+/** The figures of many seeds. It is left out if nothing was measured or recorded. */
+export function measurementSection(figures: RunFigures): Content {
+  const parts = figuresHtml(figures);
+  return (
+    parts.length > 0 &&
+    section(
+      figures.scenario ?? 'Outages',
+      note('In the charts and percentiles, each seed counts with its longest outage.'),
+      html`<div class="columns">${parts.map((part) => plate(part))}</div>`,
+    )
+  );
 }

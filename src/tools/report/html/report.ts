@@ -41,11 +41,11 @@ export async function reportHtml(
 export async function reportParts(report: Report, prefix = ''): Promise<Content> {
   const { addresses, sections = [], hints = [] } = report;
   const entries = entriesAt('full', report.entries);
-  const withTimeline = entries.filter(({ timeline }) => timeline !== undefined);
+  const withTimeline = entries.filter(({ failedRun }) => failedRun !== undefined);
   const plates: Html[] = [];
   for (const entry of entries) {
     const index = withTimeline.indexOf(entry);
-    const chart = entry.timeline && index < maxTimelines && (await rerunChart(entry.timeline));
+    const chart = entry.failedRun && index < maxTimelines && (await rerunChart(entry.failedRun));
     plates.push(plate(entryHtml(entry, index > 0 && chart ? folded('Timeline', chart) : chart)));
   }
   return [

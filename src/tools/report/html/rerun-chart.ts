@@ -2,7 +2,7 @@
 
 import { endOf } from '../../../lab/session/faults/schedule.ts';
 import type { Session } from '../../../lab/session/session.ts';
-import type { FailedRun } from '../rerun.ts';
+import { expectedFailure, type FailedRun } from '../rerun.ts';
 import type { Html } from './html.ts';
 import { notMeasured } from './page.ts';
 import { recordTimeline, type Timeline } from './timeline.ts';
@@ -21,7 +21,8 @@ export async function rerunChart(failed: FailedRun, isWhole = false): Promise<Ht
   }
 }
 
-async function chartOf({ run, isExpected }: FailedRun, isWhole: boolean): Promise<Html> {
+async function chartOf(failed: FailedRun, isWhole: boolean): Promise<Html> {
+  const { run } = failed;
   if (run === undefined)
     return withoutTimeline('the results are merged, and the file that was tested could not be run here');
   let timeline: (() => Timeline) | undefined;
@@ -31,9 +32,7 @@ async function chartOf({ run, isExpected }: FailedRun, isWhole: boolean): Promis
     },
   });
   const { session } = checked.run;
-  const failure = [checked.broken ?? [], session.properties.failures, checked.workloadFailure ?? []]
-    .flat()
-    .find(isExpected);
+  const failure = expectedFailure(checked, failed);
   if (timeline !== undefined && isWhole && checked.broken === undefined)
     return timelineChart(timeline(), undefined);
   if (timeline === undefined || failure === undefined)

@@ -26,7 +26,7 @@ export interface GridCell {
   /** The service that has the findings. For an address, the one on its route at which it breaks. */
   readonly service: string;
   readonly findings: readonly FindingName[];
-  /** The number of the first of them in the report. Absent until the check has ended. */
+  /** The number of the finding that its harm comes from. Absent until the check has ended. */
   readonly number?: number;
   /** Why it was not tested, or does not apply. */
   readonly reason?: string;

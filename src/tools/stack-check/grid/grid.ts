@@ -4,10 +4,10 @@ import { hasSymptom } from '../../project/load/finding-records.ts';
 import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
 import { ownServices } from '../../project/services/services.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import { occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
+import { findingsOfCell } from './cell-finding.ts';
 import { type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts';
 import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
 
@@ -110,12 +110,11 @@ export class GridBuilder {
       kind === 'address' ? this.#addressCell(name, column, result) : this.#serviceCell(name, column, result);
     if (result === undefined) return cell;
     if (cell === undefined) return { state: 'not tested', seconds: 0, service: name, findings: [] };
-    const index = result.findings.findIndex((finding) =>
-      occurrences([finding]).some(
-        (each) => each.service === cell.service && cell.findings.includes(each.name),
-      ),
-    );
-    return index < 0 ? cell : { ...cell, number: index + 1 };
+    const trials = within(column, [...this.#trials, ...this.#repaired]).map(({ trial }) => trial.name);
+    const [named] = findingsOfCell(cell, result.findings, trials);
+    if (named === undefined) return cell;
+    const { number, finding, explainsHarm } = named;
+    return { ...cell, number, severity: finding.severity, state: explainsHarm ? cell.state : 'violated' };
   }
 
   /** The trials that measure an address in an update leave proxies and databases alone. Another one updates those. */

@@ -5,7 +5,6 @@ import { isPlainPort } from '../../project/routes/addresses.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { withAcceptances } from '../acceptance.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import type { Finding } from '../finding.ts';
 import { addressAnswers } from '../judge/addresses.ts';
 import { evaluate } from '../judge/judge.ts';
 import { localizeCell } from '../localize.ts';
@@ -14,8 +13,9 @@ import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
 import { startOf } from '../trials/workload.ts';
+import { findingsOfCell } from './cell-finding.ts';
 import { type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
-import { findingReplay, type Replay, type Staging } from './replay.ts';
+import { findingReplay, isPlayable, type Replay, type Staging } from './replay.ts';
 import { aboutOf, addressProperty, cellStaging, otherUpdates, swarmStaging } from './staging.ts';
 
 export interface JudgedTrial {
@@ -36,22 +36,19 @@ export function judgeTrial(
   const { trial, observed } = result;
   const all = settled.services;
   const evaluation = evaluate(settled, [result], swarm);
-  const { cells } = withAcceptances(evaluation, all, swarm.settings.accept);
+  const { cells, findings: open } = withAcceptances(evaluation, all, swarm.settings.accept);
   const replayOf = (staging: Staging): Replay => ({
     ...staging,
     plan: observed.plan,
     from: startOf(observed),
   });
-  const serviceReplay = (cell: Cell, { state }: GridCell): Replay | undefined => {
+  const serviceReplay = (cell: Cell, shown: GridCell): Replay | undefined => {
     const service = all.find(({ name }) => name === cell.service);
     if (cell.findings.length === 0)
       return replayOf(service ? cellStaging(cell, service, trial) : swarmStaging(undefined, trial, all));
-    const playable = evaluation.findings.filter(
-      (each) => each.service === cell.service && each.staging.properties.length > 0,
-    );
-    const isStated = ({ staging }: Finding) => (staging.about === 'data') === (state === 'data is lost');
-    const finding = playable.find(isStated) ?? playable[0];
-    if (finding?.name !== 'machine-tied') return finding && findingReplay(finding);
+    const [{ finding } = {}] = findingsOfCell(shown, cell.accepted ? evaluation.findings : open);
+    if (finding === undefined || !isPlayable(finding)) return undefined;
+    if (finding.name !== 'machine-tied') return findingReplay(finding);
     return { ...findingReplay(finding), plan: without(finding.plan) };
   };
   const services = new Map(

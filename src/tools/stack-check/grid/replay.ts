@@ -32,6 +32,13 @@ export type Staging = Omit<Replay, 'plan' | 'from'>;
 
 export const noStaging: Staging = { service: '', route: [], about: 'tasks', properties: [], omitted: [] };
 
+/** False for a finding that follows from the files, and that no run shows. */
+export function isPlayable({ staging }: Finding): boolean {
+  return staging.properties.length > 0;
+}
+
+export const whyNotPlayable = 'this finding follows from the files, and no run shows it';
+
 export function findingReplay({ staging, plan, trialStart }: Finding): Replay {
   return { ...staging, plan, from: trialStart };
 }

@@ -10,6 +10,7 @@ import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { atMost, codeRow, type Entry, onlyAt, type Row, row } from '../../report/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
+import { isPlayable } from '../grid/replay.ts';
 import { combined, type FindingWithFix, type StackRemedy } from '../remedies/fixed-result.ts';
 import * as full from './finding-rows.ts';
 import type { Question } from './questions.ts';
@@ -49,7 +50,7 @@ export function findingEntry(finding: FindingWithFix, index: number, context: Co
       ...full.causeRows(finding, t),
       ...full.fixRows(finding, result, t),
       ...codeRow(t.label('replay'), command('--show')),
-      ...codeRow(t.label('watch'), command('--play')),
+      ...codeRow(t.label('watch'), isPlayable(finding) ? command('--play') : undefined),
     ],
     link: link && { ...link, name: `Finding ${index + 1}` },
   };

@@ -4,23 +4,17 @@ import { groupsOf } from '../../../lab/base/groups.ts';
 import type { Grid, GridCell } from '../../report/report.ts';
 import type { Mark } from '../catalogue/en/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import { occurrences } from '../finding.ts';
+import type { Finding } from '../finding.ts';
+import { findingsOfCell } from '../grid/cell-finding.ts';
+import { gridCellOf } from '../grid/grid-cell.ts';
 import type { Cell, StackResult } from '../result.ts';
 import { shownCells } from './content.ts';
 
 const explainedMarks = ['slow', 'waits', 'paused', 'down', 'FAIL', 'WARN', '-', 'n/a'] as const;
 
 export function resultGrid(result: StackResult, t: Catalogue): Grid {
-  // The list is reversed so that the first finding of each service and name keeps its entry in the map.
-  const numbers = new Map(
-    result.findings
-      .flatMap((finding, i) =>
-        occurrences([finding]).map(({ service, name }): [string, number] => [`${service} ${name}`, i + 1]),
-      )
-      .reverse(),
-  );
   const cells = shownCells(result).map((cell) => {
-    const [mark, number = 0] = markOf(cell, numbers);
+    const [mark, number = 0] = markOf(cell, result.findings);
     return { ...cell, mark, text: t.cell(mark, number) };
   });
   const legend = explainedMarks.filter((mark) => cells.some((cell) => cell.mark === mark));
@@ -36,16 +30,17 @@ export function resultGrid(result: StackResult, t: Catalogue): Grid {
 }
 
 /** @returns the kind of text in a cell, with the number of its finding or the seconds of its outage */
-function markOf(cell: Cell, numbers: ReadonlyMap<string, number>): readonly [Mark, number?] {
-  const { service, group, verdict, findings, requests, downtime = 0 } = cell;
+function markOf(cell: Cell, findings: readonly Finding[]): readonly [Mark, number?] {
+  const { group, verdict, severity, requests, downtime = 0 } = cell;
   if (verdict === 'not tested') return ['-'];
   if (verdict === 'not applicable') return ['n/a'];
   if (cell.accepted) return ['accepted'];
-  if (verdict === 'violated')
-    return [
-      cell.severity === 'warning' ? 'WARN' : 'FAIL',
-      Math.min(...findings.flatMap((name) => numbers.get(`${service} ${name}`) ?? [])),
-    ];
+  if (verdict === 'violated') {
+    const named = findingsOfCell(gridCellOf(cell), findings).find(
+      ({ finding }) => finding.severity === severity,
+    );
+    return [severity === 'warning' ? 'WARN' : 'FAIL', named?.number ?? 0];
+  }
   if (cell.waitsForMachine) return ['waits'];
   if (group === 'bad image' && cell.staysSilent) return ['down'];
   if (cell.update === 'paused') return ['paused'];

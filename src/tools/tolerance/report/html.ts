@@ -19,13 +19,18 @@ import {
 } from '../../report/html/page.ts';
 import { type PairCell, pairGrid } from '../../report/html/pair-grid.ts';
 import { reportParts } from '../../report/html/report.ts';
+import type { Report } from '../../report/report.ts';
 import type { FailureSet, PropertyTolerance, SearchScope, SetResult, ToleranceReport } from '../result.ts';
 import { memberNames, unitOf } from '../text.ts';
-import { fileReports, type SearchContext, tagOf, toleranceRow } from './report.ts';
+import { type SearchContext, tagOf, toleranceRow } from './report.ts';
 
-export async function toleranceHtml(result: ToleranceReport, context: SearchContext): Promise<string> {
+/** @param reports one for each file */
+export async function toleranceHtml(
+  result: ToleranceReport,
+  context: SearchContext,
+  reports: readonly Report[],
+): Promise<string> {
   const { files } = result;
-  const reports = fileReports(result, context);
   const [only] = reports.length === 1 ? reports : [];
   const body: Content[] = [
     listSection('Why this search cannot pass', context.problems ?? []),

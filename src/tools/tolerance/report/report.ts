@@ -10,8 +10,7 @@ import { type PropertyOutages, sweepAddresses } from '../../report/address-answe
 import { caveatRows, footerOf, guessRows } from '../../report/caveats.ts';
 import type { ComparisonRow } from '../../report/comparison.ts';
 import { comparisonText } from '../../report/comparison-text.ts';
-import { failureEntry, faultRows, openingEntry } from '../../report/failure-entry.ts';
-import type { PlaygroundLink } from '../../report/playground-link.ts';
+import { failureEntry, faultRows, openingEntry, titleCause } from '../../report/failure-entry.ts';
 import { namedTogether } from '../../report/property-names.ts';
 import { repeatRow, shortReplay } from '../../report/repeat.ts';
 import {
@@ -28,11 +27,11 @@ import {
   type Tag,
   verdictTags,
 } from '../../report/report.ts';
-import { underSchedule } from '../../report/rerun.ts';
+import { underSchedule, withWatchableRun } from '../../report/rerun.ts';
 import { linkParagraphs, reportText, type TextOptions } from '../../report/text.ts';
 import { causeKinds } from '../../run/cause.ts';
 import type { TestDefinition } from '../../run/check-test.ts';
-import { exportHint, playCommandLine } from '../../run/command-line.ts';
+import { exportHint } from '../../run/command-line.ts';
 import { caveatCount } from '../../sweep/caveat-text.ts';
 import { verdictOf } from '../answer.ts';
 import { type CauseGroup, causesOf } from '../cause-groups.ts';
@@ -50,8 +49,7 @@ export interface SearchContext {
   readonly problems?: readonly string[];
   /** The counterexamples that `diagnosed` has run again. */
   readonly failures?: Pick<ReadonlyMap<Counterexample, DiagnosedRun>, 'get'>;
-  readonly links?: ReadonlyMap<Counterexample, PlaygroundLink>;
-  /** The workload of each file, with which HTML draws timelines. A merge has none. */
+  /** The workload of each file, with which timelines and links are made. A merge has none. */
   readonly subjects?: readonly TestDefinition[];
   /** Says how to see the full report, for a caller that has no `--verbose` flag. */
   readonly more?: string;
@@ -60,10 +58,13 @@ export interface SearchContext {
 const maxListed = 3;
 
 /** Renders the report of each file. Several files are followed by a table that compares them. */
-export function searchText(result: ToleranceReport, context: SearchContext, options: TextOptions): string {
-  const parts = fileReports(result, context).map((report) =>
-    [reportText(report, options), ...linkParagraphs(report)].join('\n'),
-  );
+export function searchText(
+  result: ToleranceReport,
+  context: SearchContext,
+  options: TextOptions,
+  reports = fileReports(result, context),
+): string {
+  const parts = reports.map((report) => [reportText(report, options), ...linkParagraphs(report)].join('\n'));
   if (result.files.length > 1)
     parts.push(
       comparisonText(
@@ -147,11 +148,17 @@ export function toleranceRow(file: FileTolerance, context: SearchContext): Compa
   const { tolerates, minimalFailures, search } = file;
   const verdict = verdictOf({ ...file, files: [file] }, context.required);
   const isExact = minimalFailures.some(({ length }) => length === tolerates + 1);
+  // Without `--require`, the row names the properties that keep it from tolerating one more failure.
+  const { required = tolerates + 1 } = context;
+  const failed = file.properties.filter(({ counterexamples }) =>
+    counterexamples.some(({ set, verdict }) => verdict === 'violated' && set.length <= required),
+  );
   const text = tolerates < 0 ? 'nothing' : `${isExact ? '' : 'at least '}${tolerates}`;
   return {
     values: [['file', file.file]],
     verdict: verdict === 'held' && context.problems?.length ? 'not tested' : verdict,
     isUnjudged: context.required === undefined,
+    failedProperties: failed.map(({ property }) => property),
     figures: [{ heading: `${unitOf(search)} failures tolerated`, text, value: Math.max(0, tolerates) }],
   };
 }
@@ -196,7 +203,7 @@ function observedRows(
 }
 
 function entryOf(group: CauseGroup, others: readonly CauseGroup[], context: EntryContext): Entry {
-  const { file, subject, failures, links } = context;
+  const { file, subject, failures } = context;
   const [{ answer, example }] = group.breakages;
   const { cause, causeKind, faults, replay, set, seed } = example;
   const found = failures?.get(example);
@@ -213,24 +220,19 @@ function entryOf(group: CauseGroup, others: readonly CauseGroup[], context: Entr
         ],
         shorter: [observed],
       };
-  const link = links?.get(example);
-  return {
-    ...entry,
-    rows: [...entry.rows, ...onlyAt('full', codeRow('watch', playCommandLine(replay)))],
-    timeline: {
-      run: subject && underSchedule(subject, seed, faults),
-      // Match a failure of the workload by its time alone, because its name is not `workloadProperty`.
-      isExpected: ({ property, at }) =>
-        [property, workloadProperty].includes(answer.property) && at === example.at,
-    },
-    link: link && {
-      ...link,
-      name:
-        set.length === 0
-          ? 'The run without a fault'
-          : `The failure of ${memberNames(set, file.search).join(', ')}`,
-    },
-  };
+  return withWatchableRun(entry, {
+    run: subject && underSchedule(subject, seed, faults),
+    // Match a failure of the workload by its time alone, because its name is not `workloadProperty`.
+    isExpected: ({ property, at }) =>
+      [property, workloadProperty].includes(answer.property) && at === example.at,
+    name:
+      set.length === 0
+        ? 'The run without a fault'
+        : `The failure of ${memberNames(set, file.search).join(', ')}`,
+    command: replay,
+    cause: found && titleCause(found),
+    skipsRepair: subject?.skipsRepair === true,
+  });
 }
 
 function setsText({ sets, breakages: [{ example }] }: CauseGroup): string {

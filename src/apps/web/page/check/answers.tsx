@@ -1,12 +1,11 @@
 // The controls that answer the questions of a check, and give the stack its name and its variables.
 
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
 import type { Change } from '../../../../lab/fixes/change.ts';
 import type { UnsetVariable } from '../../../../tools/project/load/variables.ts';
 import type { CheckForm } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
-import { type Check, checkAgain } from './run.ts';
+import { type Check, checkAgain, fillIn } from './run.ts';
 
 /** More variables than this are folded. */
 const maxOpenVariables = 6;
@@ -14,10 +13,9 @@ const maxOpenVariables = 6;
 /** A check that has failed may still lack variables. */
 export function Answers({ check }: { readonly check: Check }): JSX.Element | null {
   const t = texts.value.check;
-  const { request, report } = check;
-  const [changes, setChanges] = useState<Readonly<Record<number, readonly Change[]>>>({});
-  const [name, setName] = useState(request.name);
-  const [variables, setVariables] = useState(request.variables ?? {});
+  const { request, report, form } = check;
+  const { changes = {}, name = request.name, variables = request.variables ?? {} } = form ?? {};
+  const controls = report ? controlsOf(report.form) : [];
   const given = Object.keys(request.variables ?? {}).map((each) => ({ name: each }));
   const open = [...given, ...(report?.form.unset ?? check.unset ?? [])];
   if (report === undefined && open.length === 0) return null;
@@ -26,21 +24,27 @@ export function Answers({ check }: { readonly check: Check }): JSX.Element | nul
     const values = Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== ''));
     checkAgain(
       { ...check, request: { ...request, ...(name && { name }), variables: values } },
-      Object.values(changes).flat(),
+      controls.flatMap((control) => changes[keyOf(control)] ?? []),
     );
   };
   return (
     <form class="check-answers stack tight" aria-label={t.questions} onSubmit={submit}>
       <h3>{t.questions}</h3>
-      {(report ? controlsOf(report.form) : []).map((control, i) => (
+      {controls.map((control) => (
         <Question
           key={control.text}
           {...control}
-          chosen={changes[i]}
-          onChoose={(own) => setChanges({ ...changes, [i]: own })}
+          chosen={changes[keyOf(control)]}
+          onChoose={(own) => fillIn(check, { changes: { ...changes, [keyOf(control)]: own } })}
         />
       ))}
-      {open.length > 0 && <Variables open={open} values={variables} onChange={setVariables} />}
+      {open.length > 0 && (
+        <Variables
+          open={open}
+          values={variables}
+          onChange={(values) => fillIn(check, { variables: values })}
+        />
+      )}
       <div class="row">
         {report?.form.name !== undefined && (
           <label>
@@ -52,7 +56,7 @@ export function Answers({ check }: { readonly check: Check }): JSX.Element | nul
               title={t.nameFormat}
               autocapitalize="off"
               value={name ?? report.form.name}
-              onInput={({ currentTarget }) => setName(currentTarget.value)}
+              onInput={({ currentTarget }) => fillIn(check, { name: currentTarget.value })}
             />
           </label>
         )}
@@ -71,6 +75,11 @@ interface Control {
   readonly answers: readonly CheckForm['questions'][number]['answers'][number][];
   /** What its fields show until the user has answered. */
   readonly initial: readonly Change[];
+}
+
+/** Identifies a question by its settings, because its number changes with a fix, and its text with the language. */
+function keyOf({ initial }: Control): string {
+  return JSON.stringify(initial.map(({ at, adds, value }) => (adds ? [at, value] : at)));
 }
 
 /** The number of machines can be changed even if no verdict depends on it. */

@@ -1,6 +1,7 @@
 // The findings of the stack check with their fixes, and the fixes that have been applied.
 
 import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Row } from '../../../../tools/report/report.ts';
 import type { FileFix, ReportedFinding } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
@@ -94,9 +95,14 @@ export function AppliedFixes({ check }: { readonly check: Check }): JSX.Element 
   const t = texts.value.check;
   const fixes = check.applied.map(({ fix }) => fix);
   const commands = fixes.flatMap((fix) => fix.commands);
+  const section = useRef<HTMLElement>(null);
+  // The button of a fix may be far below this section, whose commands the user must not miss.
+  useEffect(() => {
+    if (commands.length > 0) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [commands.length]);
   if (fixes.length === 0) return null;
   return (
-    <section class="stack tight" aria-label={t.applied}>
+    <section ref={section} class="stack tight" aria-label={t.applied}>
       <div class="row apart">
         <h3>{t.applied}</h3>
         <button
@@ -108,13 +114,13 @@ export function AppliedFixes({ check }: { readonly check: Check }): JSX.Element 
           {t.undo}
         </button>
       </div>
-      <pre>{fixes.map(({ diff }) => diff).join('')}</pre>
       {commands.length > 0 && (
         <>
           <p>{t.commands}</p>
           <pre>{commands.join('\n')}</pre>
         </>
       )}
+      <pre>{fixes.map(({ diff }) => diff).join('')}</pre>
     </section>
   );
 }

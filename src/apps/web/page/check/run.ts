@@ -35,6 +35,14 @@ interface AppliedFix {
   readonly edited: readonly UserFile[];
 }
 
+/** What the user has typed into the form of a check, and has not submitted yet. */
+export interface FormInput {
+  /** The answer to each question, by the settings that the question is about. */
+  readonly changes?: Readonly<Record<string, readonly Change[]>>;
+  readonly name?: string;
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
 /** What the user has given a check. A reload keeps it. */
 interface CheckInput {
   readonly request: CheckRequest;
@@ -44,6 +52,7 @@ interface CheckInput {
   readonly answers: readonly Change[];
   /** The files that the user has changed since the check started. */
   readonly edited: readonly UserFile[];
+  readonly form?: FormInput | undefined;
   /** Whether the user has ever applied a fix, answered or edited. */
   readonly hasWork: boolean;
 }
@@ -72,8 +81,8 @@ let worker: Worker | undefined;
 
 addEventListener('pagehide', () => {
   if (check.value === undefined) return;
-  const { request, applied, answers, edited, hasWork } = check.value;
-  storeCheck(JSON.stringify({ request, applied, answers, edited, hasWork } satisfies CheckInput));
+  const { request, applied, answers, edited, form, hasWork } = check.value;
+  storeCheck(JSON.stringify({ request, applied, answers, edited, form, hasWork } satisfies CheckInput));
 });
 
 /** Closes the editor, and checks these files in place of those of an earlier check. */
@@ -85,9 +94,18 @@ export function newCheck(request: CheckRequest): void {
   void replace(() => ({ loss: check.value?.hasWork ? { what: 'check' } : undefined, apply }));
 }
 
-function startCheck({ request, applied, answers, hasWork }: Omit<CheckInput, 'edited'>): void {
+function startCheck({ request, applied, answers, form, hasWork }: Omit<CheckInput, 'edited'>): void {
   worker?.terminate();
-  check.value = { request, applied, answers, hasWork, language: language.value, edited: [], phase: 'trials' };
+  check.value = {
+    request,
+    applied,
+    answers,
+    form,
+    hasWork,
+    language: language.value,
+    edited: [],
+    phase: 'trials',
+  };
   checkDialog.value = 'open';
   const own = startWorker(checkerName);
   worker = own;
@@ -103,7 +121,8 @@ function startCheck({ request, applied, answers, hasWork }: Omit<CheckInput, 'ed
   };
   own.addEventListener('message', ({ data }: MessageEvent<CheckProgress>) => take(data));
   own.addEventListener('error', () => take({ kind: 'failed', reason: texts.value.check.notLoaded }));
-  own.postMessage({ ...request, language: language.value, answers } satisfies CheckOrder);
+  const labels = applied.flatMap(({ fix }) => fix.labels ?? []);
+  own.postMessage({ ...request, language: language.value, answers, labels } satisfies CheckOrder);
 }
 
 function update(news: Partial<Check>): void {
@@ -132,9 +151,13 @@ export function editFile({ edited }: Check, file: UserFile): void {
   update({ edited: withFiles(edited, [file]), hasWork: true });
 }
 
+export function fillIn({ form }: Check, input: FormInput): void {
+  update({ form: { ...form, ...input }, hasWork: true });
+}
+
 /** @param given the answers of the form, if it was submitted */
 export function checkAgain(
-  { request, applied, answers, edited, hasWork }: Check,
+  { request, applied, answers, edited, form, hasWork }: Check,
   given?: readonly Change[],
 ): void {
   startCheck({
@@ -145,21 +168,23 @@ export function checkAgain(
       edited: withFiles(each.edited, edited),
     })),
     answers: [...answers, ...(given ?? [])],
+    form: given === undefined ? form : undefined,
     hasWork: hasWork || given !== undefined,
   });
 }
 
-export function applyFix({ request, applied }: Check, fix: FileFix): void {
+export function applyFix({ request, applied, form }: Check, fix: FileFix): void {
   startCheck({
     request: { ...request, files: withFiles(request.files, fix.files) },
     applied: [...applied, { fix, before: request.files, answers: [], edited: [] }],
     answers: [],
+    form,
     hasWork: true,
   });
 }
 
 /** Later answers and edits stay. A fix replaces whole files, so the edits of those files are lost with it. */
-export function undoFix({ request, applied }: Check): void {
+export function undoFix({ request, applied, form }: Check): void {
   const last = applied.at(-1);
   if (last === undefined) return;
   const names = last.fix.files
@@ -174,6 +199,7 @@ export function undoFix({ request, applied }: Check): void {
       request: { ...request, files },
       applied: applied.slice(0, -1),
       answers: last.answers,
+      form,
       hasWork: true,
     });
   void replace(() => ({ loss: names.length === 0 ? undefined : { what: 'edits', names }, apply }));
