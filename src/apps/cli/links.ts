@@ -8,9 +8,13 @@ import { linkText } from '../../lab/session/plan/link.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { maskedTexts } from '../../tools/io/hiding/masks.ts';
-import { titleCause } from '../../tools/report/failure-entry.ts';
 import { watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
-import { type LinkFlags, type PlaygroundLink, withLinkHint } from '../../tools/report/playground-link.ts';
+import {
+  type LinkFlags,
+  type NamedLink,
+  type PlaygroundLink,
+  withLinkHint,
+} from '../../tools/report/playground-link.ts';
 import type { Entry, Report } from '../../tools/report/report.ts';
 import { expectedFailure, type WatchableRun } from '../../tools/report/rerun.ts';
 import type { CheckOptions } from '../../tools/run/check-test.ts';
@@ -27,23 +31,17 @@ const maxLinks = 24;
 export async function withLinks(report: Report, flags: LinkFlags): Promise<Report> {
   const { playground, json, html } = flags;
   if (playground === undefined || (json && html === undefined)) return withLinkHint(report, flags);
-  const linked = report.entries.filter(({ failedRun }) => failedRun !== undefined).slice(0, maxLinks);
-  const entries: Entry[] = [];
+  const links = new Map<Entry, NamedLink>();
   for (const entry of report.entries) {
     const { failedRun } = entry;
-    const link = failedRun &&
-      'name' in failedRun &&
-      linked.includes(entry) && {
-        ...(await linkToRun(playground, failedRun)),
-        name: failedRun.name,
-      };
-    entries.push(link ? { ...entry, link } : entry);
+    if (failedRun !== undefined && 'name' in failedRun && links.size < maxLinks)
+      links.set(entry, { ...(await linkToRun(playground, failedRun)), name: failedRun.name });
   }
-  return { ...report, entries };
+  return { ...report, entries: report.entries.map((entry) => ({ ...entry, link: links.get(entry) })) };
 }
 
 async function linkToRun(address: string, failedRun: WatchableRun): Promise<PlaygroundLink> {
-  const { run, command, skipsRepair = false } = failedRun;
+  const { run, command, cause, skipsRepair = false } = failedRun;
   if (run === undefined) return { missing: 'the file that was tested could not be run here' };
   const checked = await run({}).catch((error) => stepErrorText('repeat the run', error));
   if (typeof checked === 'string') return { missing: checked };
@@ -57,7 +55,7 @@ async function linkToRun(address: string, failedRun: WatchableRun): Promise<Play
     keepsGoing,
     original: { checked, command },
     property: results.findLast(({ text }) => text === failure.property),
-    cause: failedRun.cause ?? titleCause({ checked, failure }),
+    cause,
   });
 }
 

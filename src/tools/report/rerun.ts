@@ -30,7 +30,7 @@ export interface WatchableRun extends FailedRun, Pick<CheckOptions, 'skipsRepair
   readonly name: string;
   /** The command line that repeats it. */
   readonly command: string;
-  /** The cause in the title of its entry. Default: the cause at the violation. */
+  /** The cause in the title of its entry. Without a cause, its link opens at the violation. */
   readonly cause?: Cause | undefined;
 }
 

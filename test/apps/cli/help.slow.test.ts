@@ -44,7 +44,7 @@ test('the help of check has only the stack check, and that of merge the flags th
     '--diff --show --env-file --swarm --verbose --html --help --compose-file --name --engine --survive --property --fail-on --write-baseline --json --markdown --junit --sarif --annotations --fixed --play --playground --port --no-open',
   );
   expect(flagsIn(helpOf('tolerance', 'merge')).join(' ')).toBe(
-    '--require --verbose --html --help --json --strict --fail-on',
+    '--require --verbose --html --help --json --playground --strict --fail-on',
   );
 });
 

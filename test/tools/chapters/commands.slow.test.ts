@@ -112,6 +112,25 @@ test('the page of a failure has the outage and the fix that the terminal prints,
   await inProcessWith('fix')([...run, '--quiet', '--html', `${file}.html`]);
   const text = textOf(readFileSync(`${file}.html`, 'utf8'));
   expect(text).toContain(`outage ${outage} fix ${fix}`);
+  const flags = `${file} --faults 'crash worker2 at 0s for 30s'`;
+  expect(text.startsWith(`swarmlab run ${flags} FAILED`), text).toBe(true);
+  expect(text).toMatch(/property web.running >= 1 within 10s: violated at .*--playground ADDRESS/);
+  expect(text).toContain(`repeat swarmlab run ${flags} watch swarmlab play ${file} --seed 1 --faults`);
+});
+
+test('the page of many seeds has the whole outage that a violation has cut short, and no password', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 1',
+    'docker service create -q --name web --constraint node.role==worker -e DB_PASSWORD=$DB_PASSWORD --restart-delay 25s nginx',
+    "lab property 'web.running >= 1 within 5s'",
+  ];
+  const flags = ['--faults', 'restart worker1 at 0s', '--set', 'DB_PASSWORD=kx7Qw9zz41', '--seeds', '1..2'];
+  const { code, page } = await pageOf('run', lines, ...flags);
+  expect(code).toBe(1);
+  expect(textOf(page)).toMatch(
+    /^swarmlab run \S+ --seeds 1..2 .*property web.running >= 1 within 5s: violated .* seeds 1 and 2 .* outage [23]\ds.* repeat .* watch /,
+  );
+  expect(page).not.toContain('kx7Qw9zz41');
 });
 
 test("a campaign's chart goes on until the violation shows", inFullRun, async () => {

@@ -116,7 +116,9 @@ describe('a tolerance search', () => {
       file(`${managers}.sh`, `lab cluster --managers ${managers} --workers 0\n`),
     );
     const { text, markup } = await tolerance(files, { property: ['has quorum'], upTo: 1 });
-    expect(text).toMatch(/2 files compared.*failures tolerated \S+ \S+ 0 \S+ \S+ at least 1/);
+    expect(text).toMatch(
+      /2 files compared.*failures tolerated failed property \S+ \S+ 0 has quorum \S+ \S+ at least 1 -/,
+    );
     expect(gridsOf(markup)[1]?.[2]).toMatch(/^manager3 \? \? ✓/);
   });
 

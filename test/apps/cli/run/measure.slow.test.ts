@@ -55,7 +55,6 @@ test.each([
   ],
   [['--measure', 'wbe responds', '--seeds', '1,2'], 1, '"wbe responds" was not measured'],
   [['--measure', 'has qourum'], 2, '--measure: "has qourum" is not a condition: did you mean "has quorum"?'],
-  [['--seeds', '1,2', '--html', 'a.html'], 2, 'add --measure'],
 ])('%j exits with %i', async (args, exitCode, text) => {
   const { code, err } = await inProcess(['run', 'a.sh', ...args], folderWith(files));
   expect(err).toContain(text);

@@ -28,15 +28,17 @@ const types: Record<string, string> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Serves a folder as static files. */
+/** Serves a folder as static files. @param base the path below which it is served */
 export async function serveFolder(
   folder: string,
+  base = '/',
 ): Promise<{ readonly address: string; readonly server: Server }> {
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
     const path = pathname.endsWith('/') ? `${pathname}index.html` : pathname;
     try {
-      const content = readFileSync(join(folder, path));
+      if (!path.startsWith(base)) throw new Error(`${path} is not below ${base}`);
+      const content = readFileSync(join(folder, path.slice(base.length)));
       response.writeHead(200, { 'content-type': types[extname(path)] ?? 'application/octet-stream' });
       response.end(content);
     } catch {
@@ -46,5 +48,5 @@ export async function serveFolder(
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
-  return { address: `http://127.0.0.1:${address.port}`, server };
+  return { address: `http://127.0.0.1:${address.port}${base.slice(0, -1)}`, server };
 }

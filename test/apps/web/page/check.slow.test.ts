@@ -1,12 +1,15 @@
 // From a pasted stack file to its failure and its fix, in the built playground. `SHOTS=folder` keeps screenshots.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
+import { inProcess } from '../../cli/in-process.ts';
+import { serveFolder } from './browser.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;
@@ -86,7 +89,7 @@ async function expectReadableServices(page: Page): Promise<void> {
   expect(rows).toEqual(Array(10).fill({ isWhole: true, patterns: ['none'] }));
 }
 
-describePage('the failure grid', 'vite.web.config.ts', (open) => {
+describePage('the failure grid', 'vite.web.config.ts', (open, built) => {
   test(
     'a red cell plays its loss of data, the form sets the machines, and the fix turns the loss into a wait',
     inFullRun,
@@ -114,6 +117,10 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
       await page.getByText(t.sideways).waitFor();
       const form = page.getByRole('form', { name: t.questions });
       await form.getByLabel(t.amounts.workers, { exact: true }).fill('1');
+      // An answer that is not submitted yet survives the replay of a cell.
+      await grid.getByRole('button').first().click();
+      await button(page, t.back).click();
+      expect(await form.getByLabel(t.amounts.workers, { exact: true }).inputValue()).toBe('1');
       const address = grid.getByRole('row', { name: 'front:80' });
       expect(await address.getByText(t.behind('front')).count()).toBe(7);
       expect(await grid.locator('.is-held', { hasText: /\d/ }).count()).toBe(0);
@@ -127,6 +134,7 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
       expect(await isInSight(grid.getByText(t.redCells(2)).first())).toBe(true);
       await button(page, t.apply).click();
       await page.getByRole('status').getByText('stack: passed').waitFor();
+      expect(await isInSight(page.getByText('--label-add stack_db=yes'))).toBe(true);
       expect(await grid.getByRole('button', { name: t.states['waits for its machine'] }).count()).toBe(2);
       expect(await grid.getByText(t.states['data is lost']).count()).toBe(0);
       expect(await page.getByRole('textbox', { name: en.fileContent }).inputValue()).toContain(
@@ -151,6 +159,30 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
     await expect.poll(() => isInSight(update)).toBe(true);
     expect(await page.locator('#stage').getByText('db.1').count()).toBe(0);
     await audit(page, 'trial of an update');
+  });
+
+  test("a report's link opens on a playground at another port, below a path", inFullRun, async () => {
+    const { address, server } = await serveFolder(built, '/class/swarm/');
+    onTestFinished(() => void server.close());
+    const folder = folderWith({
+      'web.sh': `lab cluster --managers 1 --workers 1
+docker service create -q --name web --constraint node.role==worker nginx
+lab property 'web.running >= 1 within 40s'`,
+    });
+    const flags = ['--faults', 'crash worker1 at 0s for 40s', '--html', 'report.html'];
+    await inProcess(['run', 'web.sh', ...flags, '--playground', `${address}/`], folder);
+    // The page of `open` may only request its own origin.
+    const page = await (await open('about:blank')).context().newPage();
+    const failed: string[] = [];
+    page.on('response', (response) => response.ok() || failed.push(response.url()));
+    await page.setContent(readFileSync(join(folder, 'report.html'), 'utf8'));
+    await page.getByRole('link', { name: 'Open it in the playground' }).click();
+    await page
+      .locator('#stage')
+      .getByText(/worker1 has no power/)
+      .first()
+      .waitFor();
+    expect([page.url().startsWith(`${address}/`), failed]).toEqual([true, []]);
   });
 
   test('a cancelled check of a folder has no verdict, and its missing cells are not tested', async () => {

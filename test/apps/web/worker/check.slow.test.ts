@@ -8,7 +8,7 @@ import type { CheckOrder, CheckProgress, CheckReport } from '../../../../src/app
 import { check } from '../../../../src/apps/web/worker/check.ts';
 import { checkDefinition } from '../../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
-import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
+import type { Grid, GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
 import { stagedPlan } from '../../../../src/tools/stack-check/grid/staged-plan.ts';
 import type { ResultWithFixes } from '../../../../src/tools/stack-check/remedies/fixed-result.ts';
@@ -167,6 +167,55 @@ test(
       ['has quorum within 1m'],
       ['site_web.running >= 1'],
     ]);
+  },
+);
+
+test(
+  'a cell names the finding that its harm comes from, and a finding without a failure cannot be played',
+  inFullRun,
+  async () => {
+    const { grid, report } = await inPage({
+      'stack.yml': `services:
+  blog: { image: 'wordpress:6.5', ports: ['8080:80'], volumes: ['files:/var/www/html'], deploy: { replicas: 2 } }
+volumes: { files: {} }`,
+      'swarmlab.yml': 'managers: 1\nworkers: 3',
+    });
+    for (const table of [grid.byMachine, grid.byGroup]) {
+      const [cell] = cellsOf(table, 'blog', 'new image');
+      const named = report.findings[(cell?.number ?? 0) - 1];
+      expect(cell).toMatchObject({
+        state: 'data is lost',
+        findings: expect.arrayContaining(['update-loses']),
+      });
+      expect([named?.name, named?.severity, named?.replay]).toEqual([
+        'data-left-behind',
+        cell?.severity,
+        undefined,
+      ]);
+    }
+  },
+);
+
+test.each(['worker', 'manager'])(
+  'after a pin, the %s that had the data has the label',
+  inFullRun,
+  async (role) => {
+    const stack = `services:
+  db: { ${postgres}, volumes: [rows:/var/lib/postgresql/data], deploy: { placement: { constraints: [node.role == ${role}] } } }
+volumes: { rows: {} }`;
+    const files = { 'stack.yml': stack, 'swarmlab.yml': 'managers: 3\nworkers: 3' };
+    const machinesWith = (state: string, { byMachine }: Grid) =>
+      cellsOf(byMachine, 'db', 'machine lost').flatMap((cell, i) =>
+        cell.state === state ? [byMachine.columns[i]?.machine] : [],
+      );
+    const { grid, report } = await inPage(files);
+    const { files: changed = [], labels = [] } = report.fix ?? {};
+    const fixed = await inPage(
+      { ...files, ...Object.fromEntries(changed.map(({ name, text }) => [name, text])) },
+      { labels },
+    );
+    expect(machinesWith('data is lost', grid)).toHaveLength(1);
+    expect(machinesWith('waits for its machine', fixed.grid)).toEqual(machinesWith('data is lost', grid));
   },
 );
 

@@ -69,15 +69,14 @@ async function expectReplays(name: FindingName, example: Example): Promise<void>
   const { breaks, service, failure } = example;
   const { finding, link, cells } = await checked(name, example);
   expect(finding.breaks).toMatch(breaks);
-  if (name === 'invalid-file') return expect(link).toEqual({ missing: expect.stringContaining('rejects') });
-  assert('url' in link, JSON.stringify(link));
-  const page = await Visit.of({ kind: 'link', text: link.url });
-  expect(page.notices).toEqual([]);
   if (failure === undefined) {
-    expect(shownIn(page)).toMatchObject({ service, failure });
+    expect(link).toEqual({ missing: expect.stringContaining('no run shows it') });
     expect(cells.flatMap(({ replay }) => replay ?? [])).toEqual([]);
     return;
   }
+  assert('url' in link, JSON.stringify(link));
+  const page = await Visit.of({ kind: 'link', text: link.url });
+  expect(page.notices).toEqual([]);
   const expected = { speed: 0, service, otherUpdates: [], failure: expect.stringMatching(failure) };
   expect(shownIn(page), 'the link').toEqual(expected);
   expect(shownIn(await clicked(findingReplay(finding))), 'the button').toEqual(expected);

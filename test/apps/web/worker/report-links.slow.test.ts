@@ -1,0 +1,56 @@
+// The link of a failure opens a moment at which the page shows the title of that failure.
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { recordFile } from '../../../../src/apps/cli/run/record-file.ts';
+import { caseSeeds, inBothTiers } from '../../../support/tiers.ts';
+import { folderWith } from '../../../tools/project/folders.ts';
+import { captured } from '../../cli/captured.ts';
+import { failingTest } from './failing-tests.ts';
+import { followLinks } from './report-links.ts';
+import { Visit } from './visit.ts';
+
+const pinned = `lab cluster --managers 1 --workers 1
+docker service create -q --name web --constraint node.role==worker nginx
+lab property 'web.running >= 1 within 40s'
+`;
+/** It ends in the microsecond of the violation, as a shrunk fault does. */
+const exactFault = 'crash worker1 at 0s for 40s';
+
+test('a fault that ends at the violation is still in force when its link opens', async () => {
+  const args = ['run', 'test.sh', '--faults', exactFault];
+  expect(await followLinks({ files: { 'test.sh': pinned }, args })).toEqual([
+    { title: expect.stringMatching(/^web runs 0 of 1 tasks: .*worker1 is off/), problems: [] },
+  ]);
+});
+
+test('`swarmlab play` opens such a run at its cause too', async () => {
+  const file = join(folderWith({ 'test.sh': pinned }), 'test.sh');
+  await captured(async () => {
+    const { text, moment } = await recordFile(file, { faults: exactFault });
+    const { frame, machines } = await Visit.of({ kind: 'file', name: 'test.sh', text, watched: moment });
+    expect([frame.speed, machines.map(({ truth }) => truth)]).toEqual([0, ['on', 'off']]);
+    return 0;
+  });
+});
+
+test('each of two violated properties gets a link to its own cause', async () => {
+  const script = `${pinned}docker service create -q --name api --constraint node.role==manager nginx
+lab property 'api.running >= 1'
+docker service scale -d api=0
+lab wait 5s
+`;
+  const args = ['run', 'test.sh', '--keep-going', '--faults', exactFault];
+  expect(await followLinks({ files: { 'test.sh': script }, args })).toEqual([
+    { title: expect.stringMatching(/^api runs 0 of 0/), problems: [] },
+    { title: expect.stringMatching(/^web runs 0 of 1/), problems: [] },
+  ]);
+});
+
+test('the links of generated tests show the facts of their titles', inBothTiers, async () => {
+  const links = [];
+  for (const seed of caseSeeds(2, 36))
+    links.push(...(await followLinks(failingTest(seed))).map((link) => ({ seed, ...link })));
+  expect(links).not.toEqual([]);
+  expect(links.filter(({ problems }) => problems.length > 0)).toEqual([]);
+});
