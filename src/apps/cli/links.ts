@@ -97,7 +97,9 @@ export async function linkToPlan(
       return { missing: 'no moment of its replay shows this failure' };
     const opening = watched ? maskedTexts(watched, 'replay') : moment;
     const url = `${address}#${await linkText({ plan, digest, release, watched: opening })}`;
-    if (original === undefined || whole.difference === undefined) return { url };
+    // A plan that is cut off within its last command ends in another state, although it leads to the same cause.
+    const showsCause = cause !== undefined && moment !== undefined;
+    if (original === undefined || whole.difference === undefined || showsCause) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {
     return {
