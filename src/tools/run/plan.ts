@@ -75,7 +75,7 @@ export interface JudgedPlan {
   readonly plan: Plan;
   /** The digest at the end of `plan`. */
   readonly digest: string;
-  /** Undefined if the property holds. */
+  /** Undefined if the property holds. Its time is that of the verdict, which for a request comes after it was sent. */
   readonly failure: PropertyFailure | undefined;
 }
 
@@ -91,12 +91,14 @@ export async function planToVerdict(given: Plan, options: VerdictOptions = {}): 
   const player = new PlanPlayer(given, options.onSession);
   const { session, terminals } = player;
   const { properties } = session;
-  const awaitedFailure = (): PropertyFailure | undefined =>
-    properties.failures.find((failure) => isFailureOf(options.property, failure, session));
+  let failure: PropertyFailure | undefined;
+  properties.onFailure = (each) => {
+    if (isFailureOf(options.property, each, session)) failure ??= { ...each, at: player.now };
+  };
   const endHere = async (plan: Plan): Promise<JudgedPlan> => {
     await terminals.advance(player.now, () => true);
     const until = formatDuration(player.now);
-    return { plan: { ...plan, until }, digest: session.swarm.world.digest, failure: awaitedFailure() };
+    return { plan: { ...plan, until }, digest: session.swarm.world.digest, failure };
   };
 
   if (given.until === undefined) {
@@ -111,8 +113,8 @@ export async function planToVerdict(given: Plan, options: VerdictOptions = {}): 
   const [at, on = ''] = [formatDuration(player.now), idle ?? machines[0]];
   const last = [...(idle === undefined ? [interruptLine] : []), verdictsLine(options.skipsRepair)];
   for (const type of last) terminals.type(on, type);
-  await terminals.advance(maxPlanTime, () => terminals.isBusy && awaitedFailure() === undefined);
-  if (awaitedFailure() === undefined) return asGiven;
+  await terminals.advance(maxPlanTime, () => terminals.isBusy && failure === undefined);
+  if (failure === undefined) return asGiven;
   const typed = given.lines.filter((line) => parseDuration(line.at) <= parseDuration(at));
   return await endHere({ ...given, lines: [...typed, ...last.map((type) => ({ at, on, type }))] });
 }

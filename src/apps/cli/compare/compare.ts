@@ -69,11 +69,18 @@ export function compareCommand(
       return {
         ...result,
         values,
-        command: commandOf(keepsGoing ? [...args, '--keep-going'] : args, others, set),
+        command: commandOf(
+          [
+            ...args.filter((word) => !others.includes(word)),
+            ...(keepsGoing ? ['--keep-going'] : []),
+            ...set.flatMap((text) => ['--set', text]),
+          ],
+          [...outputFlags, '--vary'],
+        ),
       };
     });
     const title = `${files.join(', ') || test.flags.swarm}`;
-    await report(title, rows, test, html);
+    await report(title, rows, test, html && { file: html, command: commandOf(args, outputFlags) });
     await writeCsv?.(
       rows.flatMap((row) => (row.csv ?? [csvVerdict('', row)]).map((run) => [...row.values, ...run])),
     );
@@ -154,23 +161,23 @@ function requireEffects(variants: readonly Variant[], results: readonly (Variant
   if (unread !== undefined) throw unreadVariable(unread.name);
 }
 
-/** The user's command line for one variant, without the flags of the comparison and without the other files. */
-function commandOf(args: readonly string[], others: readonly string[], set: readonly string[]): string {
-  const takesValue = (word = ''): boolean => /^--(?:vary|html|csv)$/.test(word);
+/** The flags that only choose where a comparison is written. */
+const outputFlags = ['--html', '--csv', '--json', '--quiet'];
+
+/** The user's command line without some flags and their values. */
+function commandOf(args: readonly string[], omitted: readonly string[]): string {
+  const takesValue = (word = ''): boolean => omitted.includes(word) && !['--json', '--quiet'].includes(word);
   const kept = args.filter(
-    (word, i) =>
-      !/^--(?:vary|html|csv|json|quiet)(?:=|$)/.test(word) &&
-      !takesValue(args[i - 1]) &&
-      !others.includes(word),
+    (word, i) => !omitted.includes(word.replace(/=.*/s, '')) && !takesValue(args[i - 1]),
   );
-  return ['swarmlab', ...kept, ...set.flatMap((text) => ['--set', text])].map(quoted).join(' ');
+  return ['swarmlab', ...kept].map(quoted).join(' ');
 }
 
 async function report(
   title: string,
   rows: readonly Row[],
   test: ComparedTest,
-  html: HtmlFile | undefined,
+  html: { readonly file: HtmlFile; readonly command: string } | undefined,
 ): Promise<void> {
   const failed = rows.filter(({ verdict }) => verdict !== 'held');
   const worst = failed.find(({ verdict }) => verdict === 'violated') ?? failed[0];
@@ -221,8 +228,8 @@ async function report(
   // A comparison in which some designs fail and others pass has done its job.
   const isMixed = failed.length > 0 && failed.length < rows.length;
   const tag = isUnjudged || isMixed ? { ...verdictTags.held, text: 'RESULT' } : verdictTags[verdict];
-  html.write(
-    page({ title: `swarmlab ${test.command} ${title}`, verdict: tag, headline }, [
+  html.file.write(
+    page({ title: html.command, verdict: tag, headline }, [
       comparisonHtml(rows),
       listSection('Notes', remarks),
       listSection(

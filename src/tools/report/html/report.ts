@@ -62,21 +62,21 @@ function entryHtml({ tag, title, rows: entryRows, log, link }: Entry, chart?: Co
   const events = log?.();
   return [
     html`<h3>${tag && html`<span class="badge ${tag.tone}">${tag.text}</span> `}${title}</h3>`,
-    rowsHtml(entryRows),
-    link && linkHtml(link),
+    rowsHtml(entryRows, link),
     chart,
     events !== undefined && folded('The last events, and why', preformatted(events)),
   ];
 }
 
 /** A row without a label continues the row before it. */
-function rowsHtml(all: readonly Row[]): Content {
-  if (all.every(({ label }) => label === '')) return all.map(rowHtml);
+function rowsHtml(all: readonly Row[], link: PlaygroundLink | undefined): Content {
+  if (link === undefined && all.every(({ label }) => label === '')) return all.map(rowHtml);
   const joined: [label: string, content: Content[]][] = [];
   for (const row of all) {
     if (row.label !== '' || joined.length === 0) joined.push([row.label, []]);
     joined.at(-1)?.[1].push(rowHtml(row));
   }
+  if (link !== undefined) joined.push(['link', [linkHtml(link)]]);
   return rows(joined);
 }
 

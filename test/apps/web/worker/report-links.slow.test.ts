@@ -6,6 +6,7 @@ import { recordFile } from '../../../../src/apps/cli/run/record-file.ts';
 import { caseSeeds, inBothTiers } from '../../../support/tiers.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { captured } from '../../cli/captured.ts';
+import { inProcess } from '../../cli/in-process.ts';
 import { failingTest } from './failing-tests.ts';
 import { followLinks } from './report-links.ts';
 import { Visit } from './visit.ts';
@@ -45,6 +46,22 @@ lab wait 5s
     { title: expect.stringMatching(/^api runs 0 of 0/), problems: [] },
     { title: expect.stringMatching(/^web runs 0 of 1/), problems: [] },
   ]);
+});
+
+test('a failed request opens where the page shows its violation, which is after the request was sent', async () => {
+  const script = `${pinned.replace('nginx', '-p 80:80 nginx')}lab property 'web responds within 2s'\n`;
+  const folder = folderWith({ 'test.sh': script });
+  const args = [
+    'run',
+    'test.sh',
+    '--faults',
+    'pause worker1 at 1s',
+    '--playground',
+    'http://playground.test/',
+  ];
+  const { err } = await inProcess(args, folder);
+  const page = await Visit.of({ kind: 'link', text: /#1~\S+/.exec(err)?.[0] ?? '' });
+  expect(page.pausedAt?.property).toBe('web responds within 2s');
 });
 
 test('the links of generated tests show the facts of their titles', inBothTiers, async () => {

@@ -24,7 +24,9 @@ export function Addresses({
         {rows.map((row) => (
           <tr key={row[0]}>
             {row.map((cell, i) => (
-              <td key={headings[i]}>{cell}</td>
+              <td key={headings[i]} data-heading={headings[i]}>
+                {cell}
+              </td>
             ))}
           </tr>
         ))}

@@ -13,7 +13,7 @@ import { texts } from '../texts/texts.ts';
 import { Addresses } from './addresses.tsx';
 import { Answers } from './answers.tsx';
 import { Files } from './files.tsx';
-import { AppliedFixes, Findings } from './findings.tsx';
+import { AppliedFixes, Findings, FixCommands } from './findings.tsx';
 import { Legend, Table } from './grid.tsx';
 import { type Check, cancelCheck, checkAgain, check as current, isRunning } from './run.ts';
 
@@ -38,6 +38,7 @@ export function CheckDialog(): JSX.Element | null {
       <Status check={check} />
       <div class="check-parts">
         <div class="check-grid stack">
+          <FixCommands check={check} />
           {reason !== undefined && <pre lang="en">{reason}</pre>}
           {report && <Addresses table={report.addresses} />}
           {grid && (

@@ -91,18 +91,29 @@ function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   );
 }
 
+/** The commands of the applied fixes. Without them, a pinned service finds no node. */
+export function FixCommands({ check }: { readonly check: Check }): JSX.Element | null {
+  const commands = check.applied.flatMap(({ fix }) => fix.commands);
+  const block = useRef<HTMLDivElement>(null);
+  // On a phone, the button of a fix is far below this block.
+  useEffect(() => {
+    block.current?.scrollIntoView({ block: 'nearest' });
+  }, [commands.length]);
+  if (commands.length === 0) return null;
+  return (
+    <div ref={block} class="stack tight">
+      <p>{texts.value.check.commands}</p>
+      <pre>{commands.join('\n')}</pre>
+    </div>
+  );
+}
+
 export function AppliedFixes({ check }: { readonly check: Check }): JSX.Element | null {
   const t = texts.value.check;
   const fixes = check.applied.map(({ fix }) => fix);
-  const commands = fixes.flatMap((fix) => fix.commands);
-  const section = useRef<HTMLElement>(null);
-  // The button of a fix may be far below this section, whose commands the user must not miss.
-  useEffect(() => {
-    if (commands.length > 0) section.current?.scrollIntoView({ block: 'nearest' });
-  }, [commands.length]);
   if (fixes.length === 0) return null;
   return (
-    <section ref={section} class="stack tight" aria-label={t.applied}>
+    <section class="stack tight" aria-label={t.applied}>
       <div class="row apart">
         <h3>{t.applied}</h3>
         <button
@@ -114,12 +125,6 @@ export function AppliedFixes({ check }: { readonly check: Check }): JSX.Element 
           {t.undo}
         </button>
       </div>
-      {commands.length > 0 && (
-        <>
-          <p>{t.commands}</p>
-          <pre>{commands.join('\n')}</pre>
-        </>
-      )}
       <pre>{fixes.map(({ diff }) => diff).join('')}</pre>
     </section>
   );

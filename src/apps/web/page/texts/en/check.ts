@@ -109,7 +109,7 @@ export const checkTexts = {
   applyAll: 'Apply all fixes',
   applied: 'Applied fixes',
   undo: 'Undo',
-  commands: 'Before you deploy these files, here or on a real swarm, run this on a manager:',
+  commands: 'Before you deploy the fixed files, here or on a real swarm, run this on a manager:',
   download: 'Download',
   toEditor: 'Open in the editor',
 };

@@ -92,7 +92,7 @@ export const checkTexts: typeof english = {
   applyAll: '应用全部修复',
   applied: '已应用的修复',
   undo: '撤销',
-  commands: '部署这些文件之前（无论在这里还是在真实集群上），先在管理节点运行：',
+  commands: '部署修复后的文件之前（无论在这里还是在真实集群上），先在管理节点运行：',
   download: '下载',
   toEditor: '在编辑器中打开',
 };
