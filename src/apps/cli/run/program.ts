@@ -12,6 +12,7 @@ import {
   causeOfFailure,
   diagnose,
   type RunFailure,
+  withOutage,
 } from '../../../tools/diagnosis/diagnose.ts';
 import { racesBehind } from '../../../tools/diagnosis/races.ts';
 import { givenRuns } from '../../../tools/diagnosis/user-test.ts';
@@ -98,6 +99,15 @@ export async function diagnoseRun(
   const caveats = await caveatOptionsOf(file, flags);
   const test = givenRuns(subject, seeds, scheduleOf(flags), caveats);
   return await diagnose(subject, checked, failure, { ...test, takesSet: true, mayContinue: mayDiagnose });
+}
+
+/** Follows the outage of a failure to its end, as a report does before it names the cause. */
+export function followOutage(
+  program: Runnable,
+  flags: RunFlags,
+  found: CheckedFailure,
+): Promise<CheckedFailure> {
+  return withOutage(subjectOf(program, flags), found);
 }
 
 /** Equal for the runs that have failed with the same cause. */

@@ -28,7 +28,7 @@ import { differenceWarning, stateDifference } from '../../../tools/run/differenc
 import { replay } from '../../../tools/run/plan.ts';
 import { type OpeningMoment, planToCause } from '../../../tools/run/plan-to-cause.ts';
 import type { RunFlags } from './flags.ts';
-import { failureLines, replayOf, runProgram } from './program.ts';
+import { failureLines, followOutage, replayOf, runProgram } from './program.ts';
 import { announceSettings, isScenario, otherRunsOf, programsIn, type Runnable } from './programs.ts';
 
 export interface RecordedFile {
@@ -107,6 +107,7 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   const shown = isStory
     ? narratedPlan(recorded, { title: program.title ?? program.name, zh: program.zh }, chapters)
     : recorded;
+  const cause = failure && titleCause(await followOutage(program, flags, { checked, failure }));
   // A replay is no scenario, and may take its time.
   stopWatching();
   const replayed = await replay(shown, checked, settings);
@@ -118,7 +119,7 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   const hasMistake = isScenario(program) && isMistake(checked.run.failure?.cause);
   if (failure === undefined) return { plan: shown, hasFailed: !result.passed, hasMistake };
   const property = session.properties.results.findLast(({ text }) => text === failure.property);
-  const judged = await planToCause(recorded, titleCause({ checked, failure }), { ...settings, property });
+  const judged = await planToCause(recorded, cause, { ...settings, property });
   return { plan: judged.plan, hasFailed: true, hasMistake, moment: judged.moment };
 }
 
