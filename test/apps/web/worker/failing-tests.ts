@@ -52,8 +52,10 @@ function runTest(choose: Choose, seed: string): FailingTest {
     return { files, args: ['run', 'test.sh', ...seeds] };
   }
   const targets = choose('worker1', 'worker1,worker2', 'worker1,worker2');
+  const [kind, duration] = [faultKind(choose), choose('10s', '40s', '1m', '1m')];
+  const endsByItself = kind === 'reboot' || kind === 'daemon-restart';
   const faults = [
-    `${faultKind(choose)} ${targets} at 1s for ${choose('10s', '40s', '1m', '1m')}`,
+    `${kind} ${targets} at 1s${endsByItself ? '' : ` for ${duration}`}`,
     ...choose<readonly string[]>([], [], ['crash manager1 at 0s for 50s']),
   ];
   return { files: scriptOf(choose), args: ['run', 'test.sh', ...seeds, '--faults', faults.join('; ')] };

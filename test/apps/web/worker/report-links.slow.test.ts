@@ -15,7 +15,11 @@ const pinned = `lab cluster --managers 1 --workers 1
 docker service create -q --name web --constraint node.role==worker nginx
 lab property 'web.running >= 1 within 40s'
 `;
-/** It ends in the microsecond of the violation, as a shrunk fault does. */
+const published = `lab cluster --managers 1 --workers 1
+docker service create -q --name web -p 80:80 --constraint node.role==worker nginx
+lab property 'web responds within 2s'
+`;
+/** This fault ends in the microsecond of the violation, as a shrunk fault does. */
 const exactFault = 'crash worker1 at 0s for 40s';
 
 test('a fault that ends at the violation is still in force when its link opens', async () => {
@@ -25,7 +29,14 @@ test('a fault that ends at the violation is still in force when its link opens',
   ]);
 });
 
-test('`swarmlab play` opens such a run at its cause too', async () => {
+test('a link goes on to a cause that appears only after the violation', async () => {
+  const args = ['run', 'test.sh', '--faults', 'pause worker1 at 1s'];
+  expect(await followLinks({ files: { 'test.sh': published }, args })).toEqual([
+    { title: expect.stringMatching(/waits for a node, because worker1 is frozen/), problems: [] },
+  ]);
+});
+
+test('`swarmlab play` opens a run at its cause too', async () => {
   const file = join(folderWith({ 'test.sh': pinned }), 'test.sh');
   await captured(async () => {
     const { text, moment } = await recordFile(file, { faults: exactFault });
@@ -49,13 +60,12 @@ lab wait 5s
 });
 
 test('a failed request opens where the page shows its violation, which is after the request was sent', async () => {
-  const script = `${pinned.replace('nginx', '-p 80:80 nginx')}lab property 'web responds within 2s'\n`;
-  const folder = folderWith({ 'test.sh': script });
+  const folder = folderWith({ 'test.sh': published.replace('--workers 1', '--workers 2') });
   const args = [
     'run',
     'test.sh',
     '--faults',
-    'pause worker1 at 1s',
+    'pause worker2 at 1s',
     '--playground',
     'http://playground.test/',
   ];

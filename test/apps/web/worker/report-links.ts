@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { exitCodes } from '../../../../src/lab/base/exit-codes.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { textOf } from '../../../tools/report/reports.ts';
 import { inProcess } from '../../cli/in-process.ts';
@@ -17,7 +18,11 @@ export interface FollowedLink {
 
 export async function followLinks({ files, args }: FailingTest): Promise<readonly FollowedLink[]> {
   const folder = folderWith(files);
-  await inProcess([...args, '--html', 'report.html', '--playground', 'http://playground.test/'], folder);
+  const { code, err } = await inProcess(
+    [...args, '--html', 'report.html', '--playground', 'http://playground.test/'],
+    folder,
+  );
+  if (code === exitCodes.usage) throw new Error(err);
   const plates = readFileSync(join(folder, 'report.html'), 'utf8').split('<div class="plate">');
   const followed: FollowedLink[] = [];
   for (const plate of plates.filter((each) => each.includes('<dt>watch</dt>'))) {
