@@ -177,11 +177,7 @@ lab property 'web.running >= 1 within 40s'`,
     page.on('response', (response) => response.ok() || failed.push(response.url()));
     await page.setContent(readFileSync(join(folder, 'report.html'), 'utf8'));
     await page.getByRole('link', { name: 'Open it in the playground' }).click();
-    await page
-      .locator('#stage')
-      .getByText(/worker1 has no power/)
-      .first()
-      .waitFor();
+    await page.locator('#stage').getByText('no power', { exact: true }).first().waitFor();
     expect([page.url().startsWith(`${address}/`), failed]).toEqual([true, []]);
   });
 
