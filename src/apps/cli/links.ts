@@ -20,8 +20,7 @@ import { expectedFailure, type WatchableRun } from '../../tools/report/rerun.ts'
 import type { CheckOptions } from '../../tools/run/check-test.ts';
 import { differenceWarning, type Original } from '../../tools/run/difference.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
-import { replay, type VerdictOptions } from '../../tools/run/plan.ts';
-import { planToCause } from '../../tools/run/plan-to-cause.ts';
+import { planToCause, replay, type VerdictOptions } from '../../tools/run/plan.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 
 /** Each link costs five more runs. */

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import openInBrowser from 'open';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
+import type { OpeningMoment } from '../../tools/run/plan.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
+import type { OpeningMoment } from '../../tools/run/plan.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 
 const contentTypes: ReadonlyMap<string, string> = new Map([

@@ -18,7 +18,7 @@ import type { Step } from '../../tools/chapters/steps/step.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/step-state.ts';
 import type { FeedbackText } from '../../tools/lessons/unmet-text.ts';
-import type { OpeningMoment } from '../../tools/run/plan-to-cause.ts';
+import type { OpeningMoment } from '../../tools/run/plan.ts';
 import type { Replay, Watched } from '../../tools/stack-check/grid/replay.ts';
 import type { PropertyEvent, PropertyView } from './property-view.ts';
 import type { TrialFocus } from './trial-focus.ts';

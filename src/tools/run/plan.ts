@@ -1,19 +1,24 @@
 // Runs a plan: in an existing session, to compare it with its run, or to find the moment of its violation.
 
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { outageHorizon } from '../../lab/observe/outages/recorder.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { verdictsLine } from '../../lab/properties/lines.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
+import type { StatedProperty } from '../../lab/properties/stated-property.ts';
 import { interruptLine } from '../../lab/session/plan/command-history.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import { maxPlanTime } from '../../lab/session/plan/read.ts';
-import type { Session } from '../../lab/session/session.ts';
-import type { Terminals } from '../../lab/shell/terminals.ts';
-import { formatDuration, minute, parseDuration } from '../../simulation/model/duration.ts';
+import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
+import { setupOfPlan } from '../../lab/session/races.ts';
+import { Session } from '../../lab/session/session.ts';
+import { Terminals } from '../../lab/shell/terminals.ts';
+import { formatDuration, minute, parseDuration, second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import { isCauseTrue } from './cause-facts.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from './check-test.ts';
 import { differenceOf } from './difference.ts';
-import { PlanPlayer } from './plan-player.ts';
 import { planWorkload, typeLines } from './plan-workload.ts';
+import { currentCause } from './violation-causes.ts';
 
 /**
  * Runs a plan in an existing session, and gives its properties their verdicts.
@@ -59,6 +64,46 @@ export async function replay(
     { hasStory: false, ...options },
   );
   return { ...checked, difference: original && differenceOf(original, checked) };
+}
+
+/** Types the lines of a plan as the playground does, so that the swarm can be read at any moment on the way. */
+class PlanPlayer {
+  readonly session: Session;
+  readonly terminals: Terminals;
+  /** The lines that have not been typed yet. */
+  #lines: ReturnType<typeof timedLines>;
+
+  /** @param onSession called before the first line */
+  constructor(plan: Plan, onSession?: (session: Session) => void) {
+    this.session = new Session(setupOfPlan(plan), { hasStory: false });
+    this.session.properties.keepsGoing = true;
+    onSession?.(this.session);
+    this.terminals = new Terminals({ session: this.session, print: () => {} });
+    this.#lines = timedLines(plan, this.session.swarm.machines[0]?.name ?? '');
+  }
+
+  get now(): number {
+    return this.session.swarm.world.now;
+  }
+
+  /**
+   * Types each line up to `end` at its time.
+   * @throws ScenarioFailure if a line cannot be typed
+   */
+  async typeUntil(end: number): Promise<void> {
+    const due = this.#lines.filter(({ at }) => at <= end);
+    this.#lines = this.#lines.filter(({ at }) => at > end);
+    for (const { at, on, type } of due) {
+      await this.terminals.advance(at, () => true);
+      this.terminals.type(on, type);
+    }
+  }
+
+  /** As `typeUntil`, and then handles all events up to `end`. */
+  async playUntil(end: number): Promise<void> {
+    await this.typeUntil(end);
+    await this.terminals.advance(end, () => true);
+  }
 }
 
 export interface VerdictOptions {
@@ -132,4 +177,67 @@ function isFailureOf(
     failed.within === property.within &&
     equalData(failed.condition, property.condition)
   );
+}
+
+/** The moment at which the playground opens a failed run. Links store it. */
+export interface OpeningMoment {
+  /** In microseconds. */
+  readonly at: number;
+}
+
+export interface PlanWithMoment extends JudgedPlan {
+  /** Undefined if the plan violates no property, or if it never shows the cause. */
+  readonly moment: OpeningMoment | undefined;
+}
+
+/** A long outage is read at most this often before its violation. */
+const maxReadings = 600;
+
+/**
+ * As `planToVerdict`. The moment is the last one up to the violation at which the cause is true, or else the first
+ * one after it. Without a cause, it is the violation.
+ *
+ * The violation often does not show the cause: a shrunk fault ends just when the limit does, and a report names the
+ * cause that took most of the outage, which may last longer than the limit.
+ */
+export async function planToCause(
+  given: Plan,
+  cause: Cause | undefined,
+  options: VerdictOptions,
+): Promise<PlanWithMoment> {
+  const judged = await planToVerdict(given, options);
+  const { plan, failure } = judged;
+  if (failure === undefined || cause === undefined)
+    return { ...judged, moment: failure && { at: failure.at } };
+
+  let stated: StatedProperty | undefined;
+  const player = new PlanPlayer(plan, ({ properties }) => {
+    properties.onStated = (each) => {
+      if (each.monitor.result.text === failure.property && player.now <= failure.at) stated = each;
+    };
+  });
+  const { session } = player;
+  const showsCauseAt = async (at: number): Promise<boolean> => {
+    await player.playUntil(at);
+    return stated !== undefined && isCauseTrue(cause, currentCause(stated, session), session.swarm);
+  };
+  let moment: OpeningMoment | undefined;
+  for (const at of timesUntil(failure, options.property?.within ?? 0))
+    if (at >= player.now && (await showsCauseAt(at))) moment = { at };
+  if (moment !== undefined) return { ...judged, moment };
+
+  for (let at = failure.at + second; at <= failure.at + outageHorizon; at += second) {
+    if (!(await showsCauseAt(at))) continue;
+    if (at <= parseDuration(plan.until ?? '0s')) return { ...judged, moment: { at } };
+    const longer = { ...plan, until: formatDuration(at) };
+    return { plan: longer, digest: session.swarm.world.digest, failure, moment: { at } };
+  }
+  return { ...judged, moment: undefined };
+}
+
+/** Evenly spaced times from the start of a limit to its violation, which is the last of them. */
+function timesUntil({ at }: PropertyFailure, limit: number): readonly number[] {
+  const step = Math.max(second, Math.ceil(limit / maxReadings));
+  const count = Math.floor(limit / step);
+  return Array.from({ length: count + 1 }, (_, i) => at - (count - i) * step);
 }

@@ -1,7 +1,7 @@
 // What to watch in the replay of a trial of the stack check, and from when.
 
 import { isRecord } from '../../../simulation/model/is-record.ts';
-import type { OpeningMoment } from '../../../tools/run/plan-to-cause.ts';
+import type { OpeningMoment } from '../../../tools/run/plan.ts';
 import type { Replay, Watched } from '../../../tools/stack-check/grid/replay.ts';
 import { dataPlacesOf } from '../../../tools/stack-check/sample-data.ts';
 import { violationsIn } from '../property-view.ts';

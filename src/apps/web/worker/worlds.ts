@@ -23,8 +23,7 @@ import { formatDuration, parseDuration } from '../../../simulation/model/duratio
 import { equalData } from '../../../simulation/model/equal.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { printable } from '../../../tools/report/printable.ts';
-import { planToVerdict } from '../../../tools/run/plan.ts';
-import type { OpeningMoment } from '../../../tools/run/plan-to-cause.ts';
+import { type OpeningMoment, planToVerdict } from '../../../tools/run/plan.ts';
 import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
