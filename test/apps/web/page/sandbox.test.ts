@@ -3,6 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { barePlan, firstPlan } from '../../../../src/apps/web/first-plan.ts';
 import { serviceActions } from '../../../../src/apps/web/page/panels/actions.ts';
+import { suggestions } from '../../../../src/apps/web/page/panels/suggestions.ts';
 import { deleteFile, draft, edit, saveDraft } from '../../../../src/apps/web/page/state/editor.ts';
 import { followFirstLoad } from '../../../../src/apps/web/page/state/first-world.ts';
 import { question } from '../../../../src/apps/web/page/state/replace.ts';
@@ -54,6 +55,16 @@ test('the menu of a service always offers an update, and a rollback only of an u
     'rollback_completed',
     'update',
   ]);
+});
+
+test.each([
+  ['nginx', true],
+  ['--mount src=pg,dst=/var/lib/postgresql/data -e POSTGRES_PASSWORD=x postgres:17', false],
+])('more replicas are suggested only for a service without data: %s', async (flags, isSuggested) => {
+  const create = { at: '0s', type: `docker service create -d --name app ${flags}` };
+  const { pass } = await openPage({ ...firstPlan, cluster: { managers: 1 }, lines: [create] });
+  await pass(0.5);
+  expect(JSON.stringify(suggestions.value).includes('service scale app')).toBe(isSuggested);
 });
 
 test('the editor renames a file, and deletes it only after a question', async () => {

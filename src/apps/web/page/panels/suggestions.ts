@@ -136,8 +136,13 @@ function experiments({ services: own, leader }: SwarmView, isPaused: boolean): r
     service.update === 'rollback_completed'
       ? failingUpdates(service)
       : [{ what: actions.badImage, line: badUpdate }];
+  // Further replicas would start without the data, or write to the same volume.
+  const hasData = machines.value.some(({ volumes }) =>
+    volumes?.some(({ role }) => role?.owner === name || role?.owner.startsWith(`${name}.`)),
+  );
+  const scale = { what: actions.scale(name, wanted + 5), line: `docker service scale ${name}=${wanted + 5}` };
   return [
-    { what: actions.scale(name, wanted + 5), line: `docker service scale ${name}=${wanted + 5}` },
+    ...(hasData ? [] : [scale]),
     ...loadActions(service),
     ...crashLeader,
     ...(isPaused ? [] : updates),
