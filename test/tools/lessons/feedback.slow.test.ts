@@ -76,7 +76,11 @@ test.each(
         ],
         /^db has not converged\. \| (?!.*no suitable node)./,
       ],
-      ['16.5', ['echo theme=dark > site.conf', `${deploy} shop`], /^That is not true yet\. \| $/],
+      [
+        '16.5',
+        ['echo theme=dark > site.conf', `${deploy} shop`],
+        /^That is not true yet\. \| shop.yml does not name site_v2/,
+      ],
       [
         '19.2',
         ['docker service create -d --name api nginx', 'lab crash manager2', 'lab crash manager3', wait],
