@@ -125,7 +125,7 @@ export class Playground {
     }
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' && this.#lessons.shown !== undefined) this.#lessons.recorder.add(message);
-    if (message.kind === 'speed' || message.kind === 'step') await this.#lessons.open?.releaseClock();
+    if (message.kind === 'speed' || message.kind === 'step') this.#lessons.open?.releaseClock();
     switch (message.kind) {
       case 'line':
         await (message.beside === undefined

@@ -180,7 +180,6 @@ function useKeys(move: (by: number) => void, leave: () => void): void {
     const onKey = (event: KeyboardEvent): void => {
       if (isDialogOpen()) return;
       const { key, target, ctrlKey, metaKey, altKey } = event;
-      if (target instanceof Element && target.closest('dialog') !== null) return;
       const by = moves[key];
       event.stopPropagation();
       if (key === 'Escape') leave();
