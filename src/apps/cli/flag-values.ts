@@ -14,7 +14,8 @@ export function seedList(text: string): readonly string[] {
   const [, from, to] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(text) ?? [];
   if (from === undefined || to === undefined) {
     // A mistyped range must not pass as one seed.
-    if (/^[^,]+(,[^,]+)*$/.test(text) && !/(?:^|,)\d[^,]*\.\./.test(text)) return text.split(',');
+    if (/^[^,]+(,[^,]+)*$/.test(text) && !/(?:^|,)(?:\d[^,]*\.\.|\d+-\d+(?:,|$))/.test(text))
+      return text.split(',');
     throw new InvalidArgumentError('Give a range like 1..200, or a list like 3,7,11.');
   }
   const first = Number(from);

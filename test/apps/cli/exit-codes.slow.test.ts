@@ -25,12 +25,15 @@ test.each([
   expect(ended.err).toMatch(complaint);
 });
 
-test('a range of seeds with a suffix does not pass as one seed', async () => {
-  expect(await inProcess(['run', 'sim-scenarios/by-hand.sh', '--seeds', '46..47@1.1'])).toMatchObject({
-    code: 2,
-    err: expect.stringContaining('Give a range like 1..200'),
-  });
-});
+test.each(['46..47@1.1', '1-3', '1,5-9'])(
+  'the range of seeds %s does not pass as one seed',
+  async (seeds) => {
+    expect(await inProcess(['run', 'sim-scenarios/by-hand.sh', '--seeds', seeds])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('Give a range like 1..200'),
+    });
+  },
+);
 
 test('only a single number after --seeds gets the note about a range', async () => {
   const notes = async (seeds: string) => (await inProcess(['run', 'missing.sh', '--seeds', seeds])).err;
