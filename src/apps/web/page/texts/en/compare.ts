@@ -28,7 +28,7 @@ export const compareTexts = {
     managers: 'Managers reachable',
     leaderless: 'Without a leader',
     noticed: 'Loss noticed',
-    moved: 'Tasks moved',
+    moved: 'Now on another machine',
     requests: 'Requests lost',
   } satisfies Record<ComparisonRow['what'], string>,
   noticed: { 'not yet': 'not yet', back: 'back before it was noticed', 'no loss': 'no loss' },

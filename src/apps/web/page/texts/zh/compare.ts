@@ -25,7 +25,7 @@ export const compareTexts: typeof english = {
     managers: '在线的管理节点',
     leaderless: '没有领导者',
     noticed: '发现断电',
-    moved: '移动的任务',
+    moved: '现在换了机器的任务',
     requests: '丢失的请求',
   },
   noticed: { 'not yet': '还没有', back: '被发现之前已恢复', 'no loss': '没有断电' },
