@@ -61,9 +61,9 @@ export class CommandTracker {
   }
 
   /** The learner has entered a line, at the virtual time `now`. */
-  onCommand(text: string, now: number): void {
+  onCommand(text: string, now: number, isQuery: boolean): void {
     const step = this.#step;
-    const isChange = !isHarmless(text);
+    const isChange = !isQuery && !isHarmless(text);
     this.#lastChange = undefined;
     if (squeezed(text) === '' || isUnfinished(text)) return;
     if (step.state.phase === 'differs' && isChange) step.reopen();

@@ -182,10 +182,13 @@ export class LessonPlayer {
     for (const { command } of commands) this.#host.type(command.text);
   }
 
-  /** The host calls this before each line that the learner enters, with the earlier lines of its command. */
-  onCommand(text: string): void {
+  /**
+   * The host calls this before each line that the learner enters, with the earlier lines of its command.
+   * @param isQuery the host has answered the line in a copy of the world, so it changes nothing
+   */
+  onCommand(text: string, isQuery = false): void {
     this.#grader.beforeCommand();
-    this.commands.onCommand(text, this.#now);
+    this.commands.onCommand(text, this.#now, isQuery);
   }
 
   /** The host calls this with the output of commands. */

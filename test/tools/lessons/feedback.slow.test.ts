@@ -43,6 +43,7 @@ test.each(
         /5 running tasks\. \| You ran docker service create without --constraint node.role==worker\.$/,
       ],
       ['7.5', ['docker service scale web=0'], /^That has been false during this step.* \| restart$/],
+      ['6.1', ['lab crsh worker1', 'lab pause worker1', wait], /^(?!.*crsh).*lab pause worker1/],
       ['7.6', [availability('drain', 'worker1')], /\| web has an outage.* \| restart$/],
       [
         '8.1 without mistakes',

@@ -241,7 +241,7 @@ export class LessonRun {
     const { nextBlock, state } = player;
     const isContinued = this.run.terminals.promptOf(machine) === '> ';
     this.#command = isContinued ? `${this.#command}\n${text}` : text;
-    player.onCommand(this.#command);
+    player.onCommand(this.#command, /* isQuery */ queryOutput !== undefined);
     this.#pollAt = this.run.now;
     if (queryOutput === undefined) this.#unmetNotice.invalidate();
     if (queryOutput === undefined && text.trim() !== '' && this.#drive?.until === 'rest') this.#stop();
