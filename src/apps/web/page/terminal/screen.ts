@@ -41,6 +41,8 @@ export class Screen {
   /** A hidden screen gets no output, because xterm.js would measure each character again whenever it scrolls. */
   private isHidden = false;
   private lacksOutput = false;
+  /** The animation frame in which the screen scrolls to its end. A disposed terminal would throw in it. */
+  private scrollFrame = 0;
   /** The column in which the prompt starts. */
   private column = 0;
   /** The cursor's row, counted from the prompt; undefined while no input line is drawn. */
@@ -79,6 +81,7 @@ export class Screen {
   }
 
   dispose(): void {
+    cancelAnimationFrame(this.scrollFrame);
     this.terminal.dispose();
   }
 
@@ -136,11 +139,12 @@ export class Screen {
     const scroll = (): void => {
       this.terminal.scrollToBottom();
       const { viewportY, baseY } = this.terminal.buffer.active;
-      if (viewportY < baseY && this.box.clientWidth > 0) requestAnimationFrame(scroll);
+      if (viewportY < baseY && this.box.clientWidth > 0) this.scrollFrame = requestAnimationFrame(scroll);
     };
     const listener = this.terminal.onRender(() => {
       listener.dispose();
-      requestAnimationFrame(scroll);
+      cancelAnimationFrame(this.scrollFrame);
+      this.scrollFrame = requestAnimationFrame(scroll);
     });
   }
 
