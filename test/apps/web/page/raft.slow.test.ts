@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { inFullRun } from '../../../support/tiers.ts';
 import { barriers, describePage, onScreen, phone } from './in-browser.ts';
+import { linkOf } from './sequence.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
 
@@ -23,8 +24,9 @@ const headline = (page: Page, name: RegExp) => page.getByRole('heading', { level
 
 describePage('the Raft view and the update view', 'vite.web.config.ts', (open) => {
   test('a split vote, message by message, with one message dropped', async () => {
-    const page = await open('/', laptop);
-    await openRaftView(page);
+    // The link opens paused between two heartbeats, so the next messages are the vote requests.
+    const page = await open(`#${await linkOf([], '20500ms')}`, laptop);
+    await press(page, 'Raft');
     await choose(page, /^manager1: /, /^Lose power/);
     await choose(page, /^manager2: /, /^Make all election timeouts expire/);
     const request = page.locator('.in-flight li', { hasText: 'manager2 → manager3 vote request' });
