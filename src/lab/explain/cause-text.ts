@@ -46,11 +46,11 @@ export interface CauseText {
   readonly details: readonly Message[];
 }
 
-type Parts = readonly [clause: Message, ...details: Message[]];
+type ClauseAndDetails = readonly [clause: Message, ...details: Message[]];
 
 /**
- * @param hasPhases whether the phases of an outage say what the service has waited for. The line then says what went
- * wrong first, unless a wait never ends
+ * @param hasPhases whether the caller also prints the phases of the outage, which show what the service waited for. The
+ * line then says why the old task ended, unless the new task is blocked permanently.
  */
 export function causeText(cause: Cause, hasPhases = false): CauseText {
   if (!('service' in cause)) {
@@ -159,7 +159,7 @@ export function waitText(
     : msg('because', waits, causeText(cause).clause);
 }
 
-function quorumParts({ kind, votes, locked, absent, hasNoManager }: QuorumCause): Parts {
+function quorumParts({ kind, votes, locked, absent, hasNoManager }: QuorumCause): ClauseAndDetails {
   const clause =
     votes === undefined
       ? msg('hasNoLeader', hasNoManager === true)
@@ -172,7 +172,7 @@ function quorumParts({ kind, votes, locked, absent, hasNoManager }: QuorumCause)
   ];
 }
 
-function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
+function serviceParts(cause: ServiceCause, hasPhases: boolean): ClauseAndDetails {
   const { spec, updateStatus } = cause.service;
   switch (cause.kind) {
     case 'shortfall': {
@@ -230,12 +230,12 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): Parts {
     case 'update stopped': {
       const what = msg('updateHasStopped', updateStatus?.state ?? 'paused');
       const { loss, failure } = cause;
-      // A rollback by command takes back any change, which need not be the last release.
+      // A manual rollback undoes any kind of change, so the message does not call that change an update.
       if (loss === undefined)
         return [updateStatus?.state === 'rollback_completed' ? msg('lastChangeRolledBack') : what];
       const image = shortImage(loss.task.spec.container.image);
       const who = loss.kind === 'registry' ? spec.name : image;
-      // A release that fails by itself would exceed any sensible ratio.
+      // Name the failure ratio only after a fault. A broken release would exceed any sensible ratio.
       if (!isLostToFault(loss))
         return [msg('asClause', what, lossClause(loss, who)), ...lossDetails(loss, cause)];
       return [
@@ -274,22 +274,24 @@ function stopDetails({ stop }: Surplus): readonly Message[] {
   ];
 }
 
-/** Undefined if the slots have had no task before, or if their wait never ends. */
-function firstLossParts(cause: Shortfall & ServiceCount): Parts | undefined {
+/** Leads with why the old task ended. Undefined if the slots had no earlier task, or are blocked permanently. */
+function firstLossParts(cause: Shortfall & ServiceCount): ClauseAndDetails | undefined {
   const { names, loss, other, obstacle, hasHealthCheck } = cause;
   if (loss === undefined || isBlocked({ obstacle })) return undefined;
   const details = lossDetails(loss, cause);
   const clause = titleClause(loss, names, cause);
   const isUnchecked = obstacle.kind === 'program starts' && !hasHealthCheck;
-  const isSaid = [...details, ...otherLossDetails(cause, true)].some(({ id }) => id === 'readyWithoutCheck');
+  const mentionsMissingCheck = [...details, ...otherLossDetails(cause, true)].some(
+    ({ id }) => id === 'readyWithoutCheck',
+  );
   return [
     other ? msg('andAlso', titleClause(other.loss, other.names, cause), clause) : clause,
     ...details,
-    ...(isUnchecked && !isSaid ? [msg('readyWithoutCheck')] : []),
+    ...(isUnchecked && !mentionsMissingCheck ? [msg('readyWithoutCheck')] : []),
   ];
 }
 
-/** A loss, with the setting or placement that has let it cause an outage. */
+/** Says why the old tasks ended, and names the setting or placement that turned their end into an outage. */
 function titleClause(loss: Loss, names: readonly string[], cause: Shortfall & ServiceCount): Message {
   if (loss.kind === 'machine' && cause.crowding !== undefined)
     return msg('ranAllReplicas', lossClause(loss, ''));
@@ -310,7 +312,7 @@ function titleClause(loss: Loss, names: readonly string[], cause: Shortfall & Se
  * Describes slots without a serving task. If the replacement is merely taking its usual time, the main clause
  * says why the old task ended (the loss). Otherwise it says what holds up the new task (the obstacle).
  */
-function shortfallParts(cause: Shortfall & ServiceCount): Parts {
+function shortfallParts(cause: Shortfall & ServiceCount): ClauseAndDetails {
   const { names, loss, obstacle } = cause;
   const { spec } = cause.service;
   const [first = ''] = names;
@@ -318,13 +320,13 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const n = names.length;
   const whyLost = loss && lossClause(loss, first);
   const remedies = loss?.kind === 'refusal' ? lossDetails(loss, cause) : [];
-  const obstacleFirst = (clause: Message, ...details: Message[]): Parts => [
+  const obstacleFirst = (clause: Message, ...details: Message[]): ClauseAndDetails => [
     clause,
     ...(whyLost && loss.kind !== 'update' ? [msg('previousEnded', whyLost)] : []),
     ...remedies,
     ...details,
   ];
-  const lossFirst = (clause: Message, ...details: Message[]): Parts =>
+  const lossFirst = (clause: Message, ...details: Message[]): ClauseAndDetails =>
     loss && whyLost
       ? [
           whyLost,
@@ -424,7 +426,7 @@ function noNodeParts(
   { error, lacks, rooms = [], allowed, outages, typo, isBesideOldTask }: NoNode,
   waits: Message,
   spec: ServiceSpec,
-): Parts {
+): ClauseAndDetails {
   if (typo !== undefined) return typoParts(typo);
   const platforms = spec.task.placement.platforms.map(({ os, architecture }) => `${os}/${architecture}`);
   // If a machine that meets the constraints is available, it must lack room for the task.
@@ -432,8 +434,8 @@ function noNodeParts(
   const details = [
     ...placementDetails(spec, allowed),
     ...(lacks === 'platform' ? [msg('runsOnlyOn', list(platforms))] : []),
-    ...(hasAvailableMachine ? demandsOf(spec) : []),
-    ...shortRooms(rooms, spec),
+    ...(hasAvailableMachine ? demandDetails(spec) : []),
+    ...freeResourceDetails(rooms, spec),
     ...(hasAvailableMachine && (isBesideOldTask || outages.length > 0)
       ? [msg('schedulerSays', quote(error))]
       : []),
@@ -450,7 +452,7 @@ function placementDetails({ task }: ServiceSpec, allowed: readonly string[]): re
 }
 
 /** Names the machines that have less unreserved memory or CPU than a task reserves. */
-function shortRooms(
+function freeResourceDetails(
   rooms: NonNullable<NoNode['rooms']>,
   { task: { reservations } }: ServiceSpec,
 ): readonly Message[] {
@@ -465,7 +467,7 @@ function shortRooms(
 }
 
 /** Describes the settings that limit how many tasks fit on a machine. */
-function demandsOf({ task: { placement, reservations }, endpoint }: ServiceSpec): readonly Message[] {
+function demandDetails({ task: { placement, reservations }, endpoint }: ServiceSpec): readonly Message[] {
   const { memoryBytes, nanoCpus, generic } = reservations;
   const reserved = [
     ...generic.map(({ kind }) => kind),
@@ -481,7 +483,7 @@ function demandsOf({ task: { placement, reservations }, endpoint }: ServiceSpec)
 }
 
 /** Describes a constraint that no node meets (a `Typo`), with its correction if it looks like a typo. */
-function typoParts({ written, meant, host = '' }: Typo): Parts {
+function typoParts({ written, meant, host = '' }: Typo): ClauseAndDetails {
   const clause = msg('noNodeMeets', written);
   return meant === undefined ? [clause] : [clause, msg('constraintNearlyMet', written, host, meant)];
 }

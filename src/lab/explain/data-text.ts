@@ -1,4 +1,4 @@
-// Puts the incidents of data (observe/data/incidents.ts) into words, for explanations and reports.
+// Formats data incidents (observe/data/incidents.ts), such as a task that starts without its data, as messages.
 
 import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
@@ -12,7 +12,7 @@ import { list } from './phrases.ts';
 /** The most incidents that are listed for one service. */
 const maxIncidents = 4;
 
-/** @param isPast the incidents have happened. A loss that is over then comes last, so that the present comes first. */
+/** @param isPast false for a forecast. If true, the losses whose task has its data again are listed last. */
 export function incidentSentences(incidents: readonly DataIncident[], isPast: boolean): readonly Message[] {
   return groupsOf(incidents, ({ access }) => access.service).flatMap((all) => {
     const returns = all.filter(({ kind }) => kind === 'back');

@@ -26,7 +26,7 @@ export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | '
   readonly youCan?: readonly PrintedStep[];
 }
 
-/** Adds sentences below the line, except for those that are there already. */
+/** Adds sentences below the summary line, without duplicates. */
 export function withDetails(draft: Draft, sentences: readonly Message[]): Draft {
   const details = distinctBy([...(draft.details ?? []), ...sentences], (each) => [each]);
   return details.length === 0 ? draft : { ...draft, details };
@@ -79,7 +79,7 @@ export function localize(draft: Draft, catalogue: Catalogue): Explanation {
 }
 
 function localizeRows(rows: readonly NodeFindings[], catalogue: Catalogue): readonly NodeRow[] {
-  // Programs compare `rejected`, so its wording is fixed.
+  // Users' programs compare `rejected`, so it keeps a fixed wording. `reasons` has the wording for people.
   const fixedWording = { ...catalogue, tooLittleFree: catalogue.unreserved };
   return rows.map((row) => localizeRow(row, catalogue, fixedWording));
 }

@@ -240,7 +240,7 @@ function find(record: RunRecord, subject: string): Draft | undefined {
   );
 }
 
-/** A one-shot service that has ended is no problem, but a deploy that has not reached the service is one. */
+/** A finished one-shot service counts as healthy. A healthy service that the last deploy did not reach is reported. */
 function explainNamedService(record: RunRecord, service: Service): Draft {
   const unknown = explainUnknown(record, 'service', service.id, service.spec.name);
   if (unknown !== undefined) return withObstacleAfterRepair(record, service, unknown);

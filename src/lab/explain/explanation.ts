@@ -142,15 +142,15 @@ export interface Explanation<Text = string> {
   readonly ifOnly?: Text;
   /** The suggestions as sentences. */
   readonly youCan?: Text;
-  /** The steps of a fix that was verified by a trial, followed by what it leaves broken or harms. */
+  /** The steps of a fix that was verified by a trial, followed by warnings about what stays broken or gets harmed. */
   readonly suggestions?: readonly Suggestion<Text>[];
-  /** For a stack, or without a subject: further subjects with which something is or was wrong. */
+  /** For a stack, or without a subject: the other subjects that have or had a problem. */
   readonly others?: readonly string[];
 }
 
 /** The maximum length of a chain, to keep it readable. */
 export const maxLinks = 6;
-/** The most links of a chain that the user has caused. */
+/** The maximum number of user-caused links in a chain. */
 export const maxRoots = 3;
 
 /** Whether a link is something that the user did or configured. */
@@ -159,9 +159,9 @@ export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {
 }
 
 /**
- * Removes duplicate links, sorts by time, and starts at the first link that the user caused. A chain longer
- * than `maxLinks` keeps that link, the last two links that the user caused, and the latest links.
- * @param origins further links, which are kept before any other
+ * Removes duplicate links, sorts by time, and starts at the first link that the user caused. A chain longer than
+ * `maxLinks` keeps that link, the last two links that the user caused, and the latest links.
+ * @param origins further links, which take priority when the chain is shortened
  */
 export function chainOf<Text>(
   links: readonly ExplanationLink<Text>[],
@@ -176,7 +176,7 @@ export function chainOf<Text>(
         !equalData([facts, sentence], [all[i - 1]?.facts, all[i - 1]?.sentence]),
     );
   const chain = sorted.slice(Math.max(0, sorted.findIndex(isUserCause)));
-  // A client's request is where a failure shows, so it does not use up a root.
+  // A client's request only reveals a failure, so it counts towards `maxRoots` only if it starts the chain.
   const causes = chain.filter((link, i) => isUserCause(link) && (i === 0 || link.actor !== 'client'));
   const kept = new Set(
     chain.filter((link, i) => origins.includes(link) || (i === 0 && link.facts.origin === 'unknown')),

@@ -31,7 +31,7 @@ export type ReplayableRun = Pick<
   SwarmWorld,
   'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest' | 'focus'
 > &
-  /** A replay lacks the races of a docker client. */
+  /** The original world's races. A replay runs no docker client, so it does not meet the client's races. */
   Partial<Pick<SwarmWorld, 'races'>>;
 
 /** Replays `run` up to its current position or an earlier event. */
@@ -220,7 +220,7 @@ function findStartingPoint(seed: string, origin: SavedWorld<SwarmTypes>): WorldF
     if (error instanceof WorldError) return atOrigin;
     throw error;
   }
-  // A migration may have given a swarm another ID than the replay does.
+  // Compare the swarms too, because migrating the saved world may have given a swarm a different ID than the replay.
   return world.digest === loaded.digest && equalData(swarmsOf(world), swarmsOf(loaded))
     ? atSeed(seed)
     : atOrigin;

@@ -50,7 +50,7 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
   ].join('\n');
 }
 
-/** A command has a line of its own, so that it can be pasted. */
+/** Puts a suggestion's command on a separate line, so that it can be pasted. */
 function suggestionText(suggestion: Suggestion, catalogue: Catalogue): string {
   const line = pastedLine(suggestion);
   return line === undefined ? suggestion.text : `${catalogue.sentence(suggestion.text)}\n  ${line}`;

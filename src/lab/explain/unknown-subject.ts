@@ -22,7 +22,7 @@ export function recordedServices(record: RunRecord): readonly Service[] {
   return [...services.values()];
 }
 
-/** Undefined if the most advanced manager knows the subject, and so does a leader, if there is any. */
+/** Undefined if the most up-to-date manager knows the subject, unless there are leaders and none of them knows it. */
 export function explainUnknown(
   record: RunRecord,
   kind: 'node' | 'service',

@@ -1,7 +1,7 @@
-// The table of remedies for a service. Each row has a remedy's precondition, its values and its drawback. Reports, the
-// stack check and `lab explain` each choose and test rows, and explain/future/harm.ts decides whether one does harm.
-// Remedies that need the record of a run are in explain/future/, and those that need the text of a stack file are in
-// stack-check/remedies/.
+// The table of remedies: changes to a service's spec, such as one more replica. Each row has a precondition, the edit
+// and its drawback. Reports, the stack check and `lab explain` each choose and test rows, and explain/future/harm.ts
+// decides whether one does harm. Remedies that need the record of a run are in explain/future/, and those that need the
+// text of a stack file are in stack-check/remedies/.
 
 import type { CountedFailure } from '../../simulation/cluster/waits.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
@@ -39,7 +39,7 @@ interface Subject extends ServiceFacts {
   readonly replicas: number;
 }
 
-/** Plain data, from which a catalogue of messages can word a remedy in any language. */
+/** The description of a remedy as plain data, which a message catalogue can render in any language. */
 export interface RemedyWords {
   readonly name: RemedyName;
   /** An imperative clause, such as `give web 2 replicas`. */
@@ -122,7 +122,7 @@ const table = {
   /** @param constraint default: a constraint on the machine's host name */
   pinToData: (subject, machine: string, constraint?: string) =>
     pin(subject, machine, 'the machine with its data', constraint),
-  // These two skip global services, which would no longer cover all machines.
+  // `onManagers` and `offManagers` skip global services, which would no longer cover all machines.
   onManagers: ({ name, replicas }) =>
     replicas > 0 && {
       action: `keep ${name} on the managers`,
@@ -324,7 +324,7 @@ const table = {
     },
   /** Any update of a service resumes its paused update, even one without a change. */
   resume: () => ({ action: 'resume the update', edit: allEdits(), mayKeepSettings: true }),
-  /** Makes the orchestrator look at the service again. */
+  /** Changes only a label, which makes the orchestrator reconcile the service again. */
   touch: () => ({ action: 'update the service', edit: edits.label('trim', '1') }),
 } satisfies Record<string, (subject: Subject, ...values: never) => Row | false>;
 
@@ -370,17 +370,18 @@ export function portKey({ protocol, publishedPort }: PortConfig): string {
 export type RemedyName = keyof typeof table;
 
 /** The arguments of each row. */
-export type Values = {
+export type RemedyArguments = {
   [Name in RemedyName]: (typeof table)[Name] extends (subject: Subject, ...values: infer All) => unknown
     ? All
     : never;
 };
 
-const rows: { readonly [Name in RemedyName]: (subject: Subject, ...values: Values[Name]) => Row | false } =
-  table;
+const rows: {
+  readonly [Name in RemedyName]: (subject: Subject, ...values: RemedyArguments[Name]) => Row | false;
+} = table;
 
 /** Returns a remedy for one service, or false if its precondition is not met or it would change nothing. */
-export type Offer = <Name extends RemedyName>(name: Name, ...values: Values[Name]) => Remedy | false;
+export type Offer = <Name extends RemedyName>(name: Name, ...values: RemedyArguments[Name]) => Remedy | false;
 
 export function remediesFor(spec: ServiceSpec, facts: Partial<ServiceFacts> = {}): Offer {
   const subject: Subject = {
@@ -407,7 +408,8 @@ export function wordsOf({ name, action, drawback, detail = '' }: Remedy): Remedy
 /** The remedies that can keep a service out of a race, the most promising first. */
 export function remediesAgainst(race: RaceName, spec: ServiceSpec): readonly Remedy[] {
   const { healthCheck, mounts } = spec.task.container;
-  // Without a health check, the old task stops even for a release that crashes. Two tasks must not share data.
+  // Offer start-first only with a health check, or the old task would stop even for a release that crashes. Also
+  // require read-only mounts, because two tasks must not write to the same data.
   const canOverlap = (healthCheck?.test[0] ?? 'NONE') !== 'NONE' && mounts.every(({ readOnly }) => readOnly);
   const offer = remediesFor(spec, { canOverlap });
   const remedies = {

@@ -23,7 +23,7 @@ import { terms } from './zh/terms.ts';
 import { updates } from './zh/updates.ts';
 
 const entries = {
-  // As in english.ts.
+  // No prototype, for a faster start (see english.ts).
   __proto__: null,
   ...advice,
   ...allocator,

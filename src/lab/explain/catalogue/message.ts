@@ -26,7 +26,7 @@ export function render<Id extends string>(
   return Reflect.apply(catalogue[text.id], undefined, text.args.map(resolve));
 }
 
-/** The strings that a message and those inside it were given, such as the names of machines. */
+/** The string arguments of a message and its nested messages, such as the names of machines. */
 export function argumentsOf({ args }: Message): readonly string[] {
   return args.flat().flatMap((value) => {
     if (isMessage<keyof Catalogue>(value)) return argumentsOf(value);
@@ -34,7 +34,7 @@ export function argumentsOf({ args }: Message): readonly string[] {
   });
 }
 
-/** Whether a message, or one inside it, has one of these IDs. */
+/** Whether a message or one of its nested messages has one of these IDs. */
 export function mentions({ id, args }: Message, ...ids: readonly (keyof Catalogue)[]): boolean {
   return (
     ids.includes(id) ||

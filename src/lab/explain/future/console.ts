@@ -1,5 +1,5 @@
-// Runs printed command lines in a copy of the world, with the docker client and the engines of a session.
-// It is not bash, which needs a session: it knows only the syntax and the programs that remedies use.
+// Runs the command lines of a suggested remedy in a copy of the world, with the simulated docker client and engines.
+// The simulated bash needs a session, so this file implements only the syntax and the programs that remedies use.
 
 import { listenPort } from '../../../simulation/cluster/membership/listen.ts';
 import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
@@ -18,7 +18,7 @@ import { standardEpoch } from '../../base/time.ts';
 
 /** Each poll of a waiting command lists all tasks of its service, so the client polls less often than in a shell. */
 const shortestSleep = second;
-/** Above the IDs of the operator's commands, some of which may still wait for their answers. */
+/** Command IDs start above those of the user's commands, which may still be waiting for their responses. */
 const lastCommand = 2 ** 40;
 
 /** The only command whose output remedies use, as `$(ssh MANAGER COMMAND)`. */
@@ -36,7 +36,7 @@ export class TrialConsole {
       if (config.role !== 'node') return [];
       return { name, role: 'worker', engineVersion: config.description.engineVersion } as const;
     });
-    // A replay has no `Swarm`. An empty one lends the copy its machines and its command IDs.
+    // A replay has a world but no `Swarm`, so build one from an empty swarm, with the world's machines.
     const empty = Swarm.create(world.seed, { machines: [] }).save();
     this.swarm = Swarm.load({ ...empty, shape, lastCommand }).at(world);
   }

@@ -1,4 +1,4 @@
-// Asks the judge (harm.ts) about a copy of the world that has a remedy, and puts its answer into words.
+// Checks a copy of the world for harm that a remedy has done there (harm.ts), and formats the result as messages.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { clearFaults } from '../../../simulation/faults/repair.ts';
@@ -13,7 +13,7 @@ import { standingOf } from './standing.ts';
 import { remedyStep } from './steps.ts';
 import type { RemedyStep } from './trial.ts';
 
-/** One clause for each service that loses tasks or data, and the remedies with pins that may avert all of that. */
+/** Returns a clause for each harm, and variants of the remedy that may avoid it by pinning services to machines. */
 export function harmInCopy(
   record: RunRecord,
   untouched: SwarmWorld,
@@ -23,7 +23,7 @@ export function harmInCopy(
   const copied = steps.flatMap(({ copies }) => copies ?? []);
   const isRepair = steps.every(({ command }) => command === undefined);
   const aftermathOf = (world: SwarmWorld, { uses }: DataObserver): Aftermath => ({
-    // A repair is not blamed for a new anonymous volume, because the machine has to return at some time.
+    // If the steps only undo faults, ignore lost anonymous volumes: the machine has to return at some time anyway.
     data: uses.filter(({ source }) => !copied.includes(source) && !(isRepair && source === '')),
     services: () =>
       (record.state()?.list('service') ?? []).flatMap(({ id }) => standingOf(record, world, id) ?? []),
@@ -35,10 +35,11 @@ export function harmInCopy(
   ];
   const harms = [
     ...harmOf(without, changed),
-    ...(changed.data.length > 0 ? chancesIn(without, changed) : []),
+    ...(changed.data.length > 0 ? timingHarms(without, changed) : []),
   ];
   const pins = [...pinsAgainst(harms)].flatMap(([service, host]) => pinStep(record, service, host) ?? []);
-  // A rollback undoes an earlier pin. A later pin races against a task that the steps move, so it is the last resort.
+  // Try the pins both before and after the steps, because a rollback would undo an earlier pin. A later pin can race
+  // against a task that the steps move, and is then only a last resort.
   const isRace = harms.some(({ kind }) => kind === 'data by chance');
   const laterPins = pins.map((pin): RemedyStep => (isRace ? { ...pin, isLastResort: true } : pin));
   const later = harms.some(({ kind }) => kind === 'data left') ? [] : [[...steps, ...laterPins]];
@@ -48,7 +49,7 @@ export function harmInCopy(
   };
 }
 
-function chancesIn(without: Aftermath, changed: Aftermath): readonly Harm[] {
+function timingHarms(without: Aftermath, changed: Aftermath): readonly Harm[] {
   const earlier = without.services?.() ?? [];
   return (changed.services?.() ?? []).flatMap((after) => {
     const before = earlier.find(({ service }) => service.id === after.service.id);

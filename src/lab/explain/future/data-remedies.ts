@@ -11,7 +11,7 @@ import type { RunRecord } from '../record.ts';
 import { changeService } from './steps.ts';
 import { testedRemedy } from './trial.ts';
 
-/** Undefined for a service with several replicas, because no constraint holds each of them on its own machine. */
+/** Undefined for a service with several replicas, because a constraint cannot pin each replica to its own machine. */
 export function dataRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { data } = record;
   const { name, mode } = service.spec;

@@ -1,5 +1,6 @@
-// The judge of a change. A test that passes does not make a change a remedy, so reports, `lab explain` and the stack check
-// all ask here what the change has done to the world, compared with the same run without it.
+// Decides whether a proposed change does harm, such as losing data or tasks, by comparing a run that has the change
+// with the same run without it. Reports, `lab explain` and the stack check all use this, because a change can make a
+// test pass and still do harm.
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import { rowOfImage } from '../../../simulation/model/images/known-images.ts';
@@ -8,16 +9,16 @@ import { type DataUse, keyOf } from '../../observe/data/observer.ts';
 import type { LossTrial } from './machine-loss.ts';
 import type { Standing } from './standing.ts';
 
-/** What a run has left behind. */
+/** The state at the end of a run, as far as it can show harm. */
 export interface Aftermath {
   readonly data: readonly DataUse[];
   /** The services, once the swarm has had the time to settle. That can take minutes of simulation. */
   readonly services?: () => readonly Standing[];
-  /** What the loss of a machine would do next. Each machine costs a copy of the world. */
+  /** Simulates the loss of a machine after the run. Each machine costs a copy of the world. */
   readonly lossTrial?: () => LossTrial | undefined;
   /** The locations of failed commands and timed-out waits, and the updates whose new task fits on no node. */
   readonly failures?: readonly string[];
-  /** Set if the check that has failed without the change holds at its moment, and not in the settled swarm. */
+  /** Set if the check that failed without the change now passes, but fails again once the swarm has settled. */
   readonly hasPassingCheck?: boolean;
 }
 
@@ -44,9 +45,10 @@ export type Harm =
   | { readonly kind: 'failed command' | 'passing check' };
 
 /**
- * Compares the worlds with and without a change. A change applies from the start of a test, so by chance it can place a
- * service on another machine, which has other faults. Such a move counts as harm only in the run of a report. The service
- * of that report must also keep its machine, because in a running swarm a task that moves would leave its data.
+ * Compares the runs with and without a change. A change applies from the start of a test, so by chance it can place a
+ * service on another machine, which has other faults. Moves from such a machine count as harm only if `report` is set.
+ * @param report set for the run that a failure report describes. Its service must also stay on the same machine,
+ * because in a running swarm a task that moves would leave its data behind.
  */
 export function harmOf(
   without: Aftermath,
@@ -108,7 +110,7 @@ export function pinsAgainst(harms: readonly Harm[]): ReadonlyMap<string, string>
   return new Map(pins.length === harms.length ? pins : []);
 }
 
-/** The replicas of a server that has one writer, and no peers. Each is a database of its own, with or without a volume. */
+/** Counts the replicas of a single-writer server without peers, each of which is a separate database. Otherwise 0. */
 function databasesOf({ service: { spec }, wanted, lostHosts }: Standing): number {
   const { image, command, args, env } = spec.task.container;
   const { writer, isProxy, statelessWith, followerWith, clusteredWith } = rowOfImage(image);
@@ -130,7 +132,8 @@ function newRisk(without: Aftermath, before: DataUse, changed: Aftermath, use: D
   if (trial === undefined || earlier.some(({ hasLeader }) => hasLeader)) return undefined;
   for (const lost of use.machines) {
     const { to = '', starts, hasLeader } = changed.lossTrial?.()?.(use, lost) ?? {};
-    // A task of the only manager moves by chance when that returns. With more managers, each crash moves it.
+    // With several managers, each crash moves the task. A task on the only manager moves by chance, when that manager
+    // returns, so this risk is reported only if the run without the change did not have it.
     if (starts && (hasLeader || earlier.length === 0))
       return { kind: 'data at risk', use, from: homeOf(before, lost), to };
   }
@@ -149,9 +152,10 @@ function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmO
   if (use.copies > Math.max(1, before.copies, before.replicas)) return { kind: 'further copy', use };
   // Moving data into a volume does no harm, because without the volume each new container lost that data.
   if (before.source === '' && use.source !== '') return undefined;
-  // An anonymous volume that a restart has left behind is at least on the machine of the new task.
-  const away = ({ moves }: DataUse): number => [...moves].filter(([from, to]) => from !== to).length;
-  const movesMore = use.moves.size > before.moves.size || away(use) > away(before);
+  // A move to another machine is worse than a restart on the same machine, which still has the old anonymous volume.
+  const crossMachineMoves = ({ moves }: DataUse): number =>
+    [...moves].filter(([from, to]) => from !== to).length;
+  const movesMore = use.moves.size > before.moves.size || crossMachineMoves(use) > crossMachineMoves(before);
   const move = [...use.moves].find(
     ([from, to]) => movesMore && (report || before.machines.has(from)) && before.moves.get(from) !== to,
   );
@@ -162,7 +166,7 @@ function dataHarm(before: DataUse, use: DataUse, report: Parameters<typeof harmO
   return hasMoved ? { kind: 'data left', use, from: homeOf(before, from), to } : undefined;
 }
 
-/** A global service wants fewer tasks when a change takes a node from it, so only a comparison shows its loss. */
+/** True for any settled global service: it wants fewer tasks when it loses a node, so only a comparison shows that. */
 function mayLackTasks({ service, serving, wanted, unplaced, outlook }: Standing): boolean {
   if (service.jobStatus !== undefined || outlook === 'settling') return false;
   return service.spec.mode.kind === 'global' || serving < wanted || unplaced > 0;
@@ -173,12 +177,12 @@ function missingTasks(before: Standing, after: Standing): Harm | undefined {
   const due = service.spec.mode.kind === 'global' ? Math.max(wanted, before.serving) : wanted;
   // A start-first update whose new task fits nowhere causes no outage, but never ends.
   const missing = Math.max(due - serving, unplaced);
-  // The number of containers changes from moment to moment in a crash loop.
+  // Skip this comparison in a crash loop, where the number of containers keeps changing.
   const hasFewer =
     before.outlook !== 'failing' && Math.max(containers, serving) < Math.min(before.containers, wanted);
-  // A further replica only puts off the outage if lost tasks are never replaced.
-  const isPutOff = wanted > before.wanted && missing > 0 && after.looping === 0;
+  // If lost tasks are never replaced, adding a replica only delays the outage.
+  const onlyDelaysOutage = wanted > before.wanted && missing > 0 && after.looping === 0;
   const isWorse =
-    hasFewer || isPutOff || missing > Math.max(0, before.wanted - before.serving, before.unplaced);
+    hasFewer || onlyDelaysOutage || missing > Math.max(0, before.wanted - before.serving, before.unplaced);
   return isWorse ? { kind: 'missing tasks', service: service.spec.name, missing, of: due } : undefined;
 }

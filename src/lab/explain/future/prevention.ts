@@ -1,4 +1,4 @@
-// Remedies for the next time: the service runs or soon will, but its spec has done harm, and would do so again.
+// Preventive remedies, for a service that runs or soon will, but whose spec has caused a problem that would recur.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -22,7 +22,7 @@ import { type ApiCall, type ReplayableRun, replayModified } from '../replay.ts';
 import { offerFor, stepFor, withChangedSpec } from './steps.ts';
 import { type Goal, isFullRepair, testedRemedy } from './trial.ts';
 
-/** Repeats a run until `isDone`, as if each command had given the service the remedy. */
+/** Replays a run until `isDone`, with the remedy applied to each command that creates or updates the service. */
 export function replayWith(
   run: ReplayableRun,
   { spec, edit }: Remedy,
@@ -39,8 +39,8 @@ export function replayWith(
 }
 
 /**
- * After a start-first update has stopped the old task before the new program listened. Undefined unless the run has no
- * outage when it is repeated with a health check in the service's updates.
+ * Suggests a health check if a start-first update stopped the old task before the new program listened. Undefined
+ * unless a replay with that health check in the service's updates has no outage.
  */
 export function startupRemedy(
   record: RunRecord,
@@ -54,7 +54,7 @@ export function startupRemedy(
   const test = proposedTest(spec.task.container.image, port);
   const remedy = offerFor(record, service)('healthCheck', test, port);
   if (!remedy) return undefined;
-  // A check from the start would delay the first tasks, and with them the commands that follow.
+  // Add the check only to updates. At creation, it would delay the first tasks and the commands that follow.
   const withCheck = (call: ApiCall): ApiCall =>
     call.method === 'service.update' && call.serviceId === id
       ? { ...call, spec: remedy.edit(call.spec) }
@@ -73,14 +73,14 @@ export function startupRemedy(
   return testedRemedy(record, [step && { ...step, text: msg('addHealthCheck') }], withChangedSpec(service));
 }
 
-/** Undefined for a service that has another problem too, from which such a remedy would lead away. */
+/** Undefined if the service also has another problem, because a preventive remedy would distract from that problem. */
 export function prevention(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
-  const steps = oneWriter(record, service) ?? sourceEverywhere(record, service);
+  const steps = secondWriterRemedy(record, service) ?? bindSourceRemedy(record, service);
   return isFullRepair(steps) ? steps : undefined;
 }
 
-/** Undefined unless two tasks have written to the same files, and do not when the run is repeated stop-first. */
-function oneWriter(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
+/** Suggests stop-first if two tasks wrote to the same files at once, and a replay with stop-first avoids that. */
+function secondWriterRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const hasOverlapped = (data: DataObserver | undefined): boolean =>
     data === undefined ||
     incidentsOf(data).some(({ kind, access }) => kind === 'writers' && access.service === service.spec.name);
@@ -97,10 +97,10 @@ function oneWriter(record: RunRecord, service: Service): readonly PrintedStep[] 
 }
 
 /**
- * For a service whose tasks are rejected until one lands on a machine with the source of its bind mount. A pin comes
- * first if the service writes there, because copies would drift apart.
+ * The remedy for a service whose tasks are rejected on machines that lack the source of its bind mount: copy the path
+ * to those machines. If the mount is writable, pinning the service is preferred, because the copies would diverge.
  */
-function sourceEverywhere(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
+function bindSourceRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { id, spec } = service;
   const state = record.state();
   const missed = (state?.tasksOfService(id) ?? []).map(missingSourceOf);
@@ -123,7 +123,7 @@ function sourceEverywhere(record: RunRecord, service: Service): readonly Printed
   return testedRemedy(record, [step], { serviceId: id, isMet });
 }
 
-/** The goal of a remedy that need not replace any task: the service has it. */
+/** The goal that the service's spec has the remedy's settings. No task needs to be replaced. */
 function withRemedy({ id: serviceId }: Service, { edit }: Remedy): Goal {
   const isMet = (world: SwarmWorld): boolean => {
     const service = stateOf(world)?.get('service', serviceId);

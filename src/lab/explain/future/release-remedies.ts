@@ -14,7 +14,7 @@ import type { RemedyStep } from './trial.ts';
 /** How many earlier specs are tried. Each costs several trials. */
 const maxEarlierSpecs = 2;
 
-/** Undefined if the previous spec has the same tasks. */
+/** Undefined unless there is a previous spec, and it has a different task template or endpoint. */
 export function rollBack(record: RunRecord, service: Service): RemedyStep | undefined {
   const { previousSpec, spec } = service;
   if (

@@ -1,4 +1,4 @@
-// Suggests undoing the faults that are in force.
+// Remedies that undo the injected faults which are still active.
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -16,7 +16,7 @@ import { leaderOf } from '../record.ts';
 import { isReady, openPort, repair, restoreHosts } from './steps.ts';
 import { type RemedyStep, type RemedySteps, testedRemedy } from './trial.ts';
 
-/** Each single repair costs a trial. */
+/** How many of the latest faults are undone one at a time. Each costs a run in a copy of the world. */
 const maxSingleRepairs = 4;
 
 /** The remedies that undo one of the latest faults, followed by the remedy that undoes all faults. */
@@ -47,7 +47,7 @@ export function restoreRemedy(
   return testedRemedy(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) });
 }
 
-/** Whether the leader has heard from a machine again. */
+/** Returns a test of whether the leader has heard from the machine again in a copy of the world. */
 function hasReconnected(record: RunRecord, host: string): (world: SwarmWorld) => boolean {
   // Each heartbeat starts a new grace period, so the node's timer changes.
   const graceTimerIn = (world: SwarmWorld) => {
@@ -91,7 +91,7 @@ function repairOf(record: RunRecord, fault: Fault): readonly RemedyStep[] {
   if (undo.kind === 'heal') return [repair(msg('repairNetwork'), [undo])];
   if (undo.kind === 'address')
     return [repair(msg('restoreAddress', undo.host, record.world.addresses.first(undo.host)), [undo])];
-  // A command changes a link in both directions, and only the first counts as a fault in force.
+  // Undo both directions of a link fault. A command changes both, but `faultsInForce` lists only the first.
   const reverse = undo.kind === 'link' ? [{ ...undo, from: undo.to, to: undo.from }] : [];
   return [repair(msg('undoFault', faultSummary(fault)), [undo, ...reverse])];
 }

@@ -1,5 +1,5 @@
-// The remedy for a service that does not converge. An incident often has two causes, such as a bad release and a lost
-// node, so each change of the service is tried alone, and then after each repair of what the service runs on.
+// Finds the remedy for a service that does not converge. An incident often has two causes, such as a bad release and a
+// lost node, so each change of the service is tried alone, and then after each repair of its nodes and dependencies.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isJob } from '../../../simulation/model/job.ts';
@@ -27,13 +27,13 @@ import { runningTasks, standingOf } from './standing.ts';
 import { forceUpdate, offerFor, remedyStep, removeNode, stepFor, unpause, withChangedSpec } from './steps.ts';
 import { type Goal, hasSteps, type RemedyStep, type RemedySteps, testedRemedy } from './trial.ts';
 
-/** By record and service ID, because the explanations of a service and of its tasks ask for the same remedy. */
-const known = new WeakMap<object, Map<string, readonly PrintedStep[] | undefined>>();
+/** Caches remedies by record and service ID, because the explanations of a service and its tasks need the same one. */
+const remedyCache = new WeakMap<object, Map<string, readonly PrintedStep[] | undefined>>();
 
 /** Undefined if the service converges by itself, or if nothing helps. */
 export function serviceRemedy(record: RunRecord, serviceId: string): readonly PrintedStep[] | undefined {
-  const advice = known.get(record.edition) ?? new Map<string, readonly PrintedStep[] | undefined>();
-  known.set(record.edition, advice);
+  const advice = remedyCache.get(record.edition) ?? new Map<string, readonly PrintedStep[] | undefined>();
+  remedyCache.set(record.edition, advice);
   if (!advice.has(serviceId)) {
     const state = record.state();
     const service = state?.get('service', serviceId);
@@ -53,13 +53,13 @@ function adviceFor(record: RunRecord, cause: ServiceCause): readonly PrintedStep
       tasks: 1,
     });
   if (cause.kind === 'update stopped' && service.updateStatus?.state === 'rollback_completed')
-    return testedRemedy(record, allowances(record, cause), withChangedSpec(service));
+    return testedRemedy(record, limitRemedies(record, cause), withChangedSpec(service));
   const advice = testedRemedy(record, remediesOf(record, cause), goalOf(record, service));
   return hasSteps(advice) ? [...advice, ...removalWarning(record, cause)] : advice;
 }
 
 function goalOf(record: RunRecord, service: Service): Goal {
-  // Rejects the old version of a one-off program, such as a migration: unlike a server, it would exit again.
+  // Require running tasks. This rejects a rollback of a one-off program, such as a migration, which would exit again.
   const keepsRunning = (world: SwarmWorld): boolean => {
     const standing = standingOf(record, world, service.id);
     return standing?.outlook === 'converged' && runningTasks(standing).length >= standing.wanted;
@@ -72,8 +72,8 @@ function goalOf(record: RunRecord, service: Service): Goal {
 }
 
 /**
- * Repairs come before changes, and changes that keep what the user wanted come before those that undo it.
- * @param clients the IDs of the services that depend on this one, and for which its remedies are sought
+ * Lists the candidate remedies, best first: repairs, then changes that keep the user's intent, then those that undo it.
+ * @param clients the IDs of the dependent services that led to this one. They prevent endless recursion.
  */
 function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly string[] = []): RemedySteps[] {
   const { service, lost } = cause;
@@ -94,7 +94,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
   const force = isJob(service.spec.mode)
     ? undefined
     : forceUpdate(record, service, lost && msg('forceStuckUpdate'));
-  // Such a task keeps its old error, and is not placed even once a node qualifies (R-S38).
+  // A task that the scheduler has dropped keeps its old error, and stays pending even if a node qualifies (R-S38).
   const isAbandoned =
     cause.kind === 'shortfall' &&
     cause.tasks.some((task) => task.status.state === TaskState.Pending && isUnqueued(record.swarm, task));
@@ -106,7 +106,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
     ...[
       missedConstraint(record, service)?.correction,
       dependency && attachRemedy(record, service, dependency),
-      ...allowances(record, cause),
+      ...limitRemedies(record, cause),
       resumption(record, cause),
       lost || obstacle === 'not restarted' || isAbandoned ? force : undefined,
     ].flatMap((change) => afterRepairs(change)),
@@ -119,7 +119,7 @@ function remediesOf(record: RunRecord, cause: ServiceCause, clients: readonly st
   ];
 }
 
-/** For an update that a fault has paused, and not its release. */
+/** Resumes a paused update if its task failed because of a fault, and not because the new release is broken. */
 function resumption(record: RunRecord, cause: ServiceCause): RemedyStep | undefined {
   const isBlameless =
     cause.kind === 'update stopped' && cause.loss !== undefined && isLostToFault(cause.loss);
@@ -141,18 +141,18 @@ function unpauseAll(record: RunRecord, { id }: Service): readonly RemedyStep[] {
 }
 
 /** Remedies for a program that is killed for lack of time or memory: raise that limit, and redo a rolled-back update. */
-function allowances(record: RunRecord, cause: ServiceCause): readonly RemedySteps[] {
+function limitRemedies(record: RunRecord, cause: ServiceCause): readonly RemedySteps[] {
   const { service } = cause;
   const failed = 'loss' in cause ? cause.loss?.task : undefined;
   const task = failed ?? (cause.kind === 'shortfall' ? cause.tasks[0] : undefined);
   const isRolledBack =
     service.updateStatus?.state === 'rollback_completed' && cause.kind === 'update stopped';
   const image = isRolledBack && task ? [edits.image(task.spec.container.image)] : [];
-  const remedy = task !== undefined && allowanceFor(record, service, task);
+  const remedy = task !== undefined && limitRemedyFor(record, service, task);
   return [remedy ? stepFor(record, remedy, allEdits(...image, remedy.edit)) : undefined];
 }
 
-function allowanceFor(record: RunRecord, service: Service, task: Task): Remedy | false {
+function limitRemedyFor(record: RunRecord, service: Service, task: Task): Remedy | false {
   const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
   if (container === undefined) return false;
   const offer = offerFor(record, { ...service, spec: { ...service.spec, task: task.spec } }, task);
@@ -163,7 +163,7 @@ function allowanceFor(record: RunRecord, service: Service, task: Task): Remedy |
   return (outOfMemory && offer('moreMemory')) || (needsTime && offer('longerStartPeriod'));
 }
 
-/** Removing the lost node also ends the updater's wait, but as a failure of the task. */
+/** Warns that removing the lost node would roll the update back, because the awaited task would count as failed. */
 function removalWarning(record: RunRecord, { service, lost }: ServiceCause): readonly PrintedStep[] {
   const host = lost?.outages[0]?.machines[0] ?? '';
   const node = record.state()?.get('node', record.nodeId(host) ?? '');

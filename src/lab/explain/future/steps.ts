@@ -16,9 +16,9 @@ import { nodeArgument, renamedFile } from '../../fixes/machine-remedies.ts';
 import {
   type Offer,
   type Remedy,
+  type RemedyArguments,
   type RemedyName,
   remediesFor,
-  type Values,
   wordsOf,
 } from '../../fixes/remedies.ts';
 import { observedNeeds } from '../../fixes/values.ts';
@@ -34,7 +34,7 @@ import { type RunRecord, stateOf } from '../record.ts';
 import { tokenCommand } from './console.ts';
 import type { Goal, RemedyStep } from './trial.ts';
 
-/** The steps for machines that are off, paused, unreachable or locked. None if all of them are available. */
+/** The steps that restore machines that are off, paused, unreachable or locked. Empty if all are available. */
 export function restoreHosts(record: RunRecord, hosts: readonly string[]): readonly RemedyStep[] {
   const hostsThatAre = (state: string) =>
     hosts.filter((host) => currentOutage(record, host)?.state === state);
@@ -73,7 +73,7 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): reado
   ];
 }
 
-/** @param port default: that of the machine's manager */
+/** @param port default: the port on which the machine's manager listens */
 export function openPort(
   { world }: RunRecord,
   host: string,
@@ -106,7 +106,7 @@ export function forceNewCluster(host: string, members: readonly string[]): Remed
 export function rejoin(record: RunRecord, host: string): RemedyStep | undefined {
   const [manager] = record.leader() ?? [];
   if (manager === undefined) return undefined;
-  // Reports and explanations hide a token, so the command asks for it.
+  // Reports and explanations redact join tokens, so the command fetches the token from the manager.
   const token = `$(ssh ${manager} ${tokenCommand})`;
   const leave = record.swarm.memoryOf(host)?.identity === undefined ? '' : 'docker swarm leave && ';
   return {
@@ -145,14 +145,14 @@ export function remedyStep<Name extends RemedyName>(
   record: RunRecord,
   { spec }: Service,
   name: Name,
-  ...values: Values[Name]
+  ...values: RemedyArguments[Name]
 ): CommandStep | undefined {
   return stepFor(record, remediesFor(spec)(name, ...values));
 }
 
 type CommandStep = RemedyStep & { readonly command: string };
 
-/** For a service of a stack, it also says what to change in the stack file. */
+/** The `docker service update` step for an edit. In a stack, a note says what to change in the stack file. */
 export function changeService(
   record: RunRecord,
   text: Message,
@@ -176,8 +176,8 @@ export function sendLogin({ spec }: Service, ...flags: readonly string[]): Remed
 }
 
 /**
- * The last file in the last deploy of the service's stack. Empty unless a script has deployed it, because a project is
- * deployed from copies with other names.
+ * The last YAML file in the last deploy of the service's stack. Empty unless a script ran that deploy, because a
+ * project is deployed from copies of its files that have other names.
  */
 export function stackFileOf(record: RunRecord, service: Service): string {
   const { words = [], location } = lastDeployOf(record, service) ?? {};
@@ -185,7 +185,7 @@ export function stackFileOf(record: RunRecord, service: Service): string {
   return words.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
 }
 
-/** The remedy for a deploy that has failed with this remark. No trial can test it, because it changes the user's file. */
+/** The remedy for a deploy that tried to change a secret or config. No trial tests it, as it edits the user's file. */
 export function deployRemedy(remark: Remark): readonly PrintedStep[] | undefined {
   const file = remark.kind === 'error' ? renamedFile(remark.text) : undefined;
   return file && [{ text: msg('renameFile', file.kind, file.name, file.next) }];
@@ -226,7 +226,7 @@ export function removeNode(record: RunRecord, node: Node): readonly RemedyStep[]
       : hasLeft(record.swarm, host, node.id) || isWiped(record, node.id)
         ? []
         : [{ text: msg('leaveSwarm'), command: 'docker swarm leave', host }];
-  // The machine has left by then, but Docker needs the flag until it has marked the node down.
+  // The machine has left by this step, but Docker needs `--force` until the node is marked down.
   const force = node.status.state === 'down' ? '' : '--force ';
   return [...first, { text: msg('removeNode'), command: `docker node rm ${force}${argument}` }];
 }

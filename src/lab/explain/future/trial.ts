@@ -1,6 +1,6 @@
-// The test that every remedy passes. Its command lines run in a copy of the world, which goes on for at least three
-// minutes. At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A remedy that
-// repairs only a part, or depends on a race, is offered only if there is no better one, and then it says so.
+// Tests a suggested remedy in a trial: its command lines run in a copy of the world, which continues for at least three
+// minutes. At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A partial remedy
+// is offered only if there is no better one. It gets a warning, as does a remedy that depends on a race.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
@@ -22,11 +22,11 @@ import { futureOf, horizon, runAhead } from './look-ahead.ts';
 import { longestTrial, type Standing, standingOf } from './standing.ts';
 
 /**
- * One step of a suggested remedy: a command line, or a sentence. A sentence asks for what no command of Docker does,
- * such as switching a machine on or copying files, and `inputs` do that in the trial.
+ * One step of a suggested remedy: a command line, or a sentence. A sentence describes an action that no Docker command
+ * performs, such as switching a machine on or copying files. In a trial, `inputs` simulate that action.
  */
 export type RemedyStep = PrintedStep & {
-  /** Set if the step gives up a rule of the user. Even a partial repair is preferred. */
+  /** Set if the step drops a requirement of the user, such as a constraint. Even a partial repair is then preferred. */
   readonly isLastResort?: true;
   /** The path whose content the user is told to provide. */
   readonly copies?: string;
@@ -50,33 +50,33 @@ export interface Goal {
   readonly tasks?: number;
   /** Whether a symptom other than missing tasks is gone, such as a node that is down. */
   readonly isMet?: (world: SwarmWorld) => boolean;
-  /** What is left of a symptom that every remedy is known to reduce, as a clause. */
+  /** For remedies that are all known to help: returns what is still wrong as a clause, or undefined if nothing is. */
   readonly remainder?: (world: SwarmWorld) => Message | undefined;
 }
 
-interface Result {
+interface TrialResult {
   readonly helps: boolean;
   /** What is still wrong, as a clause. */
   readonly remainder: Message | undefined;
   readonly harm: readonly Message[];
-  /** The same remedy with pins, with which it may no longer do that harm. */
+  /** Variants of the remedy that also pin services to their machines, which may avoid the harm. */
   readonly pinned: readonly (readonly RemedyStep[])[];
   /** The races that the remedy has met. */
   readonly races: readonly RaceName[];
-  /** How far the copy has run, if its event limit has ended it. */
+  /** The virtual time for which the copy ran, if it stopped early, as it does at its event limit. */
   readonly cutShortAt: number | undefined;
 }
 
-/** The pause between steps. A user does not take the next step at once, and a task can move away meanwhile. */
+/** The pause between steps. A real user needs time to type the next command, and a task can move meanwhile. */
 const timeToType = 20 * second;
 
 /** From the best kind of remedy to the worst. */
 const ranks = { repair: 0, partialRepair: 1, lastResort: 2, harmful: 3, useless: 4 } as const;
 
 /**
- * The steps of the best remedy, followed by what the user must know about them. Among equals, the first wins.
- * If all remedies that help also do harm, only a sentence about that harm. Undefined if no remedy helps, or
- * if the problem resolves itself.
+ * Tests the candidates, and returns the steps of the best one, followed by any warnings. Among equals, the first wins.
+ * If every remedy that helps also does harm, returns only a sentence about that harm. Returns undefined if no remedy
+ * helps, or if the problem resolves itself.
  */
 export function testedRemedy(
   record: RunRecord,
@@ -89,7 +89,7 @@ export function testedRemedy(
   if (fixes.length === 0) return undefined;
   const untouched = untouchedWorld(record, goal);
   if (isSolved(record, untouched, goal)) return undefined;
-  let best: { readonly steps: readonly RemedyStep[]; readonly result: Result } | undefined;
+  let best: { readonly steps: readonly RemedyStep[]; readonly result: TrialResult } | undefined;
   let bestRank: number = ranks.useless;
   const queue: (readonly RemedyStep[])[] = groupsOf(fixes, (each) => each.map(printedPart)).map(
     ([steps]) => steps,
@@ -133,45 +133,45 @@ function printedPart({ text, command, host, note }: RemedyStep): PrintedStep {
   return { text, ...(command && { command }), ...(host && { host }), ...(note && { note }) };
 }
 
-function rankOf({ helps, remainder, harm }: Result): number {
+function rankOf({ helps, remainder, harm }: TrialResult): number {
   if (!helps) return ranks.useless;
   if (harm.length > 0) return ranks.harmful;
   return remainder === undefined ? ranks.repair : ranks.partialRepair;
 }
 
 /** What is wrong after the second trial and was not after the first, as clauses. */
-function furtherFlaws(first: Result, { helps, remainder, harm }: Result): readonly Message[] {
+function furtherFlaws(first: TrialResult, { helps, remainder, harm }: TrialResult): readonly Message[] {
   return [remainder ?? (helps ? undefined : msg('problemRemains')), ...harm]
     .filter((flaw) => flaw !== undefined)
     .filter((flaw) => !equalData(first.remainder, flaw));
 }
 
-/** The copy of the forecast. A service that is still settling there gets as much time as it would with a remedy. */
+/** The future without any remedy. A service that is still settling gets as much time as it would with a remedy. */
 function untouchedWorld(record: RunRecord, goal: Goal): SwarmWorld {
   const { world, length } = futureOf(record);
-  if (length < horizon || subjectIn(record, world, goal)?.outlook !== 'settling') return world;
+  if (length < horizon || standingOfGoal(record, world, goal)?.outlook !== 'settling') return world;
   const copy = world.fork();
   settle(record, copy, goal);
   return copy;
 }
 
 function settle(record: RunRecord, world: SwarmWorld, goal: Goal, fibers?: Fibers): void {
-  let nextLook = world.now;
+  let nextCheck = world.now;
   const hasSettled = (): boolean => {
-    if (world.now < nextLook) return false;
-    nextLook += minute / 2;
-    return subjectIn(record, world, goal)?.outlook !== 'settling';
+    if (world.now < nextCheck) return false;
+    nextCheck += minute / 2;
+    return standingOfGoal(record, world, goal)?.outlook !== 'settling';
   };
   runAhead(world, hasSettled, longestTrial - horizon, fibers);
 }
 
-function subjectIn(record: RunRecord, world: SwarmWorld, { serviceId }: Goal): Standing | undefined {
+function standingOfGoal(record: RunRecord, world: SwarmWorld, { serviceId }: Goal): Standing | undefined {
   return serviceId === undefined ? undefined : standingOf(record, world, serviceId);
 }
 
 function isSolved(record: RunRecord, world: SwarmWorld, goal: Goal): boolean {
   if (goal.isMet !== undefined) return goal.isMet(world);
-  const subject = subjectIn(record, world, goal);
+  const subject = standingOfGoal(record, world, goal);
   return subject !== undefined && remainderOf(subject, goal) === undefined;
 }
 
@@ -182,7 +182,7 @@ function tryFix(
   steps: readonly RemedyStep[],
   goal: Goal,
   harmfulRace?: RaceName,
-): Result {
+): TrialResult {
   const world = record.world.fork();
   const data = record.data.fork(world);
   const openRaces = raceNames.filter((name) => world.races.modeOf(name) === 'random');
@@ -200,14 +200,14 @@ function tryFix(
   const waited = Math.max(0, ...steps.map(({ until = 0 }) => until - world.now));
   if (waited > 0) runAhead(world, hasFailed, waited, fibers);
   // The symptom must stay away, so it is also tested every five seconds of the last minute.
-  let nextLook = world.now + horizon - minute;
+  let nextCheck = world.now + horizon - minute;
   let hasRelapsed = false;
   let wasMet = false;
   const length = runAhead(
     world,
     () => {
-      if (world.now < nextLook) return hasFailed();
-      nextLook += 5 * second;
+      if (world.now < nextCheck) return hasFailed();
+      nextCheck += 5 * second;
       const isMet = goal.isMet?.(world) ?? true;
       hasRelapsed ||= wasMet && !isMet;
       wasMet = isMet;
@@ -220,7 +220,7 @@ function tryFix(
   // Only the last command may still be waiting. An earlier command that waits would block the user's next step.
   const hasRun = !hasFailed() && remaining.length === 0;
 
-  const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];
+  const [before, after] = [standingOfGoal(record, untouched, goal), standingOfGoal(record, world, goal)];
   const remainder = goal.remainder?.(world) ?? (after && remainderOf(after, goal));
   const hasImproved = after !== undefined && (remainder === undefined || isBetter(after, before));
   const helps =
@@ -249,7 +249,7 @@ function* takeSteps(
   pause: number,
 ): Fiber<boolean> {
   const { world } = terminal.swarm;
-  // Any update of a node changes its `membership`.
+  // Leave out a node's `membership`, because any update of the node changes it.
   const specs = () => [
     stateOf(world)
       ?.list('service')
@@ -277,7 +277,7 @@ function* takeSteps(
   return true;
 }
 
-/** More tasks serve, a task that had no node has got as far as its next problem, or a stopped update goes on. */
+/** Whether more tasks serve, fewer wait for a node or an address, or a stuck or failing service progresses again. */
 function isBetter({ serving, wanted, unplaced, outlook }: Standing, before: Standing | undefined): boolean {
   if (before === undefined || serving !== before.serving) return serving > (before?.serving ?? 0);
   const isMoving = (each: Standing['outlook']) => each === 'converged' || each === 'settling';

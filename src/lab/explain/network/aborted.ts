@@ -12,8 +12,8 @@ import { graceRemedy } from './grace-remedy.ts';
 import type { Incident } from './incident.ts';
 
 /**
- * Undefined unless the end of a container has closed the connection.
- * @param outcome the start of the line
+ * Undefined unless the connection was closed because a container ended.
+ * @param outcome the start of the summary line
  */
 export function explainAborted(
   incident: Incident,

@@ -24,7 +24,7 @@ export interface Gap {
   readonly obstacle?: Obstacle;
 }
 
-/** The service that a program waits for, or without which it has failed. */
+/** The service that a task's program is waiting for, or whose absence made the program fail. */
 export function dependencyOf(record: RunRecord, gap: Gap): Service | undefined {
   const address = missingAddress(gap);
   return address === undefined ? undefined : serviceAnswering(record.state(), address.replace(/:.*/, ''));
@@ -38,7 +38,7 @@ export function sharesNetwork(client: TaskSpec, target: Service): boolean {
   return networksOf(client).some((id) => networksOf(target.spec.task).includes(id));
 }
 
-/** Undefined if the two services have a network in common. If neither has any, the advice creates one. */
+/** Attaches two services to a common network, creating one if neither has any. Undefined if they share one. */
 export function attachRemedy(record: RunRecord, client: Service, target: Service): RemedySteps {
   if (sharesNetwork(client.spec.task, target)) return undefined;
   const attach = (service: Service, network: string) => remedyStep(record, service, 'attach', network);
@@ -70,7 +70,7 @@ export function gapLink(record: RunRecord, client: Task, target: Service): Chain
   return linkAt(record.present, task, sentence);
 }
 
-/** For a request to a service with which its client shares no network; undefined if it shares one. */
+/** Explains a request to a service with which the client shares no network. Undefined if they share one. */
 export function networkGap(
   record: RunRecord,
   client: Task,
@@ -90,7 +90,7 @@ export function networkGap(
   return { link, youCan: testedRemedy(record, [service && attachRemedy(record, service, target)], goal) };
 }
 
-/** The cause of a service that runs no task. */
+/** Why a service runs no task. Undefined if it runs one. */
 export function absenceOf(record: RunRecord, service: Service): ServiceCause | undefined {
   const state = record.state();
   const cause = state && serviceCause({ swarm: record.swarm, state, service });

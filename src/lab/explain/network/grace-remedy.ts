@@ -24,7 +24,7 @@ export function graceRemedy(
   return testedRemedy(record, [stepFor(record, remedy)], withChangedSpec(service));
 }
 
-/** Repeats the run as if the service had always had the grace period. */
+/** Whether the request gets a response in a replay in which the service always had the longer grace period. */
 function wouldRespond({ past, request: { ended } }: Incident, remedy: Remedy, responseTime: number): boolean {
   const world = replayWith(past.run, remedy, () => false);
   const id = 'id' in ended.note ? ended.note.id : undefined;

@@ -41,7 +41,7 @@ const gossipPorts = ['7946/udp', '7946/tcp'];
 
 /**
  * All faults that may keep requests from reaching containers, newest first.
- * @param isLookup only those that may keep a name from resolving. Names travel by gossip alone.
+ * @param isLookup return only the faults that block gossip, because nodes learn DNS names only through gossip
  */
 function activeNetworkFaults(record: RunRecord, isLookup = false): readonly NetworkFault[] {
   const found = new Map<string, NetworkFault>();
@@ -65,10 +65,10 @@ function activeNetworkFaults(record: RunRecord, isLookup = false): readonly Netw
   const everywhere = [...closings].flatMap(([port, hosts]) =>
     hosts.size > 1 ? [closedPort(port, hosts)] : [],
   );
-  // Nor does opening one port if gossip and overlay traffic are both blocked.
+  // Opening one port does not help either if gossip and overlay traffic are both blocked.
   const ports = [...closings].map(([port, hosts]) => closedPort(port, hosts));
   if (isLookup) ports.sort((a, b) => Number(b.blocksGossip) - Number(a.blocksGossip));
-  return [...found.values(), ...everywhere, ...together(ports)].filter(
+  return [...found.values(), ...everywhere, ...combinedFault(ports)].filter(
     ({ undo, blocksGossip }) => undo.length > 0 && (blocksGossip || !isLookup),
   );
 }
@@ -89,8 +89,8 @@ function isPartOf(part: NetworkFault['undo'], whole: NetworkFault['undo']): bool
   return part.every((input) => whole.some((other) => equalData(input, other)));
 }
 
-/** Several faults as one; none if there are fewer than two. */
-function together([first, ...others]: readonly NetworkFault[]): readonly NetworkFault[] {
+/** Merges several faults into one. Returns an empty list if there are fewer than two. */
+function combinedFault([first, ...others]: readonly NetworkFault[]): readonly NetworkFault[] {
   if (first === undefined || others.length === 0) return [];
   const all = [first, ...others];
   return [
@@ -103,7 +103,7 @@ function together([first, ...others]: readonly NetworkFault[]): readonly Network
   ];
 }
 
-/** The ports of the data plane that an input has closed and that are still closed, with their host. */
+/** The overlay and gossip ports that a fault has closed and that are still closed, as pairs of host and port. */
 function portsClosedBy({ world }: RunRecord, input: Event['body']): readonly (readonly [string, string])[] {
   if (input.kind !== 'close' && input.kind !== 'firewall') return [];
   const { host } = input;
@@ -167,7 +167,7 @@ export interface RequestSource {
 }
 
 /** The outcome of the test requests. */
-interface Outcome {
+interface RequestTally {
   /** Requests without a response. */
   readonly failed: number;
   /** Responses with an error status. */
@@ -205,7 +205,7 @@ export function sendTestRequests(
   sources: readonly RequestSource[],
   count: number,
   { undo = [], delay = recoveryTime, every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
-): Outcome {
+): RequestTally {
   const copy = world.fork();
   const reached = new Set<string>();
   let [failed, errors, ended] = [0, 0, 0];
@@ -268,7 +268,7 @@ export function diagnoseNetworkFault(
   });
 }
 
-/** The repair of a diagnosed fault. If requests would still fail, the repair of a wider fault that includes it. */
+/** Suggests repairing a diagnosed fault or, if requests would still fail, a wider fault that includes it. */
 export function networkAdvice(
   record: RunRecord,
   fault: NetworkFault,
@@ -305,7 +305,7 @@ export function explainUnreachable(record: RunRecord, service: Service, summary:
   };
 }
 
-/** A sample of the tasks and clients is enough. */
+/** Limits for test requests. A sample of the tasks and clients is enough for a diagnosis. */
 const maxTasks = 10;
 const maxClients = 5;
 

@@ -17,19 +17,19 @@ import type { RequestSource } from './network-faults.ts';
 import { isShared, lookupLink, resolvedName } from './service-names.ts';
 
 export interface Request extends RequestSource {
-  /** Its last note. */
+  /** The last note that was recorded about the request. */
   readonly ended: Note;
-  /** As in `RequestOutcome`. `unreachable`: its container has no route. */
+  /** As in `RequestOutcome`. `unreachable`: the sending container has no route to the target. */
   readonly ending:
     | { readonly kind: 'response'; readonly status: number; readonly by: { readonly name: string } }
     | { readonly kind: Exclude<RequestOutcome['kind'], 'response'> | 'unreachable' };
-  /** Microseconds that it took; undefined if its client has not seen it end. */
+  /** The request's duration in microseconds; undefined if the client has not seen it end. */
   readonly time: number | undefined;
-  /** Microseconds that its client waits; absent for a command in a container. */
+  /** The client's timeout in microseconds; absent for a command in a container. */
   readonly timeout?: number;
   /** The links from the user's command to the request. */
   readonly origin: () => readonly ChainLink[];
-  /** Set if it shares a connection with the other requests of this stream. */
+  /** For a keep-alive request: the stream whose requests share its connection. */
   readonly keptStream?: number;
 }
 
@@ -75,7 +75,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
   });
 }
 
-/** The outage of the stream that has sent a request. Undefined for a single request, and if none has failed. */
+/** The last outage of the request's stream. Undefined if the stream sent only one request, or had no failure. */
 export function outageOfStream({ notes }: RunRecord, { ended }: Request): RequestOutage | undefined {
   if (ended.note.kind !== 'request.ended') return undefined;
   const { stream } = ended.note;
@@ -113,7 +113,7 @@ function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): R
   return { ended, ending: endingOf(outcome), time: waited, host: ended.host, target, origin };
 }
 
-/** The `docker exec` of a session, or the command that has created its container. */
+/** Links to the command that started a process: its `docker exec`, or else the command that created the container. */
 function commandLinks(record: RunRecord, container: string, session: string): readonly ChainLink[] {
   const task = record.taskOf(container);
   if (session === mainSession && task !== undefined) return specLinks(record, task).slice(0, 1);

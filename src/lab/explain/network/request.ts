@@ -159,7 +159,7 @@ function explainOutcome(record: RunRecord, request: Request): Draft {
   return explainByService(incident, service, outcome);
 }
 
-/** Undefined unless a machine of the swarm has refused a port that no service publishes. */
+/** Explains a connection that a node refused because no service publishes the port. Undefined in any other case. */
 function explainClosedPort(
   record: RunRecord,
   { ending, target }: Request,
@@ -221,7 +221,7 @@ function explainByService(incident: Incident, service: Service | undefined, outc
   };
 }
 
-/** A chain with the causes and the end of the request, and as many of the latest details as fit. */
+/** Builds a chain from the causes and the end of the request, plus as many of the latest details as fit. */
 function chainAround(
   causes: readonly ChainLink[],
   details: readonly ChainLink[],

@@ -29,7 +29,7 @@ export function explainLocked(record: RunRecord, host: string): Draft | undefine
   };
 }
 
-/** One link that names those of the machines that are locked; none if none is. */
+/** Returns one link that names all locked machines among `hosts`, or no link if none is locked. */
 export function lockLinks(record: RunRecord, hosts: readonly string[]): readonly ChainLink[] {
   const locked = hosts.filter((host) => currentOutage(record, host)?.state === 'locked');
   const [first] = locked;

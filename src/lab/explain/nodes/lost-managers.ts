@@ -1,4 +1,4 @@
-// Explains a worker that stays down because none of the managers that it knows is one any more.
+// Explains a worker that stays down because all the manager addresses that it knows belong to former managers.
 
 import { msg } from '../catalogue/message.ts';
 import { type Draft, sourceRule } from '../draft.ts';
@@ -13,7 +13,7 @@ import { type RunRecord, stateOf } from '../record.ts';
 /** Returns undefined if the machine runs a manager, or knows a member of the leader's group. */
 export function explainLostManagers(record: RunRecord, host: string): Draft | undefined {
   const memory = record.world.stateOf(host);
-  // A restored manager keeps the address of its former machine (R-R242), so ask for the node's own name.
+  // Use the node's name, because a restored manager keeps the address of its former machine (R-R242).
   const members = [...(record.leader()?.[1].members.values() ?? [])].map(({ nodeId }) =>
     record.nodeName(nodeId),
   );

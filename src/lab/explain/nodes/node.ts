@@ -48,13 +48,13 @@ export function explainNode(record: RunRecord, host: string): Draft | undefined 
   const draft = explainMember(record, host, id);
   if (draft === undefined) return undefined;
   const availability = record.state()?.get('node', id)?.spec.availability ?? 'active';
-  const isUnsaid =
+  const lineOmitsAvailability =
     availability !== 'active' && !mentions(draft.line, 'nodeInactive', 'drainedWithContainers');
   const inactive = msg(
     'sentence',
     msg('nodeIs', host, msg('state', availability === 'drain' ? 'drained' : 'paused')),
   );
-  return withRotationWait(record, id, withDetails(draft, isUnsaid ? [inactive] : []));
+  return withRotationWait(record, id, withDetails(draft, lineOmitsAvailability ? [inactive] : []));
 }
 
 function explainMember(record: RunRecord, host: string, id: string): Draft | undefined {
@@ -116,7 +116,7 @@ function explainMember(record: RunRecord, host: string, id: string): Draft | und
   }
 }
 
-/** Explains the machine of a node, unless it has a newer node. Undefined if the subject is no node's ID. */
+/** Explains a node by its ID, as an old entry if its machine has joined again. Undefined if no node has that ID. */
 export function explainNodeId(record: RunRecord, subject: string): Draft | undefined {
   const last = record.changesOf('node').findLast(({ event }) => isIdOf(subject, event.id));
   if (last === undefined) return undefined;
@@ -319,7 +319,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const limit = graceNormal * (grace?.period ?? 0);
   return {
     subject: host,
-    // A frozen leader lets the limit pass.
+    // The silence can exceed the limit if the leader is frozen. The line then omits both numbers.
     line:
       grace && silent <= limit
         ? msg('nodeReady', host, duration(silent), duration(limit))

@@ -47,7 +47,7 @@ export function explainOutsider(record: RunRecord, host: string): Draft | undefi
   });
 }
 
-/** The offsets of the clock that dated the root certificate, and of the clock that has checked it. */
+/** The faults that shifted the clock of the machine that issued the root certificate, or of the joining machine. */
 function wrongClocks(record: RunRecord, join: Event): readonly Event[] {
   return [...record.foundings.slice(0, 1), join].flatMap(({ seq, to }) => {
     const last = record.lastEvent(seq, ({ body }) => body.kind === 'clock' && body.host === to);

@@ -16,7 +16,7 @@ import { managerReach } from '../raft/manager-reach.ts';
 import { absenceDetails, explainNoLeader } from '../raft/quorum.ts';
 import { type Change, type RunRecord, stateOf } from '../record.ts';
 
-/** Returns undefined unless the machine runs, and no longer is this node. */
+/** Returns undefined unless the machine is running, but has left the swarm or lost this node's identity. */
 export function explainLeft(record: RunRecord, host: string, nodeId: string): Draft | undefined {
   const chain = hasLeft(record.swarm, host, nodeId)
     ? originsOf(record, [{ kind: 'left', host, nodeId }])
@@ -68,8 +68,8 @@ export function removalRemedy(record: RunRecord, nodeId: string): readonly Print
 }
 
 /**
- * The removal of a node whose machine is off: if its disk is gone, or if it is a manager without which the swarm needs
- * a smaller quorum. Empty for a machine that boots.
+ * Suggests removing a node whose machine is off, if its disk was wiped, or if it is a manager whose removal lowers the
+ * quorum. Empty if the machine is about to boot.
  */
 export function removalIfGone(record: RunRecord, host: string, { id, spec }: Node): readonly PrintedStep[] {
   const raisesQuorum = spec.role === 'manager' && managerReach(record).members.length % 2 === 0;

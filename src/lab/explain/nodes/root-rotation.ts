@@ -1,4 +1,4 @@
-// Explains a root rotation that waits for a node which is not ready (R-R247).
+// Explains a rotation of the root certificate that waits for a node which is not ready (R-R247).
 
 import type { Node } from '../../../simulation/model/objects.ts';
 import { needsRotation } from '../../../simulation/model/root-ca.ts';
@@ -11,7 +11,7 @@ import { changeThatMade } from '../origins/spec-origins.ts';
 import type { RunRecord } from '../record.ts';
 import { removalRemedy } from './removal.ts';
 
-/** The nodes that hold up a rotation. A node that is ready renews its certificate within seconds. */
+/** The nodes that hold up a rotation. Ready nodes are left out, because they renew a certificate within seconds. */
 export function nodesHoldingRotation(record: RunRecord): readonly Node[] {
   const state = record.state();
   const [cluster] = state?.list('cluster') ?? [];

@@ -41,12 +41,12 @@ export function explainSilence(
   line: Message,
   serviceId?: string,
 ): Draft {
-  // The agent has sent no report since the one that is stuck.
+  // The last report is the stuck one, because the agent sends no further report meanwhile.
   const sent = record.events.findLast(
     ({ body }) =>
       body.kind === 'call' && body.call.method === 'dispatcher.report' && body.route[0] === machine,
   );
-  // The fault may have been repaired, and may have hit the follower.
+  // Search the history of both machines: the fault may be repaired by now, and may have hit either one.
   const since = (sent?.at ?? 0) - lossWindow;
   const [loss] = [oldLeader, machine].flatMap(
     (host) => disruptionSince(record, host, record.last.seq, since) ?? [],

@@ -12,7 +12,7 @@ import { currentOutage } from '../origins/availability.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import { leaderOf, type RunRecord } from '../record.ts';
 
-/** Returns undefined unless the machine runs such a manager, or is a worker and all managers are such. */
+/** Returns undefined unless this node is a manager that is not at its recorded address, or no manager is at its own. */
 export function explainWrongAddress(record: RunRecord, host: string, nodeId: string): Draft | undefined {
   const { swarm } = record;
   const members = knownMembers(swarm);

@@ -89,7 +89,7 @@ export function bootEnd({ world }: RunRecord, host: string): number | undefined 
   return world.isUp(host) ? undefined : (world.hostOf(host).restartAt ?? start?.at);
 }
 
-/** Says when the machines that the line or its details name are back, if they are restarting. */
+/** If the summary line or its details name machines that are restarting, adds when they will be back. */
 export function withReturns(record: RunRecord, draft: Draft): Draft {
   const { world } = record;
   const named = new Set([draft.line, ...(draft.details ?? [])].flatMap(argumentsOf));

@@ -1,5 +1,5 @@
-// Adds to an explanation the faults that are still in force on its machines, and that its chain of causes has
-// left out. The `focus` is the object that the user asked about, such as a service or the leader.
+// Adds to an explanation the active faults that affect its machines but are missing from its chain of causes. The
+// `focus` is the object that the user asked about, such as a service or the leader.
 
 import { managerPortOf, overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
@@ -21,7 +21,7 @@ export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, d
   const registry = registryOutageOf(record, focus, draft);
   if (all.length === 0 && registry.length === 0) return draft;
   const hosts = machinesOf(record, focus, draft);
-  // One link stands for the faults that have hit several managers at once.
+  // Skip the faults that the chain already covers with one link for several managers.
   const merged = draft.chain.filter(({ sentence }) => sentence.id === 'managersUnreachable');
   const faults = all
     .filter(({ seq }) => record.hits.get(seq)?.some((host) => hosts.has(host)))
@@ -83,7 +83,7 @@ function managersOf(record: RunRecord): readonly string[] {
   return [...roles].flatMap(([id, role]) => (role === 'manager' ? record.nodeName(id) : []));
 }
 
-/** Oldest first. */
+/** The events of the injected faults that are still active, oldest first. */
 export function faultsInForce({ faults, hits, world }: RunRecord): readonly Event[] {
   const entries = faults.flatMap((event) =>
     isFault(event.body) ? { event, fault: event.body, isHit: hits.has(event.seq) } : [],
@@ -94,8 +94,8 @@ export function faultsInForce({ faults, hits, world }: RunRecord): readonly Even
 }
 
 /**
- * If several faults set one `resource`, such as a clock, only the last fault counts.
- * @param faults all faults and repairs of a world, oldest first. `isHit` is false for one that did no harm
+ * Returns the faults that are still active. Of several faults on one resource, such as a clock, only the last counts.
+ * @param faults all faults and repairs of a world, oldest first. `isHit` is false for an entry that did no harm
  */
 export function stillInForce<Entry extends { readonly fault: Fault; readonly isHit: boolean }>(
   faults: readonly Entry[],

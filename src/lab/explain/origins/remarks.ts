@@ -89,7 +89,7 @@ export function explainUndeployed(record: RunRecord, service: Service, well: Dra
 
 type TimedRemark = Remark & { readonly at: number };
 
-/** The command, and what the client does about its remark. */
+/** Two links: the command, and the client's reaction to the remark. */
 function remarkLinks(
   record: RunRecord,
   event: Event,

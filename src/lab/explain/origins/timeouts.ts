@@ -1,5 +1,5 @@
-// Finds the fault behind a timeout. It is observed if it has disconnected the machine that was waited for. Any other
-// fault, such as packet loss or the crash of a third machine, counts only if a replay without it avoids the timeout.
+// Finds the fault that caused a timeout. A fault that disconnected the awaited machine is blamed directly. Any other
+// fault, such as packet loss or the crash of a third machine, is blamed only if a replay without it avoids the timeout.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault } from '../../../simulation/faults/records.ts';
@@ -14,10 +14,10 @@ import { lastDisruption } from './disruptions.ts';
 
 /** Each candidate costs a replay, so only this many of the latest faults are tried. */
 const maxTried = 3;
-/** A replay runs this much longer than the original took, so that the effect of the timeout would show. */
+/** A replay continues this long after the original timeout, so that the timeout's effect has time to show. */
 const margin = 2 * second;
 
-/** The fault or command that has ended the term which began with the election `won`, as seen at `timeout`. */
+/** The fault or command before `timeout` that ended the leadership which began with the election `won`. */
 export function faultThatDeposed(record: RunRecord, won: RaftNote, timeout: Event): Event | undefined {
   return (
     lastDisruption(record, won.host, timeout.seq)?.event ??
@@ -41,16 +41,16 @@ export function faultThatSilenced(record: RunRecord, host: string, expired: Even
 }
 
 /** Caches the results of `testedFault`, because many chains of causes contain the same timeout. */
-const tested = new WeakMap<object, Map<string, Event | undefined>>();
+const faultCache = new WeakMap<object, Map<string, Event | undefined>>();
 
-/** @param loss names what the timeout has ended. It is the key of the cached result for this event */
+/** @param loss names what the timeout ended: a term or a host. It is used only in the cache key. */
 function testedFault(
   record: RunRecord,
   timeout: Event,
   loss: string,
   isAvoidedIn: (world: SwarmWorld) => boolean,
 ): Event | undefined {
-  const known = tested.get(record.edition) ?? new Map<string, Event | undefined>();
+  const known = faultCache.get(record.edition) ?? new Map<string, Event | undefined>();
   const key = `${timeout.seq} ${loss}`;
   if (known.has(key)) return known.get(key);
   const faults = record.faults.flatMap((event) =>
@@ -58,7 +58,8 @@ function testedFault(
       ? { event, fault: event.body }
       : [],
   );
-  // One command may inject several faults. A later input may need an omitted fault, as a wipe needs a crash.
+  // Omit simultaneous faults together, because one command may inject several. A replay can throw if a later input
+  // needs an omitted fault, as a disk wipe needs a crash.
   const found = groupsOf(faults, ({ event }) => event.at)
     .slice(-maxTried)
     .findLast((omitted) => {
@@ -70,6 +71,6 @@ function testedFault(
         );
       return attempt(WorldError, () => isAvoidedIn(without()));
     });
-  tested.set(record.edition, known.set(key, found?.[0].event));
+  faultCache.set(record.edition, known.set(key, found?.[0].event));
   return found?.[0].event;
 }

@@ -33,7 +33,7 @@ export interface Finding {
   /** The changes that would make it pass, each with a description. Empty if no change can. */
   readonly remedies: readonly {
     readonly what: Message;
-    readonly change: (match: FilterInput) => FilterInput;
+    readonly change: (input: FilterInput) => FilterInput;
   }[];
 }
 
@@ -45,13 +45,13 @@ type FindingDetails = Pick<Finding, 'text' | 'reason' | 'remedies'>;
  * node.
  */
 export function findingsOf(
-  match: FilterInput,
+  input: FilterInput,
   demand: Demand,
   holders: (port: string) => Text,
 ): readonly Finding[] {
-  const rejecting = new Set(rejections(demand, match.info));
+  const rejecting = new Set(rejections(demand, input.info));
   return filterNames.map((filter): Finding => {
-    const found = findingOf(filter, match, demand, holders);
+    const found = findingOf(filter, input, demand, holders);
     if (found === undefined) return { filter, verdict: 'off', text: '', reason: '', remedies: [] };
     return { filter, verdict: rejecting.has(filter) ? 'rejects' : 'passes', ...found };
   });
@@ -60,18 +60,18 @@ export function findingsOf(
 /** Returns undefined if the filter does not apply to the task. */
 function findingOf(
   filter: FilterName,
-  match: FilterInput,
+  input: FilterInput,
   demand: Demand,
   holders: (port: string) => Text,
 ): FindingDetails | undefined {
-  const { task, info } = match;
+  const { task, info } = input;
   switch (filter) {
     case 'ready':
       return readinessFinding(info);
     case 'resources':
-      return demand.reservations === undefined ? undefined : resourcesFinding(match);
+      return demand.reservations === undefined ? undefined : resourcesFinding(input);
     case 'plugins':
-      return demand.plugins === undefined ? undefined : plugins(demand, demand.plugins, info);
+      return demand.plugins === undefined ? undefined : pluginsFinding(demand, demand.plugins, info);
     case 'constraints': {
       if (demand.constraints.length === 0) return undefined;
       const failed = demand.constraints.filter((constraint) =>
@@ -138,7 +138,7 @@ function findingOf(
       };
     }
     case 'volumes':
-      return demand.volumes === undefined ? undefined : volumes(demand, demand.volumes, info);
+      return demand.volumes === undefined ? undefined : volumesFinding(demand, demand.volumes, info);
   }
 }
 
@@ -157,8 +157,8 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
         : [
             {
               what: msg('statusReady'),
-              change: (match: FilterInput) =>
-                withNode(match, { status: { ...match.info.node.status, state: 'ready' } }),
+              change: (input: FilterInput) =>
+                withNode(input, { status: { ...input.info.node.status, state: 'ready' } }),
             },
           ]),
       ...(availability === 'active'
@@ -166,8 +166,8 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
         : [
             {
               what: msg('availabilityActive'),
-              change: (match: FilterInput) =>
-                withNode(match, { spec: { ...match.info.node.spec, availability: 'active' } }),
+              change: (input: FilterInput) =>
+                withNode(input, { spec: { ...input.info.node.spec, availability: 'active' } }),
             },
           ]),
     ],
@@ -175,7 +175,7 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
 }
 
 /** Tests each plugin separately, so that the real filter determines which are missing. */
-function plugins(
+function pluginsFinding(
   demand: Demand,
   wanted: NonNullable<Demand['plugins']>,
   info: NodeInfo,
@@ -201,7 +201,7 @@ function plugins(
     reason: msg('lacks', text(missing)),
     remedies: missing.map((plugin) => ({
       what: text([plugin]),
-      change: (match) => withPlugin(match, { type: plugin.type, name: plugin.name }),
+      change: (input) => withPlugin(input, { type: plugin.type, name: plugin.name }),
     })),
   };
 }
@@ -210,7 +210,11 @@ function plugins(
  * Tests each mount separately. The filter needs only one to fit, so a node may pass with mounts that do not
  * (R-S43).
  */
-function volumes(demand: Demand, wanted: NonNullable<Demand['volumes']>, info: NodeInfo): FindingDetails {
+function volumesFinding(
+  demand: Demand,
+  wanted: NonNullable<Demand['volumes']>,
+  info: NodeInfo,
+): FindingDetails {
   const unfit = wanted.mounts.filter((mount) =>
     rejections({ ...demand, volumes: { ...wanted, mounts: [mount] } }, info).includes('volumes'),
   );
@@ -235,16 +239,16 @@ function resourcesFinding({ task, info }: FilterInput): FindingDetails {
       needs: wanted.nanoCpus,
       free: info.nanoCpus,
       all: has?.nanoCpus ?? 0,
-      give: (more: number) => (match: FilterInput) =>
-        withFree(match, { nanoCpus: match.info.nanoCpus + more }),
+      give: (more: number) => (input: FilterInput) =>
+        withFree(input, { nanoCpus: input.info.nanoCpus + more }),
     },
     {
       unit: memoryUnit,
       needs: wanted.memoryBytes,
       free: info.memoryBytes,
       all: has?.memoryBytes ?? 0,
-      give: (more: number) => (match: FilterInput) =>
-        withFree(match, { memoryBytes: match.info.memoryBytes + more }),
+      give: (more: number) => (input: FilterInput) =>
+        withFree(input, { memoryBytes: input.info.memoryBytes + more }),
     },
   ].filter(({ needs, free }) => needs > 0 || free < needs);
   const short = relevant.filter(({ needs, free }) => free < needs);
@@ -273,9 +277,9 @@ function resourcesFinding({ task, info }: FilterInput): FindingDetails {
       })),
       ...missing.map((resource) => ({
         what: msg('freeResource', genericText(resource)),
-        change: (match: FilterInput) =>
-          withFree(match, {
-            generic: [...match.info.generic.filter(({ kind }) => kind !== resource.kind), resource],
+        change: (input: FilterInput) =>
+          withFree(input, {
+            generic: [...input.info.generic.filter(({ kind }) => kind !== resource.kind), resource],
           }),
       })),
     ],
@@ -304,19 +308,19 @@ function constraintRemedy(constraint: Constraint): Finding['remedies'][number] {
     const equal = operator === '==';
     return {
       what: equal ? msg('withLabel', label, value) : msg('withoutLabel', label, value),
-      change: (match) => {
-        const { spec } = match.info.node;
+      change: (input) => {
+        const { spec } = input.info.node;
         const labels = equal ? setLabel(spec.labels, label, value) : removeLabel(spec.labels, label);
-        return withNode(match, { spec: { ...spec, labels } });
+        return withNode(input, { spec: { ...spec, labels } });
       },
     };
   }
   const role = operator === '==' ? value : value === 'manager' ? 'worker' : 'manager';
   if (field === 'role' && (role === 'manager' || role === 'worker')) {
-    return { what: msg('withRole', role), change: (match) => withNode(match, { role }) };
+    return { what: msg('withRole', role), change: (input) => withNode(input, { role }) };
   }
   const text = constraintText(constraint);
-  return { what: msg('withoutConstraint', text), change: (match) => withoutConstraint(match, text) };
+  return { what: msg('withoutConstraint', text), change: (input) => withoutConstraint(input, text) };
 }
 
 function withoutConstraint({ task, info }: FilterInput, text: string): FilterInput {
@@ -349,18 +353,18 @@ export function withTasks({ task, info }: FilterInput, serviceId: string, tasks:
 }
 
 function withPlugin(
-  match: FilterInput,
+  input: FilterInput,
   plugin: { readonly type: string; readonly name: string },
 ): FilterInput {
-  const { description } = match.info.node;
-  if (description === undefined) return match;
-  return withNode(match, { description: { ...description, plugins: [...description.plugins, plugin] } });
+  const { description } = input.info.node;
+  if (description === undefined) return input;
+  return withNode(input, { description: { ...description, plugins: [...description.plugins, plugin] } });
 }
 
-function onPlatform(match: FilterInput, platform: Platform): FilterInput {
-  const { description } = match.info.node;
-  if (description === undefined) return match;
-  return withNode(match, { description: { ...description, platform } });
+function onPlatform(input: FilterInput, platform: Platform): FilterInput {
+  const { description } = input.info.node;
+  if (description === undefined) return input;
+  return withNode(input, { description: { ...description, platform } });
 }
 
 function platformText({ os, architecture }: Platform): string {

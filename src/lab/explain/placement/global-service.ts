@@ -258,7 +258,7 @@ function absenceLinks(
   ];
 }
 
-/** The nodes that a global service has lost or would use, with the reason for each. Undefined if there are none. */
+/** Reports the nodes on which a global service should probably run but does not. Undefined if there are none. */
 export function skippedNodes(record: RunRecord, service: Service): Surprise | undefined {
   const state = record.state();
   if (state === undefined || service.spec.mode.kind !== 'global') return undefined;
@@ -302,7 +302,7 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
   const candidates = [
     ...withNodeRepairs(record, service, [missedConstraint(record, service)?.correction]),
     ...nodeRepairs(record, service, nodes),
-    // The labels show that the user has meant to keep the service off such a node.
+    // Skip the nodes whose labels show that the user meant to keep the service off them.
     ...lost
       .filter(({ node }) => labelKind(record, service, node) !== 'untrue')
       .slice(0, 1)

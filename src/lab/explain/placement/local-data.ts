@@ -1,4 +1,4 @@
-// The data that stays behind when a task moves to another node.
+// Warns about local data that would stay behind if a task moved to another node.
 
 import type { Task } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';

@@ -24,7 +24,7 @@ export interface NearMiss {
   readonly correction?: RemedySteps;
 }
 
-/** The constraints that exclude each other. The correction follows what the user has probably meant. */
+/** Finds constraints that exclude each other, with a correction to what the user probably meant. */
 export function conflictOf(record: RunRecord, service: Service): NearMiss | undefined {
   const nodes = record.state()?.list('node') ?? [];
   const exclusive = exclusiveConstraints(service.spec.task.placement.constraints, nodes);
@@ -37,7 +37,7 @@ export function conflictOf(record: RunRecord, service: Service): NearMiss | unde
   const added = exclusive.filter(
     (each) => service.previousSpec?.task.placement.constraints.includes(each) === false,
   );
-  // A service with mounts stays where it has run, because several nodes need not have the same files.
+  // Keep a service with mounts on a node where it has run, because other nodes may not have the same files.
   const hasMounts = service.spec.task.container.mounts.length > 0;
   const used = (record.state()?.tasksOfService(service.id) ?? []).map(({ nodeId }) => nodeId);
   const atHome = met.filter((each) => nodesOf(each).some(({ id }) => used.includes(id)));

@@ -81,7 +81,7 @@ function rankingRemedy(
   own: NodeVerdict,
   chosen: NodeVerdict,
 ): NodeRemedy | undefined {
-  // A batch that is assigned round-robin passes over nodes that rank first already.
+  // The node may already rank first, because round-robin assignment of a batch can pass over it.
   if (!isRanked(match.task) || compareVerdicts(own, chosen) < 0) return undefined;
   const { rank } = own;
   const { serviceId, serviceAnnotations } = match.task;

@@ -125,7 +125,7 @@ interface Blocker {
 /**
  * Of the nodes with too few resources, the one that fails the fewest filters, and then is closest to fitting.
  */
-function nearest(
+function closestToFitting(
   { scheduler }: SchedulerView,
   { spec: { reservations } }: Task,
   rejecting: readonly NodeVerdict[],
@@ -214,7 +214,7 @@ function describeBlocker(
     }
     case 'resources': {
       const { nanoCpus, memoryBytes } = task.spec.reservations;
-      const { nodeId, info } = nearest(view, task, rejecting);
+      const { nodeId, info } = closestToFitting(view, task, rejecting);
       const short = findingsOf({ task, info }, demandOf(task, view.store), () => '').find(
         (finding) => finding.filter === filter,
       );

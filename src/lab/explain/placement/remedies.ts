@@ -1,4 +1,4 @@
-// Remedies for a service that lacks nodes. The caller verifies them.
+// Candidate remedies for a service that has too few suitable nodes. The caller tests them (future/trial.ts).
 
 import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
@@ -69,12 +69,12 @@ export function placementRemedies(
     ? rejectedBy('ready')
     : nodes.filter((node) => isUnusable(node) && unmetConstraints(service, node).length === 0);
   const [full, taken] = [rejectedBy('resources'), rejectedBy('max replicas')];
-  // Labelling also activates a node.
+  // Include nodes that also fail the `ready` filter, because the labelling step activates a node too.
   const excluded = task ? rejectedBy('constraints', 'ready') : nodes;
   const forgotten = labelCandidates(record, service, excluded, 'forgotten');
   const lacksLabel = excluded.some((node) => labelKind(record, service, node) !== undefined);
   const lacksWorker = nodes.every(({ spec }) => spec.role === 'manager') && excluded.length > 0;
-  // The tasks of a job can take turns.
+  // A job needs room for only one task, because its tasks can run one after another.
   const missing = service.spec.mode.kind === 'replicated' ? pending.length : 1;
   const machines = task?.nodeId ? undefined : addMachines(record, service, missing);
   return {
@@ -141,10 +141,10 @@ export function nodeRepairs(
   ];
 }
 
-/** The machines without a manager on which a service has run, and that are available but not ready in the swarm. */
+/** The workers on which the service has run, and whose machines are available although their nodes are not ready. */
 function strayWorkers(record: RunRecord, { id }: Service): readonly string[] {
   const nodeIds = new Set(tasksThatRan(record, id).map(({ nodeId }) => nodeId));
-  // A machine whose disk was wiped would start the service without its data.
+  // Skip a machine whose disk was wiped, because it would start the service without its data.
   const hosts = [...nodeIds].flatMap((nodeId) => (isWiped(record, nodeId) ? [] : record.nodeName(nodeId)));
   return [...new Set(hosts)].filter(
     (host) =>
@@ -196,8 +196,9 @@ function keepsLabels(service: Service, node: Node): boolean {
 }
 
 /**
- * `former`: the machine has had the labels. `forgotten`: it may deserve them, because it is newer than the service, or no
- * node has had such a label. `untrue`: the user has given it another value, or has labelled only other machines.
+ * Why a node lacks the labels that a service requires. `former`: the machine had them earlier. `forgotten`: the user
+ * may have forgotten them, because the node is newer than the service, or no node ever had such a label. `untrue`: the
+ * user gave the label another value on this node, or labelled only other machines.
  */
 type LabelKind = 'former' | 'forgotten' | 'untrue';
 
@@ -233,7 +234,10 @@ export function labelNode(record: RunRecord, service: Service, node: Node): Reme
 /** The number of nodes is limited, because each remedy has to be tried in a copy of the world. */
 const maxNodesToLabel = 3;
 
-/** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
+/**
+ * Remedies that label one node each. The node on which the service last ran comes first, because it has the data.
+ * Usable nodes that keep all their labels come next.
+ */
 function labelCandidates(
   record: RunRecord,
   service: Service,
@@ -262,7 +266,7 @@ const maxNewMachines = 3;
 function addMachines(record: RunRecord, { spec }: Service, tasks: number): RemedySteps {
   const { name, mode, task } = spec;
   if (!mayUseNewWorker(spec, record.state()?.list('node') ?? [])) return undefined;
-  // A global service gets a new slot on a new machine, so the judge would not see that its data stays behind.
+  // Skip a global service with local data: a new machine is a new slot, so harm.ts would miss the data left behind.
   const hasLocalData = record.data
     .homesOf(name)
     .some(({ isEssential, isShared }) => isEssential && !isShared);

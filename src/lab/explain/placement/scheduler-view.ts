@@ -18,7 +18,7 @@ export interface SchedulerView {
 }
 
 /**
- * Undefined if no scheduler runs on `host`. It leaves out the old entries of machines that have joined again.
+ * Undefined if no scheduler runs on `host`. The view omits the old node entries of machines that have joined again.
  * @param host default: the leader
  */
 export function schedulerViewOf(world: SwarmWorld, host = leaderOf(world)?.[0]): SchedulerView | undefined {
@@ -34,7 +34,7 @@ export function schedulerViewOf(world: SwarmWorld, host = leaderOf(world)?.[0]):
   return { scheduler: { ...scheduler, nodes }, store, now: world.now };
 }
 
-/** A node that is down holds the reservations and ports of its lost tasks, but only until it returns. */
+/** A copy of a down node without the reservations and ports of its lost tasks, which it releases when it returns. */
 function afterReturn(down: NodeInfo): NodeInfo {
   const info = { ...down, tasks: new Map(down.tasks), hostPorts: new Set(down.hostPorts) };
   for (const [id, { active }] of down.tasks) if (!active) untrackTask(info, id);

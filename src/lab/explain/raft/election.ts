@@ -150,7 +150,7 @@ function describeElection(
   return [withLongOutage(record, won, managers, withFailedVotes(record, election, explanation)), because];
 }
 
-/** If the election has ended a longer outage, starts the chain at its cause and gives its whole length. */
+/** If the election ended a long time without a leader, starts the chain at the cause, and adds the total duration. */
 function withLongOutage(
   record: RunRecord,
   won: RaftNote,
@@ -158,7 +158,7 @@ function withLongOutage(
   explanation: Draft,
 ): Draft {
   const outage = quorumGapBefore(record, won);
-  // A longer time without a leader than any election timeout must have another cause.
+  // An outage that is longer than the longest election timeout must have another cause than the election.
   const [, longest] = timeoutRange(record, [won.host, ...managers]);
   if (outage === undefined || outage.length <= (longest + 1) * second) return explanation;
   const links = gapLinks(record, outage, won, managers);

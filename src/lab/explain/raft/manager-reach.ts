@@ -1,4 +1,4 @@
-// Which managers can reach each other at the end of a run, and what has silenced the others.
+// Finds the largest group of managers that can reach each other at the end of a run, and why the others are outside it.
 
 import { canCall } from '../../../simulation/cluster/ports.ts';
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
@@ -66,7 +66,7 @@ export function stalledConnection(
   )[0];
 }
 
-/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
+/** Whether there is a leader that a majority follows. Without one, no write is committed. */
 export function hasQuorumLeader(record: RunRecord): boolean {
   const [host, manager] = record.leader() ?? [];
   if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;

@@ -44,7 +44,7 @@ export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
 }
 
 function withQuorumOrigins(record: RunRecord, reach: ManagerReach, draft: Draft): Draft {
-  // The link of the last manager stands for all that were lost with it.
+  // Managers that were lost at the same time share the last manager's link, so skip the facts about the others.
   const merged = areLostAtOnce(reach.silent) ? reach.silent.slice(0, -1).map(({ host }) => host) : [];
   return withOrigins(
     record,
@@ -98,10 +98,10 @@ function withoutQuorum(
     record,
     absent.map(({ host }) => host),
   );
-  // Once the quorum is back, a manager that has left can be removed. Otherwise the next failure costs it again.
+  // Once the quorum is back, also remove the managers that have left, so that the next failure does not lose it again.
   const removals = departedManagers(record).flatMap((node) => removeNode(record, node));
   const repair = testedRemedy(record, [[...restore, ...removals], restore, ...faultRepairs(record)], goal);
-  // A machine that is off may never return. Otherwise a repair that works is all that is needed.
+  // Suggest `--force-new-cluster` only if no repair works, or if a machine is off, because it may never return.
   const booting = absent.filter(({ host }) => bootEnd(record, host) !== undefined);
   const needsRecovery =
     survivor !== undefined &&
@@ -121,7 +121,7 @@ function withoutQuorum(
 
 function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclusion {
   const stalled = stalledConnection(record, reach);
-  // The connection is to blame only if its recovery brings a leader.
+  // Blame the stalled connection only if a leader is elected when a copy of the world runs ahead.
   if (stalled !== undefined && hasLeader(futureOf(record).world))
     return {
       line: msg('notReconnected', stalled.host, stalled.peer),

@@ -1,5 +1,5 @@
-// A fault can hide another obstacle: the managers apply a restart policy only when they have noticed the loss, and a
-// swarm without a manager shows no drained node. This file finds such an obstacle in a copy whose faults are repaired.
+// Repairs the faults in a copy of the world, to find a service's problems that they hide. For example, a restart policy
+// applies only once the managers notice a lost task, and a drained node does not show while no manager runs.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -16,11 +16,11 @@ import { futureOf, runAhead } from '../future/look-ahead.ts';
 import { originsOf } from '../origins/fact-origins.ts';
 import type { RunRecord } from '../record.ts';
 
-/** For the explanation of a service that has a problem. */
+/** Adds to the explanation of a failing service what would still block it after all faults are repaired. */
 export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draft: Draft): Draft {
   const present = shortfallIn(record.swarm, id)?.cause;
   const repairs = [...dueRepairs(record.world)];
-  // A lasting obstacle of the present is in the draft already, and a machine that it names is back in the copy.
+  // The draft already names a permanent obstacle. `no node` is an exception, because the repair may bring a node back.
   const isKnown = present !== undefined && isBlocked(present) && present.obstacle.kind !== 'no node';
   // A reboot or the restart of an engine needs no repair, but hides an obstacle too.
   const hasFault = repairs.length > 0 || present?.loss?.kind === 'machine';
@@ -28,11 +28,11 @@ export function withObstacleAfterRepair(record: RunRecord, { id }: Service, draf
   const world = repairs.length > 0 ? repairedCopy(record, repairs) : futureOf(record).world;
   const { scope, cause } = shortfallIn(SwarmView.of(world), id) ?? {};
   if (!scope || !cause || !isBlocked(cause)) return draft;
-  // The explanation of a pending task already has all that each node lacks.
+  // The explanation of a pending task already lists everything that each node lacks.
   if (present?.obstacle.kind === 'no node' && cause.obstacle.kind === 'no node') return draft;
   const { line, clause } = causeText(cause);
   if (JSON.stringify([draft.line, draft.details]).includes(JSON.stringify(clause))) return draft;
-  // The other facts are about tasks and machines of the copy, which the record lacks.
+  // Keep only facts about settings. The others concern tasks and machines of the copy, which the record does not have.
   const settings = serviceFacts(scope, cause).filter(({ kind }) => kind === 'setting');
   const facts =
     cause.obstacle.kind === 'no node'

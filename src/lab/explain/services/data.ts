@@ -1,4 +1,5 @@
-// What an explanation says about data: as a link of its chain, in its summary line, under `Data:` and in its forecast.
+// Adds data incidents, such as a task that started without its data, to an explanation: to its chain of causes, its
+// summary line, its `Data:` line and its forecast.
 
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -72,7 +73,7 @@ function lossSentence(record: RunRecord, { home, task, machine }: DataLoss): Mes
   return msg('startsTaskWithoutData', machine, name, fateClause(home, fate));
 }
 
-/** The chain of a service leads to its last change, which need not be the cause of an earlier loss. */
+/** Reports a data loss. An earlier loss gets its own links, because a service's chain covers only its last change. */
 function lossSurprise(record: RunRecord, loss: DataLoss, incidents: readonly DataIncident[]): Surprise {
   const isBack = incidents.every(
     ({ kind, access }) => kind !== 'loss' || returnOf(access, incidents) !== undefined,
@@ -94,7 +95,7 @@ function lossSurprise(record: RunRecord, loss: DataLoss, incidents: readonly Dat
   return { clause, links: [], origins };
 }
 
-/** The incident that keeps a service with all its tasks from being simply converged. */
+/** The first data incident that is worth reporting even if the service runs all its tasks. */
 export function dataSurprise(record: RunRecord, { id, spec }: Service): Surprise | undefined {
   const incidents = incidentsOf(record.data).filter(({ access }) => access.service === spec.name);
   for (const incident of incidents) {

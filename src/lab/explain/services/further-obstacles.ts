@@ -1,5 +1,5 @@
-// A summary line has room for one cause. This file finds the further obstacles of a service or a slot, each of which
-// would be enough by itself, and the facts without which the line would mislead.
+// The summary line of an explanation has room for one cause. This file adds the other obstacles that would each block
+// the service or slot by themselves, and the facts without which the line would mislead.
 
 import { closedPortOf } from '../../../simulation/agent/commands/listening.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
@@ -34,7 +34,7 @@ import { withLostQuorum } from '../raft/quorum.ts';
 import { type RunRecord, containerOf as recordedContainer } from '../record.ts';
 import { refusalText } from '../refusal-text.ts';
 
-/** For the explanation of a service that has a problem. */
+/** Adds the obstacles that the summary line of a failing service leaves out. */
 export function withFurtherObstacles(record: RunRecord, scope: ServiceScope, draft: Draft): Draft {
   const cause = serviceCause(scope);
   if (cause.kind !== 'shortfall') return cause.kind === 'updating' ? withLostQuorum(record, draft) : draft;
@@ -76,7 +76,7 @@ function withPause(record: RunRecord, scope: ServiceScope, draft: Draft): Draft 
   ]);
 }
 
-/** The cause of one slot, as a clause. */
+/** Says why one slot has no serving task, as a clause. */
 export function gapClause(
   record: RunRecord,
   { service, running, wanted, hasHealthCheck }: ServiceCause,
@@ -88,7 +88,7 @@ export function gapClause(
     .clause;
 }
 
-/** For the explanation of a slot in which no task serves. */
+/** Adds details about placement, earlier failures, dependencies and images for a slot in which no task serves. */
 export function withSlotObstacles(record: RunRecord, scope: ServiceScope, gap: Gap, draft: Draft): Draft {
   const ofPlacement = gap.obstacle.kind === 'no node' ? placementDetails(record, scope, gap.task, draft) : [];
   const found = withDetails(draft, [
@@ -97,12 +97,12 @@ export function withSlotObstacles(record: RunRecord, scope: ServiceScope, gap: G
     ...addressDetails(record, gap),
     ...movedTagDetails(record, scope, gap.loss?.task),
   ]);
-  // These end without the managers.
+  // These obstacles can end without the managers, so a lost quorum is not mentioned.
   const isLocal = ['health check', 'program starts', 'paused', 'dependency'].includes(gap.obstacle.kind);
   return isLocal ? found : withLostQuorum(record, found);
 }
 
-/** Names the old entry that alone meets the constraints, and all that the most suitable node lacks. */
+/** Says if only the old entry of a rejoined machine meets the constraints, and lists what the best node lacks. */
 function placementDetails(
   record: RunRecord,
   { state }: ServiceScope,
@@ -131,7 +131,7 @@ function placementDetails(
   ];
 }
 
-/** Names the failures of a slot that has had no working task since, and has then lost its machine. */
+/** Reports that a slot's tasks were already failing repeatedly before the slot lost its machine. */
 function earlierFailureDetails(
   record: RunRecord,
   scope: ServiceScope,

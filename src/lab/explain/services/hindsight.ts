@@ -51,7 +51,7 @@ export function withHindsight(
     const causes = outageCauses(record, outage);
     const update = updateBehind(record, outage);
     const youCan = well.youCan ?? startupRemedy(record, service, outage);
-    // The last change of a task can descend from a later fault that has not prolonged the outage.
+    // Drop the chain's faults: the last task change can stem from a later fault that did not prolong the outage.
     const recovery = [...absence, ...well.chain.filter(({ root }) => root !== 'fault')];
     const recovered = msg('recovered', secondsText((end.at - start.at) / second));
     return {
@@ -86,7 +86,7 @@ export function withHindsight(
     const draft = { ...well, chain: chainOf(chain) };
     if (cause.kind !== 'replaced' || cause.loss.kind === 'update' || well.line.id !== 'converged')
       return draft;
-    // The last change of a task may descend from a later fault, which has only delayed the replacement.
+    // Trace the old task's end: the last task change may stem from a later fault that only delayed the replacement.
     const ended = { kind: 'task ended', task: cause.loss.task } as const;
     return withOrigins(record, { ...draft, line: replacementLine(record, summary, cause) }, [ended]);
   }
@@ -117,7 +117,7 @@ function replacementLine(
   return fitLine(msg('because', summary, reason), fitLine(msg('sentence', reason), plain));
 }
 
-/** The state of its node when a task was given up. What is wrong with the machine now may have begun later. */
+/** Says if a task's node was drained or down when the task was given up. Its current problem may have begun later. */
 function nodeLossClause(record: RunRecord, task: Task): Message | undefined {
   const stateOf = (node: Node | undefined) =>
     node?.spec.availability === 'drain' ? 'drained' : node?.status.state === 'down' ? 'down' : undefined;
@@ -126,7 +126,7 @@ function nodeLossClause(record: RunRecord, task: Task): Message | undefined {
   return state && msg('machinesAre', record.nodeName(task.nodeId), 1, state, isOver);
 }
 
-/** Undefined also for the gap of a stop-first update, which the spec asks for. */
+/** The service's last finished outage. Undefined if it was the gap of a stop-first update, which the spec asks for. */
 export function lastOutageOf(record: RunRecord, service: Service): ServiceOutage | undefined {
   const outage = lastEndedOutage(record, service);
   return outage && !record.updates.some((each) => isUpdateGap(record, outage, each)) ? outage : undefined;
@@ -158,7 +158,7 @@ function endOf(record: RunRecord, { id }: Task): Change<'task'> | undefined {
   );
 }
 
-/** The command of the update, if an updater has stopped the last task. A fault can only have changed when it did. */
+/** The update command, if an updater stopped the last serving task. A fault can only have changed the timing. */
 function updateBehind(record: RunRecord, { start, end }: ServiceOutage): readonly ChainLink[] {
   const { at, origin } = endOf(record, start.task) ?? {};
   const job = origin && 'job' in origin.job ? origin.job.job.kind : undefined;

@@ -1,5 +1,5 @@
-// Follows the services that a program needs to the ones that fail by themselves. For example, web needs api, api
-// needs db, and the machine of db is off. All tasks of web and api run, but their requests fail because of that machine.
+// Follows a service's dependencies ("needs") to the root of a failure. For example, web needs api, api needs db, and
+// the machine of db is off. All tasks of web and api run, but their requests fail because of that machine.
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -37,27 +37,31 @@ interface Need {
 }
 
 /** One reason why a need is not met. It would be enough by itself. */
-interface Failure extends Need {
+interface UnmetNeed extends Need {
   readonly why: 'down' | 'removed' | 'unreachable';
   readonly links: readonly ChainLink[];
 }
 
 /**
- * Adds the needs of a service that fail, with their origins. They take the line of a draft that has no problem.
+ * Adds a service's unmet needs and their causes. If the draft found no problem, they replace its summary line.
  * @param summary the start of that line
  */
 export function withNeeds(record: RunRecord, service: Service, summary: Message, draft: Draft): Draft {
   const failures = needsOf(record, service).flatMap((need) => failuresOf(record, need));
   const [first] = failures;
   if (first === undefined) return draft;
-  const clauseOf = ({ path, why }: Failure, who = '') => msg('needsFailing', who, path, msg('needIs', why));
+  const clauseOf = ({ path, why }: UnmetNeed, who = '') => msg('needsFailing', who, path, msg('needIs', why));
   const details = failures.map((each) => msg('sentence', clauseOf(each, service.spec.name)));
   const links = failures.flatMap((each) => each.links);
-  // The creation of the service is no cause, unless it has left out a network.
+  // Drop the service's creation from the chain if the needs have causes of their own, unless a network is missing.
   const [creation] = causesOf(record, record.historyOf('service', service.id)[0]);
-  const isApart = failures.some(({ client, target }) => !sharesNetwork(client.spec, target));
-  const isRoot = ({ event }: ChainLink) => isApart || event !== creation?.event || !links.some(isUserCause);
-  const chain = chainOf(draft.isWell && !isApart ? [] : draft.chain.filter(isRoot), links.slice(0, 5));
+  const lacksSharedNetwork = failures.some(({ client, target }) => !sharesNetwork(client.spec, target));
+  const isRoot = ({ event }: ChainLink) =>
+    lacksSharedNetwork || event !== creation?.event || !links.some(isUserCause);
+  const chain = chainOf(
+    draft.isWell && !lacksSharedNetwork ? [] : draft.chain.filter(isRoot),
+    links.slice(0, 5),
+  );
   if (!draft.isWell) return withDetails({ ...draft, chain }, details.slice(0, 2));
   const youCan =
     networkGap(record, first.client, first.target)?.youCan ?? serviceRemedy(record, first.target.id);
@@ -68,7 +72,7 @@ export function withNeeds(record: RunRecord, service: Service, summary: Message,
   ]);
 }
 
-/** Adds the last outage of a needed service to a draft that has no problem. Requests have failed meanwhile. */
+/** If the draft found no problem, adds the last outage of a needed service, because requests failed during it. */
 export function withPastNeed(record: RunRecord, service: Service, summary: Message, draft: Draft): Draft {
   const createdAt = record.historyOf('service', service.id)[0]?.at ?? 0;
   const [last] = (draft.isWell ? needsOf(record, service) : [])
@@ -94,7 +98,7 @@ export function withPastNeed(record: RunRecord, service: Service, summary: Messa
   };
 }
 
-/** The needs without an alternative, nearest first. Each service appears once, because services may need each other. */
+/** The direct and indirect needs that have no alternative, nearest first. Each appears once, even in a cycle. */
 function needsOf(record: RunRecord, service: Service): readonly Need[] {
   const needs: Need[] = [];
   const addNeedsOf = ({ id }: Service, path: readonly string[]): void => {
@@ -123,7 +127,7 @@ function programOf(record: RunRecord, { id, nodeId, spec, serviceAnnotations }: 
   );
 }
 
-/** Several stacks may use one alias, so a service on a network of the client comes first. A removed one comes last. */
+/** Resolves a DNS name. Stacks may share an alias, so prefer the client's networks. A removed service comes last. */
 function serviceNamed(record: RunRecord, client: Task, dnsName: string): Service | undefined {
   const name = dnsName.replace(/^tasks\./, '');
   const removed = record
@@ -137,7 +141,7 @@ function serviceNamed(record: RunRecord, client: Task, dnsName: string): Service
   return named.find((each) => sharesNetwork(client.spec, each) && !isRecreated(each)) ?? named[0];
 }
 
-function failuresOf(record: RunRecord, need: Need): readonly Failure[] {
+function failuresOf(record: RunRecord, need: Need): readonly UnmetNeed[] {
   const { client, target } = need;
   const state = record.state();
   if (state?.get('service', target.id) === undefined)
@@ -146,11 +150,11 @@ function failuresOf(record: RunRecord, need: Need): readonly Failure[] {
     ];
   const scope = { swarm: record.swarm, state, service: target };
   const barrier = gapLink(record, client, target) ?? cutLink(record, need);
-  const failures: Failure[] = barrier ? [{ ...need, why: 'unreachable', links: [barrier] }] : [];
+  const failures: UnmetNeed[] = barrier ? [{ ...need, why: 'unreachable', links: [barrier] }] : [];
   const cause = serviceCause(scope, { about: 'requests' });
   const isLoopback = cause.kind === 'not serving' && cause.how === 'loopback';
   if (record.outages.downSince(target.id) === undefined && !isLoopback) return failures;
-  // A service that only lacks another one is a step on the way to the root.
+  // Skip a service that is down only because its own dependency is down. That dependency is reported instead.
   const lacked = cause.kind === 'shortfall' ? dependencyOf(record, cause) : undefined;
   if (lacked !== undefined && record.outages.downSince(lacked.id) !== undefined) return failures;
   const { line } = causeText(cause);

@@ -30,7 +30,7 @@ export function isUpdateGap(
   );
 }
 
-/** How long the program took to listen after Swarm had taken its task for ready, if that is most of the outage. */
+/** The time from a task's `running` state until its program listened. Undefined unless that is most of the outage. */
 function slowStartOf(record: RunRecord, { start, end }: ServiceOutage): number | undefined {
   const ready = end.event === undefined ? lastReaching(record, [end.task], TaskState.Running) : undefined;
   const wait = end.at - Math.max(start.at, ready?.at ?? end.at);
@@ -51,13 +51,13 @@ export function slowStartDetails(record: RunRecord, service: Service): readonly 
     : [msg('listenedLate', record.taskName(task), secondsText(wait / second)), msg('readyWithoutCheck')];
 }
 
-/** The last outage that is over. A moment without a task does not hide a longer outage before it. */
+/** The last finished outage. A very short outage is returned only if there was no longer one before it. */
 export function lastEndedOutage({ outages }: RunRecord, { id }: Service): ServiceOutage | undefined {
   const all = outages.ended.filter(({ start }) => start.task.serviceId === id);
   return all.findLast(({ start, end }) => end.at - start.at >= shortOutage) ?? all.at(-1);
 }
 
-/** The current outage, which may be the first start, or else the last one. */
+/** The phases of the current outage, or else of the last one. The service's first start counts as an outage. */
 export function latestOutage(record: RunRecord, service: Service): OutagePhases | undefined {
   const state = record.state();
   if (

@@ -58,7 +58,7 @@ export function explainPinnedDigest(
           ? body.reference === tagged
           : body.kind === 'configure' && body.host === registryHost,
       );
-  // A digest that the user wrote never was the tag's.
+  // The tag must have moved after the image was set. Otherwise the user chose a digest that the tag did not point to.
   if (moved === undefined || record.isBefore(moved.seq, named.seq)) return undefined;
   const isReplaced = record.isBefore(moved.seq, created.seq);
   const isOlder = ({ id, nodeId }: Task): boolean => {
@@ -67,8 +67,8 @@ export function explainPinnedDigest(
   };
   if (pinned === undefined && (isReplaced || !running.some(isOlder))) return undefined;
   const lacksLogin = needsLogin(behaviour, task.container.registryAuth);
-  // These lines need no change of a stack file, because the next deploy looks up the tag too.
-  // Without `--force`, a client that stores no digest leaves the spec as it is.
+  // These commands need no change to a stack file, because the next deploy looks up the tag too. The second has
+  // `--force`, because a client that stores no digest would otherwise leave the spec unchanged.
   const updates = [`--image ${tagged}`, `--force --image ${tagged}`].map((flags) =>
     lacksLogin
       ? sendLogin(service, flags)

@@ -1,5 +1,5 @@
-// Adds to the explanation of a service that its last update took the harmful side of a race, with a setting that
-// avoids the race. The setting is tested in a replay in which the update command has it.
+// Reports that a service's last update took the harmful side of a race, and suggests a setting that avoids the race.
+// The setting is tested in a replay that adds it to the update command.
 
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { namespaceLabel } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -44,7 +44,7 @@ export function withRace(record: RunRecord, service: Service, draft: Draft): Dra
   return withLeak(record, service, withDeployOrder(record, service, found));
 }
 
-/** Names the order of a deploy that has stopped before it reached the service. */
+/** Reports that a deploy stopped before it reached the service, because of the order in which it took the services. */
 function withDeployOrder(record: RunRecord, { id, spec }: Service, draft: Draft): Draft {
   const { name: race, rule } = races['deploy-order'];
   const stack = new Map(spec.labels).get(namespaceLabel) ?? '';

@@ -57,10 +57,10 @@ function explainRemovedFile(record: RunRecord, name: string): Draft | undefined 
   };
 }
 
-interface Copy {
+interface VolumeCopy {
   readonly host: string;
   readonly users: readonly RunningContainer[];
-  /** Undefined while its machine is down. */
+  /** The number of files in the volume. Undefined while the machine is down. */
   readonly files: number | undefined;
   readonly isShared: boolean;
 }
@@ -72,7 +72,7 @@ function explainVolume(record: RunRecord, name: string): Draft | undefined {
     diskContent(world.hostOf(host).disk)
       .flatMap(([, records]) => records)
       .find((each) => each.kind === 'volume' && each.name === name);
-  const copies = world.hostNames().flatMap((host): Copy | [] => {
+  const copies = world.hostNames().flatMap((host): VolumeCopy | [] => {
     const memory = swarm.memoryOf(host);
     if (memory === undefined) {
       const stored = storedOn(host);

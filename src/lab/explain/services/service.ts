@@ -72,7 +72,7 @@ function summaryOf({ service: { spec }, running, wanted }: ServiceCause): Messag
     : msg('serviceSummary', spec.name, running, wanted);
 }
 
-/** Says what really runs, because the managers' records no longer change. */
+/** Explains a service by the containers that actually run, because the store does not change without a leader. */
 function explainWithoutLeader(record: RunRecord, scope: ServiceScope, cause: ServiceCause): Draft {
   const summary = summaryOf(cause);
   const { since: _, ...leader } = explainLeader(record, scope.service.id);
@@ -113,7 +113,7 @@ function explainTasks(record: RunRecord, service: Service): Draft {
   const reported = tasks.filter(({ status }) => status.state === TaskState.Running);
   const scope = state && { swarm: record.swarm, state, service };
   const cause = scope && serviceCause(scope);
-  // A new leader will not end a problem that the service has by itself.
+  // A missing leader is not blamed if the service has a problem of its own, which an election would not end.
   const isOwnProblem = cause?.kind === 'shortfall' && isBlocked(cause);
   if (scope === undefined || cause === undefined)
     return { ...explainLeader(record, service.id), subject: name };
@@ -163,7 +163,7 @@ function explainTasks(record: RunRecord, service: Service): Draft {
     return { ...present, line: fitLine(msg('but', summary, clause), line), isNoteworthy: true };
   }
   if (present.isWell) return withHindsight(record, cause, summary, present, volumeLinks(record, running));
-  // A task that its machine keeps killing runs for a moment.
+  // A task that its machine keeps killing also runs briefly, so look for a mistake even though all slots are filled.
   const loop = cause.kind === 'replaced' && cause.loss.times > 1 && cause.loss.kind === 'lack' ? cause : {};
   return withMistake(record, withFacts(record, scope, cause, present), service, summary, loop);
 }
@@ -179,10 +179,10 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
       chain: chainOf([...found.chain, linkAt(record.last, 'scheduler', crowdingText(crowding))]),
     }),
   };
-  // A task in a crash loop runs for a moment, and the cause is then no shortfall.
+  // A task in a crash loop runs briefly, and the cause is then `replaced` instead of `shortfall`.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
   const facts = isLooping ? lossFacts(scope, cause.loss) : serviceFacts(scope, cause);
-  // The update and its failure have led to the rollback, so the origins of its waits must not replace them.
+  // During a rollback, add the origins to the chain, so that it keeps the update and the failure that led there.
   if (service.updateStatus?.state === 'rollback_started')
     return { ...draft, chain: chainOf(draft.chain, originsOf(record, facts)) };
   const failed = noRollback && failure;
@@ -225,7 +225,7 @@ function explainCause(
         ? { ...updateDraft, line: stoppedUpdateLine(record, cause) }
         : updateDraft;
     const { nodes, ...found } = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)) };
-    // The table of nodes explains only a task that has none.
+    // Keep the node table only for a task that is still waiting for a node.
     const taskDraft = {
       ...found,
       ...(nodes && tasks[0].status.state <= TaskState.Pending && { nodes }),

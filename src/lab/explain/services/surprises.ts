@@ -25,7 +25,7 @@ import { lastReaching } from './circumstances.ts';
 export interface Surprise {
   readonly clause: Message;
   readonly links: readonly ChainLink[];
-  /** The commands and faults behind it. */
+  /** The commands and faults that caused the surprise. */
   readonly origins?: readonly ChainLink[];
   readonly rule?: CitedRule;
   readonly youCan?: readonly PrintedStep[] | undefined;
@@ -89,7 +89,7 @@ export function oldVolume(record: RunRecord, running: readonly Task[]): Surprise
   return undefined;
 }
 
-/** Detects that a rollback has decided the service's image or its last change, and says what it undid. */
+/** Detects that the service still has the image that its last rollback restored, and says what the rollback undid. */
 function lastRollback(record: RunRecord, { id, spec }: Service): Surprise | undefined {
   const changes = record.historyOf('service', id);
   const rollback = changeThatMade(changes, ({ updateStatus }) => updateStatus?.state === 'rollback_started');

@@ -201,7 +201,7 @@ function lastCountedFailure(record: RunRecord, { updater }: UpdateProgress): Eve
   return record.eventOf([...updater.countedFailures.values()].at(-1) ?? updater.seq);
 }
 
-/** The time for which the update has left its service without a task. */
+/** Reports for how long a stop-first update left the service without a serving task. */
 function gapLinks(record: RunRecord, updater: RecordedUpdate): readonly ChainLink[] {
   const gap = record.outages.ended.findLast((outage) => isUpdateGap(record, outage, updater));
   if (gap === undefined) return [];
@@ -210,7 +210,7 @@ function gapLinks(record: RunRecord, updater: RecordedUpdate): readonly ChainLin
   return start.event ? [linkAt(start.event, 'updater', sentence)] : [];
 }
 
-/** The settings in which the replaced tasks differed from the spec. The previous spec may never have had a task. */
+/** How the replaced tasks differed from the new spec. `previousSpec` is not used, because it may never have run. */
 function reasonsForReplacement({ update: { slots, service } }: RecordedUpdate): readonly string[] {
   const { task: wanted, endpoint } = service.spec;
   const reasons = slots
@@ -382,7 +382,7 @@ function explainStopped(
         msg('failureActionFires', comparison(failure), update.config.failureAction),
         facts,
       ),
-      // A chain has room for only one of the two, and the head start says more.
+      // The chain has room for either the status change or the head start, and the head start is more informative.
       ...(written === undefined || headStart.length > 0 ? [] : causesOf(record, written).slice(-1)),
     ]),
     rule: sourceRule('R-O88', msg('ruleFailureAction', update.rollingBack)),

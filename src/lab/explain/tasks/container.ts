@@ -35,7 +35,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   // The creation, and the last changes.
   const shown = [...transitions.slice(0, 1), ...transitions.slice(1).slice(-3)];
   const links = shown.flatMap((transition) => linksOf(record, found, transition));
-  // `docker run` both creates and starts it.
+  // `docker run` both creates and starts the container, so drop the second link to the same command.
   const chain = chainOf(
     links.filter(
       ({ facts: { command } }, i) => command === undefined || command !== links[i - 1]?.facts.command,
@@ -148,7 +148,7 @@ function linksOf(
   }
 }
 
-/** The program has ended by itself, or because of a command since its last start. */
+/** The links for an exit: the program ended by itself, or a command stopped it after its last start. */
 function exitLinks(
   record: RunRecord,
   { host, container, transitions }: StandaloneContainer,

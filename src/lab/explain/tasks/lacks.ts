@@ -1,4 +1,4 @@
-// Explains a task that fails for something that its machine lacks, with the same reasons as a report.
+// Explains a task that fails because its machine lacks a bind source, an image, registry credentials or memory.
 
 import type { Service } from '../../../simulation/model/objects.ts';
 import { loginCommand } from '../../fixes/forms.ts';
@@ -16,7 +16,7 @@ import { linkAt } from '../origins/links.ts';
 import { nodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 
-/** @param who what the line starts with */
+/** @param who the start of the summary line */
 export function withLack(
   record: RunRecord,
   draft: Draft,
@@ -29,18 +29,18 @@ export function withLack(
   const link = linkAt(record.last, lack.machine, msg('sentences', [msg('sentence', clause), ...details]));
   const youCan = adviceFor(record, service, lack) ?? draft.youCan;
   // The line of a stopped update already has the reason.
-  const isSaid =
+  const lineHasReason =
     service.updateStatus !== undefined && !['updating', 'completed'].includes(service.updateStatus.state);
   const isUnpushed = lack.kind === 'image' && lack.unpushed !== undefined;
   return {
     ...draft,
-    ...((isUnpushed || !isSaid) && { line: msg('because', who, clause) }),
+    ...((isUnpushed || !lineHasReason) && { line: msg('because', who, clause) }),
     chain: details.length === 0 ? draft.chain : chainOf([...draft.chain, link]),
     ...(youCan && { youCan }),
   };
 }
 
-/** The advice for a missing path depends on the history of the task (missing-source.ts). */
+/** Undefined for a missing path, whose advice depends on the task's history (missing-source.ts). */
 function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly PrintedStep[] | undefined {
   if (lack.kind === 'image' && lack.unpushed)
     return pushRemedy(record, service, lack.unpushed) ?? [{ text: msg('pushElsewhere') }];
@@ -51,10 +51,10 @@ function adviceFor(record: RunRecord, service: Service, lack: Lack): readonly Pr
   if (lack.kind === 'image') return testedRemedy(record, repairs, { serviceId: service.id });
   const steps = reservationsFor(lack.users, record.state()).map((remedy, i, all) => {
     const step = stepFor(record, remedy);
-    // A service may converge only once the others have their reservations too.
+    // Detach all but the last command, because a service may converge only once the others have reservations too.
     return step && i < all.length - 1 ? { ...step, command: `${step.command} --detach` } : step;
   });
-  // Without room elsewhere, reservations leave a task pending. The machine from which it has moved has room.
+  // If the task has moved, first try to restore its old machine, because a reservation could leave the task pending.
   const hasMoved = lack.users[0]?.earlier !== undefined;
   return testedRemedy(record, hasMoved ? [...repairs, steps] : [steps], { serviceId: service.id });
 }

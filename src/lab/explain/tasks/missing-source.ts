@@ -54,7 +54,7 @@ function providePath(
   return { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host };
 }
 
-/** Whether a mount is only read, has the name of a file, or is where settings, sockets and devices are. */
+/** Whether a mount needs real content: it is read-only, looks like a file, or is mounted in a system directory. */
 function needsContent({ source, target, readOnly }: Mount): boolean {
   const isFileName = (path: string) => /(\.[^/]+|file)$/.test(path);
   return readOnly || isFileName(source) || isFileName(target) || /^\/(etc|dev|run|var\/run)\//.test(target);

@@ -1,4 +1,5 @@
-// Names a mistake that keeps a task from ever running, and its repair. Docker's own messages show neither.
+// Names a configuration mistake that keeps a task from ever running, such as a malformed health test, and suggests a
+// fix. Docker's own messages show neither.
 
 import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
 import type { ClosedPort, StartRefusal } from '../../../simulation/model/images/refusals.ts';
@@ -15,9 +16,9 @@ import { refusalText } from '../refusal-text.ts';
 import { withLack } from './lacks.ts';
 
 /**
- * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one. A draft that
- * has no full repair of its own gets that of the service.
- * @param who what the line starts with
+ * If a mistake has ended or blocks the slot's task, sets the draft's summary line and advice accordingly. A draft
+ * without a full repair falls back on `serviceRemedy`.
+ * @param who the start of the summary line
  */
 export function withMistake(
   record: RunRecord,
@@ -52,7 +53,7 @@ function namedMistake(
     ...draft,
     line: msg('because', who, msg('testMistake', mistake)),
     rule: sourceRule('R-O8', msg('ruleHealthTest')),
-    youCan: testRemedy(record, service) ?? [{ text: msg('testForms') }],
+    youCan: healthTestRemedy(record, service) ?? [{ text: msg('testForms') }],
   };
 }
 
@@ -67,8 +68,8 @@ export function withRefusal(
   return { ...draft, line: msg('because', who, clause), youCan: remedies.map((text) => ({ text })) };
 }
 
-/** The flag `--health-cmd` can only set a test for a shell. */
-function testRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
+/** Corrects a malformed health test. The test becomes a shell command, because `--health-cmd` accepts no other form. */
+function healthTestRemedy(record: RunRecord, service: Service): readonly PrintedStep[] | undefined {
   const { test: given } = service.spec.task.container.healthCheck ?? {};
   const [type, ...words] = (given && mistakeIn(given) && correctedTest(given)) || [];
   if (words.length === 0) return undefined;

@@ -30,7 +30,7 @@ export function explainRevived(record: RunRecord, task: Task): Draft | undefined
   const container = containerOf(record.world, host, task.id);
   if (start === undefined || container === undefined) return undefined;
   const stop = { text: msg('stopContainer'), command: `docker stop ${container.id.slice(0, 12)}`, host };
-  // The restart policy may have left the slot empty.
+  // Also try a forced update, because the restart policy may have left the slot empty.
   const service = record.state()?.get('service', task.serviceId);
   const refill = service && !isJob(service.spec.mode) ? forceUpdate(record, service) : undefined;
   const youCan = testedRemedy(record, [stop, [stop, refill]], {

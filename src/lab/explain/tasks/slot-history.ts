@@ -75,7 +75,7 @@ export function explainCrashLoop(record: RunRecord, task: Task): Draft | undefin
   };
 }
 
-/** Why a slot is restarted more often than its policy has attempts. */
+/** Explains that the restart policy's window has let a slot restart more often than `maxAttempts`. */
 export function windowLinks(
   { spec: { restart } }: Task,
   ends: readonly Change<'task'>[],

@@ -1,4 +1,4 @@
-// Explains a task as the newest one of its slot: with all that keeps the slot from serving.
+// Explains a task and, if it is the newest task of its slot, everything that keeps the slot from serving.
 
 import { TaskState } from '../../../simulation/model/state.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
@@ -14,7 +14,7 @@ import { withNeeds } from '../services/needs.ts';
 import { withMistake } from './mistakes.ts';
 import { explainTask } from './task.ts';
 
-/** Like `explainTask`. If no task of the slot serves, the chain starts at the origins of the facts behind that. */
+/** Like `explainTask`. If no task of the slot serves, the chain starts at the commands and faults that caused that. */
 export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {
   const [draft, state] = [explainTask(record, changes), record.state()];
   const task = state?.get('task', changes[0]?.event.id ?? '');
@@ -25,9 +25,9 @@ export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[
   const gap = slot && gapOf(scope, slot);
   const name = record.taskName(task);
   if (!gap) {
-    const isPlain = slot !== undefined && draft.decidedBy !== undefined;
+    const showsOnlyPlacement = slot !== undefined && draft.decidedBy !== undefined;
     const found =
-      isPlain &&
+      showsOnlyPlacement &&
       withNeeds(record, service, msg('containerRuns', name, record.nodeName(task.nodeId)), {
         ...draft,
         isWell: true,

@@ -63,12 +63,12 @@ export function taskOf({ event }: Change<'task'>): Task {
 export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
   const changes = record.changesOf('task');
   const state = record.state();
-  // Docker names a task in the slot 0 after its node.
+  // A task without a slot, as in a global service, is named after its node.
   const hasName = (task: Task): boolean =>
     record.taskName(task) === subject ||
     (task.slot === 0 &&
       taskName(task, record.nodeName(state?.get('task', task.id)?.nodeId ?? '')) === subject);
-  // A network attachment has the name of its container, which is a subject of its own.
+  // Skip network attachment tasks. They have the name of a standalone container, which is explained separately.
   const named = changes.filter(
     ({ event }) => event.action === 'create' && event.after.serviceId !== '' && hasName(event.after),
   );
@@ -222,7 +222,7 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draf
           !isTerminal(event.before.status.state) &&
           isTerminal(event.after.status.state),
       ) ?? last;
-  // An update replaces a task that the restart policy has given up.
+  // Cite the restart policy only for the slot's latest task, because an update replaces a task that the policy gave up.
   const isLatest = findTask(record, name)[0]?.event.id === task.id;
   const refusal = isLatest ? restartRefusalOf(record.swarm, task) : undefined;
   const isExhausted = refusal?.by === 'max attempts';
@@ -272,7 +272,7 @@ function adviceAfterEnd(record: RunRecord, task: Task, isFinal: boolean): readon
     : missingSourceRemedy(record, task, path, isFinal);
 }
 
-/** How a container that Swarm has stopped has used its grace period. */
+/** Says whether a container that Swarm stopped exited within its grace period, or was killed. */
 function stopLinks(record: RunRecord, task: Task, ended: Change<'task'>): readonly ChainLink[] {
   const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
   if (container?.stopping === undefined || task.status.state !== TaskState.Shutdown) return [];

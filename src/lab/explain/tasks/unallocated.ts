@@ -63,7 +63,7 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
   if (service !== undefined && problem !== undefined)
     return serviceShortage(record, allocator, service, problem);
   const name = record.taskName(task);
-  // The only shortage for which a service is not parked (R-A24).
+  // A missing ingress network is the only shortage that does not put the service in `parkedServices` (R-A24).
   if (service !== undefined && needsIngress(service) && allocator.ingressId === '') {
     return {
       what: msg('noIngress', service.spec.name),

@@ -1,4 +1,4 @@
-// English messages for the links of a chain: commands, faults, image behaviour and committed changes.
+// English messages for the steps in a chain of causes: commands, faults, image behaviour and committed changes.
 
 import { capitalizedFaultText } from '../../../../simulation/faults/records.ts';
 import type { Fault, LinkSettings } from '../../../../simulation/sim/fault.ts';

@@ -103,7 +103,7 @@ export const raft = {
   refusalInBrief: (reason: VoteRefusal['reason']) => refusals[reason],
   refusesVote: (host: string, candidate: string, term: number, refusal: VoteRefusal) => {
     const reason = refusalReason(host, candidate, refusal);
-    // The ends of two logs are too long for one sentence.
+    // This reason compares the last entries of two logs, which is long enough for a sentence of its own.
     const rest =
       refusal.reason === 'old log' ? `. ${reason.charAt(0).toUpperCase()}${reason.slice(1)}` : `: ${reason}`;
     return `${host} ${refusalAction(candidate, term, refusal)}${rest}.`;

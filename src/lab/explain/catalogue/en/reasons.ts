@@ -1,4 +1,4 @@
-// English messages for the cause of what is wrong with a subject. Those without a full stop are clauses.
+// English messages that say why a service or the swarm has a problem. A message without a full stop is a clause.
 
 import type { TestMistake } from '../../../../simulation/model/health-test.ts';
 import type { UpdateState } from '../../../../simulation/model/state.ts';

@@ -1,4 +1,4 @@
-// Chinese messages for the links of a chain: commands, faults, image behaviour and committed changes.
+// Chinese messages for the steps in a chain of causes: commands, faults, image behaviour and committed changes.
 
 import { faultText } from '../../../observe/catalogue/zh/faults.ts';
 import type { causes as english } from '../en/causes.ts';

@@ -1,4 +1,4 @@
-// Chinese messages for the cause of what is wrong with a subject.
+// Chinese messages that say why a service or the swarm has a problem.
 
 import { majority } from '../../../../simulation/raft/quorum.ts';
 import type { reasons as english } from '../en/reasons.ts';

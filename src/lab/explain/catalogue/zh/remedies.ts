@@ -1,14 +1,14 @@
-// The Chinese words for the table of remedies, which has the English ones. The stack check uses them too.
+// Chinese translations of the remedies in fixes/remedies.ts. Explanations and the stack check both use them.
 
 import type { RemedyName, RemedyWords } from '../../../fixes/remedies.ts';
 import { zh } from './spacing.ts';
 
-type Words = readonly [action: string, drawback?: string];
+type Translation = readonly [action: string, drawback?: string];
 
 const startsEmpty = (service: string) => zh`${service} 会有一次以空数据启动：请在更改前备份数据，更改后恢复`;
 const pinned = (machine: string) => zh`${machine} 下线时，服务会中断`;
 
-const table: Readonly<Record<RemedyName, (detail: string) => Words>> = {
+const table: Readonly<Record<RemedyName, (detail: string) => Translation>> = {
   oneMoreReplica: () => ['增加一个副本'],
   scaleUp: () => ['扩容服务'],
   scaleDown: () => ['缩容服务'],
@@ -55,6 +55,6 @@ const table: Readonly<Record<RemedyName, (detail: string) => Words>> = {
   touch: () => ['更新服务'],
 };
 
-export function translated({ name, detail = '' }: RemedyWords): Words {
+export function translated({ name, detail = '' }: RemedyWords): Translation {
   return table[name](detail);
 }
