@@ -1,6 +1,6 @@
 import type { Feature } from '../session/features.ts';
 
-/** The services that `lab.service.create` has created. Their fixes are printed as its options. */
+/** Records which services `lab.service.create` created, so that their fixes are printed as options of that method. */
 export class TypedServices implements Feature {
   readonly names = new Set<string>();
 

@@ -1,7 +1,7 @@
-// The form of a message of any catalogue: an ID with its arguments. Messages are plain data, so they can be sent between
-// threads and rendered in any language later.
+// The message type that all catalogues of translated text share: an ID with its arguments. Messages are plain data, so
+// they can be sent between threads and rendered in any language later.
 
-/** `Id` is the IDs of its catalogue. */
+/** `Id` is the union of the message IDs in one catalogue. */
 export interface CatalogueMessage<Id extends string> {
   readonly id: Id;
   readonly args: readonly unknown[];

@@ -21,7 +21,7 @@ export function unitState(swarm: Swarm, host: string): UnitState {
   return isKilled(memory) && memory.shutdown.restart ? 'activating' : 'deactivating';
 }
 
-/** Below the IDs of the shell's processes. */
+/** The range of dockerd's process IDs. It lies below the IDs of the shell's processes. */
 const daemonPids = { first: 600, count: 300 };
 
 /** The process ID of dockerd, which changes with every start; undefined if it does not run. */
@@ -35,12 +35,12 @@ function* waitUntil(until: () => boolean): Fiber<void> {
   if (!until()) yield { until, deadline: Number.POSITIVE_INFINITY };
 }
 
-/** Waits until the daemon is ready, or has stopped for good. The machine goes on even if the caller is interrupted. */
+/** Waits until the daemon is ready or has stopped for good. Interrupting the wait does not affect the machine. */
 export function waitForUnit(swarm: Swarm, host: string): Fiber<void> {
   return waitUntil(() => ['active', 'inactive', 'failed'].includes(unitState(swarm, host)));
 }
 
-/** About the time from a request to stop a running daemon to the start of the next one. */
+/** The approximate time from a request to stop a running daemon to the start of the next daemon. */
 const restartTime = 4 * second;
 
 const refusedStart = { kind: 'node.stop-daemon', restart: false, leaves: 'start limit' } as const;
@@ -56,7 +56,7 @@ export function startDaemon(swarm: Swarm, host: string, action: 'start' | 'resta
   else swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true });
 }
 
-/** Begins `systemctl stop docker`. @param withSocket `docker.socket` is stopped too */
+/** Begins `systemctl stop docker`. @param withSocket whether to stop `docker.socket` too */
 export function stopDaemon(swarm: Swarm, host: string, withSocket: boolean): void {
   const { world } = swarm;
   const isStopped = !world.isUp(host) && !world.willRestart(host);
@@ -69,7 +69,7 @@ export function stopDaemon(swarm: Swarm, host: string, withSocket: boolean): voi
   if (world.willRestart(host)) swarm.fault({ kind: 'stop', host, exited: true });
 }
 
-/** `docker.socket` holds a connection until a daemon answers it, and starts a stopped Docker for it. */
+/** Simulates socket activation: `docker.socket` holds a connection, and starts Docker if it is stopped. */
 export function* activateBySocket(swarm: Swarm, host: string): Fiber<void> {
   if (isBetweenDaemons(swarm, host)) yield* waitForUnit(swarm, host);
   if (stoppedUnit(swarm.world, host) !== 'socket') return;
@@ -77,7 +77,7 @@ export function* activateBySocket(swarm: Swarm, host: string): Fiber<void> {
   yield* waitForUnit(swarm, host);
 }
 
-/** Whether a machine stays on, while its daemon is ending or has yet to be started again. */
+/** Whether the machine stays on while its daemon is shutting down or waiting to be restarted. */
 function isBetweenDaemons(swarm: Swarm, host: string): boolean {
   const memory = swarm.memoryOf(host);
   if (memory === undefined) return swarm.world.hasExited(host) && swarm.world.willRestart(host);
@@ -86,7 +86,7 @@ function isBetweenDaemons(swarm: Swarm, host: string): boolean {
 
 /**
  * Shuts a machine down, and waits until it is off. That ends the caller's ssh session.
- * @param isForced its services are not stopped first
+ * @param isForced whether to power off without stopping the machine's services first
  */
 export function* shutDownMachine(
   swarm: Swarm,
@@ -107,21 +107,25 @@ export function* shutDownMachine(
   yield* waitUntil(() => swarm.memoryOf(host) !== memory);
 }
 
-const numbersOf = (names: string): readonly number[] => names.split(' ').map(parseSignal);
+const signalNumbers = (names: string): readonly number[] => names.split(' ').map(parseSignal);
 /** The signals that dockerd traps (moby: cmd/dockerd/trap), and those that end or stop a Go program. */
-const trapped = numbersOf('INT TERM');
-const fatal = numbersOf('KILL QUIT ILL TRAP ABRT BUS FPE SEGV STKFLT SYS');
-const stopping = numbersOf('STOP TSTP TTIN TTOU');
+const trappedSignals = signalNumbers('INT TERM');
+const fatalSignals = signalNumbers('KILL QUIT ILL TRAP ABRT BUS FPE SEGV STKFLT SYS');
+const stopSignals = signalNumbers('STOP TSTP TTIN TTOU');
 
 /**
- * Sends dockerd a signal. If that ends it, systemd starts it again, within its limit of starts.
+ * Sends dockerd a signal. If the signal ends dockerd, systemd restarts it, unless the start limit is reached.
  * @throws ToolFailure for a signal that is not simulated
  */
 export function signalDaemon(swarm: Swarm, host: string, number: number): void {
-  if (stopping.includes(number)) {
+  if (stopSignals.includes(number)) {
     throw refusal('freezing only dockerd is not simulated in swarmlab', '`lab pause` freezes its machine');
   }
-  const signal = trapped.includes(number) ? 'TERM' : fatal.includes(number) ? 'KILL' : undefined;
+  const signal = trappedSignals.includes(number)
+    ? 'TERM'
+    : fatalSignals.includes(number)
+      ? 'KILL'
+      : undefined;
   if (signal === undefined) return;
   if (exceedsStartLimit(swarm.world, host, restartTime)) swarm.postCommand(host, { ...refusedStart, signal });
   else swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true, signal });

@@ -1,13 +1,13 @@
-// What the error of a `lab` command says, as data. Its message is only English, because scripts rely on it, so a
-// screen or a lesson in another language words the fact itself.
+// An `ErrorFact` describes the error of a `lab` command as data. Error messages are always English, because scripts
+// rely on them, so a terminal or a lesson in another language builds its own text from the fact.
 
-/** What a value has to be. */
+/** Describes the valid values: by an example, a list of choices or a range. */
 export type Expectation =
   | { readonly example: string }
   | { readonly choices: readonly string[] }
   | { readonly min: string; readonly max: string };
 
-/** The facts that are about one machine, service, network or flag. */
+/** The kinds of fact whose only data is the name of one machine, service, network or flag. */
 type NameFactKind =
   | 'no sender'
   | 'no route'

@@ -22,17 +22,17 @@ export function unlikeExample(what: string, example: string, value: string): Sce
 /** A docker command failed. The message is what docker prints. */
 export class Rejection extends Error {
   override readonly name = 'Rejection';
-  /** What to do, if docker's message does not tell why it failed. */
+  /** Advice for the user, if docker's message does not explain why the command failed. */
   remedy: string | undefined;
 }
 
-/** A call has an unknown option or a bad value. The state of the swarm is not its cause. */
+/** A call has an unknown option or a bad value. The error does not depend on the state of the swarm. */
 export class InvalidArgument extends ScenarioFailure {}
 
 /** A condition, or the command that takes it, has a syntax error. The condition is neither true nor false. */
 export class MalformedCondition extends InvalidArgument {}
 
-/** Calls a function that parses a condition, and makes its ScenarioFailure a MalformedCondition. */
+/** Calls a function that parses a condition, and rethrows its ScenarioFailure as a MalformedCondition. */
 export function asMalformedCondition<R>(parse: () => R): R {
   try {
     return parse();
@@ -46,7 +46,7 @@ export function asMalformedCondition<R>(parse: () => R): R {
 /** A query has found nothing, such as no volume with that name. */
 export class NegativeAnswer extends ScenarioFailure {}
 
-/** An assertion has no evidence either way. */
+/** An assertion could not be checked, so it is neither true nor false. */
 export class NotTested extends ScenarioFailure {}
 
 /** A wait ended before its condition became true. */
@@ -69,13 +69,13 @@ export class WaitFailure extends ScenarioFailure {
   }
 }
 
-/** A command has reached its timeout, or the run its limit of time or events. */
+/** A command has timed out, or the run has reached its limit of time or events. */
 export class LimitFailure extends ScenarioFailure {}
 
 /** A flag or an option has a bad value. The command exits with 2. */
 export class UsageError extends ScenarioFailure {}
 
-/** Calls a function that checks the value of a flag, and makes its ScenarioFailure a UsageError. */
+/** Calls a function that checks the value of a flag, and rethrows its ScenarioFailure as a UsageError. */
 export function asUsageError<R>(check: () => R): R {
   try {
     return check();
@@ -84,7 +84,7 @@ export function asUsageError<R>(check: () => R): R {
   }
 }
 
-/** Starts the message of a ScenarioFailure with the name of a file, unless it does already or is about a flag. */
+/** Prefixes a ScenarioFailure's message with a file name, unless it already has a location or is about a flag. */
 export function inFile(file: string, error: unknown): unknown {
   if (!(error instanceof ScenarioFailure) || error instanceof UsageError) return error;
   return 'place' in error || error.message.startsWith(`${file}:`)
@@ -98,8 +98,8 @@ export class AssertionFailure extends ScenarioFailure {}
 /** A condition, an invariant or a listener has tried to change the swarm, or to let time pass. */
 export class NotReadOnly extends ScenarioFailure {}
 
-// A scenario that imports swarmlab gets its own copy of the two exported classes from tsx. Each class therefore also
-// accepts the errors of the other copy, by their name. A subclass accepts only its own.
+// A scenario that imports swarmlab gets its own copy of these two public classes from tsx. So `instanceof` also accepts
+// errors of the other copy, by their name. For subclasses, `instanceof` works as usual.
 for (const type of [ScenarioFailure, Rejection]) {
   const { name } = new type();
   Object.defineProperty(type, Symbol.hasInstance, {

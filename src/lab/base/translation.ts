@@ -1,4 +1,4 @@
-// The playground's language, as far as commands print it.
+// The translated texts that commands print when the web playground is set to a language other than English.
 
 import type { Command } from '../../simulation/docker/command-line/command.ts';
 import type { ErrorFact } from './error-fact.ts';
@@ -6,14 +6,14 @@ import { type Language, languageOf } from './language.ts';
 
 export interface Translation {
   readonly language: Language;
-  /** The examples of `help`, by their command lines. */
+  /** The descriptions of the examples in `help`, keyed by command line. */
   readonly helpTasks: Readonly<Record<string, string>>;
   readonly helpFooter: string;
   /** @param path such as `lab node add`, or `lab` */
   readonly labHelp: (path: string, command: Command) => string;
   /** The lines that a failed `lab` command prints. */
   readonly labError: (path: string, fact: ErrorFact, usage?: string) => string;
-  /** Each is printed before its English label, by which lessons and pipes know the line. */
+  /** Each is printed before the English label, which stays because lessons and pipes match on it. */
   readonly loadLabels: Readonly<Record<LoadLabel, string>>;
   readonly loadOutage: (seconds: string, from: string, failed: number, sent: number) => string;
 }
@@ -37,8 +37,8 @@ export interface Translated {
 }
 
 /**
- * Undefined for English, and if the shell's locale names another language. Pipes and files have no screen, so what a
- * line does never depends on the language of the page that replays it.
+ * Returns the screen's translation. Undefined for English, or if the shell's locale names another language. Output to a
+ * pipe or file has no screen and is never translated, so a replayed command has the same effect in every language.
  */
 export function translationFor(
   screen: Translated | undefined,

@@ -65,7 +65,7 @@ export function objectWith(member: string, expected: string): Check {
   };
 }
 
-/** Returns the first argument of a method such as `service.update`, which names its subject. */
+/** Returns the first argument of a method such as `service.update`, after checking that it is a string. */
 export function nameIn(call: string, value: unknown): string {
   if (typeof value === 'string') return value;
   throw invalid(`the first argument of ${call}`, 'a name', value);
@@ -97,7 +97,7 @@ export const nonNegativeNumber: Check = (what, value) => {
   if (Number(value) < 0) throw invalid(what, 'at least 0', value);
 };
 
-/** A seed of the API: a string, or a number that stands for its digits. */
+/** A seed as the API accepts it. A number is equivalent to the string of its digits. */
 export type Seed = string | number;
 
 export const seed: Check = (what, value) => {
@@ -204,7 +204,7 @@ export function nearestWord(typed: string, known: readonly string[]): string | u
   return near[0]?.word;
 }
 
-/** What users guess for the commands that turn machines on and off. */
+/** Names that users often try for the commands that turn machines on and off. */
 const guessedCommands = { restart: /^(?:start|boot|power-?on)$/i, crash: /^(?:stop|power-?off)$/i };
 
 /** The `lab` command or method that a user has probably meant. */
@@ -222,7 +222,7 @@ export function editDistance(from: string, to: string): number {
   return damerauLevenshtein(from.slice(0, maxLength), to.slice(0, maxLength)).steps;
 }
 
-/** Whether a string is a non-negative integer that a number holds exactly. */
+/** Whether a string is a non-negative integer that is small enough to convert to a number exactly. */
 export function isNonNegativeInteger(text: string): boolean {
   return /^(?:0|[1-9]\d{0,14})$/.test(text);
 }

@@ -20,7 +20,7 @@ export interface LabCommand {
   readonly long?: string;
   readonly arity?: Arity;
   readonly flags?: readonly Flag[];
-  /** Its arguments are text, which may start with a dash. Only its own flags are read as flags. */
+  /** Set if the arguments are free text, which may start with a dash. Only the command's own flags are parsed. */
   readonly takesText?: true;
   readonly commands?: readonly LabCommand[];
   /**
@@ -60,7 +60,7 @@ export function group(text: string): readonly string[] {
   return names;
 }
 
-/** The limit of a command with `--timeout`. */
+/** The wait limit that a command's `--timeout` flag sets. */
 export function limitOf({ flags, terminal }: LabCall): WaitLimit {
   return { timeout: flags.text('timeout'), caller: terminal };
 }

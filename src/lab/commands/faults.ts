@@ -11,8 +11,8 @@ import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-
 
 const onMachines = { usage: 'NODE [NODE...]', arity: atLeast(1) };
 
-// A command tells a user who has picked a machine or link on which it has no effect. Its method skips those, because
-// a scenario may pick its targets at random, and call `restart` and `resume` on all machines to undo faults.
+// These commands report an error if the fault would have no effect on a machine or link. The matching `lab` methods
+// skip such targets, because a scenario may pick targets at random, or call `restart` and `resume` on all machines.
 export const faults = [
   {
     name: 'crash',
@@ -128,7 +128,7 @@ export const faults = [
     ],
     run: (call) => {
       const { swarm, history } = call.session;
-      // A plan does not know which machines were added, so it needs their links as lines of their own.
+      // Record each link as its own line, because a plan (a saved run) does not know which machines were added.
       for (const fault of network.link(call.session, ...endsOfLinks(call), linkOptions(call)))
         history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', lineOfFault(fault, () => true) ?? '');
     },

@@ -61,7 +61,7 @@ const definitions = [
   ...worlds,
 ];
 
-/** Any command, with the names of its flags and subcommands as literal types. The translated help needs them. */
+/** The union of all commands, with flag and subcommand names as literal types, which type the translated help. */
 export type LabDefinition = (typeof definitions)[number];
 
 /** All commands, sorted by name. */
@@ -172,7 +172,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   }
 }
 
-/** Undefined unless the error is about the condition that a command was given. */
+/** The fact for a malformed or unmet condition. Undefined for any other error. */
 function conditionFact(error: ScenarioFailure, condition: string): ErrorFact | undefined {
   if (error instanceof MalformedCondition) return { kind: 'malformed condition', condition };
   const isUnmet = [WaitFailure, AssertionFailure, NotTested].some((type) => error instanceof type);
@@ -182,9 +182,9 @@ function conditionFact(error: ScenarioFailure, condition: string): ErrorFact | u
 }
 
 /**
- * Moves the arguments behind `--`, so that the parser takes none of them for a flag. A word such as `--name` stays in
- * front if it comes before the text, or is close to the name of a flag.
- * @param flags each takes a value
+ * Moves the text arguments after `--`, so that the parser does not read them as flags. A word such as `--name` stays a
+ * flag if it comes before the text, or resembles the name of a flag.
+ * @param flags the command's flags, all of which must take a value
  */
 function withTextLast(words: readonly string[], flags: readonly Flag[]): readonly string[] {
   const names = flags.map(({ name }) => name);
@@ -193,7 +193,7 @@ function withTextLast(words: readonly string[], flags: readonly Flag[]): readonl
     const [, name = '', equals] = /^--([a-z]+)(?:(=)|$)/.exec(word) ?? [];
     if (word === '--help' || word === '-h') options.push(word);
     else if (name === '' || (text.length > 0 && nearestWord(name, names) === undefined)) text.push(word);
-    // Without its value, the flag would take the `--`.
+    // A final flag has no value. Return only that flag, or the parser would take `--` as its value.
     else if (equals === undefined && rest.length === 0) return [word];
     else options.push(word, ...rest.splice(0, equals === undefined ? 1 : 0));
   }
@@ -203,14 +203,14 @@ function withTextLast(words: readonly string[], flags: readonly Flag[]): readonl
 /** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */
 function* attemptWithoutShell(line: string, session: Session, terminal: Terminal): Fiber<Attempt> {
   const [program, ...words] = splitCommandLine(line);
-  let complaint = '';
+  let stderr = '';
   let rejection: string | undefined;
   const { attempt: _, ...rest } = terminal;
   const quiet: Terminal = {
     ...rest,
     out: () => {},
     err: (text) => {
-      complaint += text;
+      stderr += text;
     },
     rejectWrite: (why) => {
       rejection = why;
@@ -220,7 +220,7 @@ function* attemptWithoutShell(line: string, session: Session, terminal: Terminal
   if (program === 'docker') status = yield* readOnlyDocker(words, dockerHost(session, quiet), quiet);
   else if (program === 'lab') status = yield* lab(words, session, quiet);
   else rejection = `outside swarmlab's shell, a condition must be a docker or lab command, not ${program}`;
-  return { status, errorText: rejection ?? complaint.trim(), isFatal: rejection !== undefined };
+  return { status, errorText: rejection ?? stderr.trim(), isFatal: rejection !== undefined };
 }
 
 const usageError = 2;

@@ -51,7 +51,7 @@ export const outages = {
   },
 } as const satisfies LabCommand;
 
-/** A measurement continues in each new world, so the first one of a condition has the outages of all later ones. */
+/** Keeps the first meter of each condition. It continues in each new world, so it has the outages of later meters. */
 function distinct(meters: readonly Meter[]): readonly Meter[] {
   return distinctBy(meters, ({ stated }) => stated.property.text);
 }

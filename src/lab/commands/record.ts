@@ -1,4 +1,4 @@
-// `lab record`: a figure of the script's own.
+// `lab record`: records a named number that the script has computed, such as the duration of a deployment.
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { failureWith } from '../base/failure.ts';
@@ -13,7 +13,7 @@ export const recordCommand = {
   short: 'Record a figure of your own, such as the seconds that a deployment took',
   long: '`swarmlab run` prints it at its end, and `--vary` and `--csv` give it a column. If a name is recorded again, the last number counts.',
   arity: exactly(2),
-  // A negative number is no flag.
+  // A negative number must not be parsed as a flag.
   takesText: true,
   run: ({ args: [name = '', value = ''], session }) => {
     if (!decimal.test(value.trim()))

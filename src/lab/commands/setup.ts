@@ -130,7 +130,7 @@ function clusterOf(flags: Flags): ClusterRequest {
     change(name, { engineLabels: { ...nodes.get(name)?.engineLabels, [key]: value } });
   }
   for (const text of flags.slice('cpus')) {
-    const [name, cpus] = pair('--cpus', text, 'worker1=8');
+    const [name, cpus] = machineAndValue('--cpus', text, 'worker1=8');
     if (!isNonNegativeInteger(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
       throw failureWith(
         { kind: 'invalid value', value: text, flag: '--cpus', expected: { example: 'worker1=8' } },
@@ -140,19 +140,19 @@ function clusterOf(flags: Flags): ClusterRequest {
     change(name, { cpus: Number(cpus) });
   }
   for (const text of flags.slice('memory')) {
-    const [name, memory] = pair('--memory', text, 'worker1=16g');
+    const [name, memory] = machineAndValue('--memory', text, 'worker1=16g');
     change(name, { memory });
   }
   for (const text of flags.slice('boot')) {
-    const [name, boot] = pair('--boot', text, 'worker1=2m');
+    const [name, boot] = machineAndValue('--boot', text, 'worker1=2m');
     change(name, { boot });
   }
   for (const text of flags.slice('platform')) {
-    const [name, platform] = pair('--platform', text, 'worker1=linux/arm64');
+    const [name, platform] = machineAndValue('--platform', text, 'worker1=linux/arm64');
     change(name, { platform });
   }
   for (const text of flags.slice('generic')) {
-    const [name, generic] = pair('--generic', text, 'worker1=gpu=2');
+    const [name, generic] = machineAndValue('--generic', text, 'worker1=gpu=2');
     const before = nodes.get(name)?.generic;
     change(name, { generic: before === undefined ? generic : `${before},${generic}` });
   }
@@ -203,7 +203,11 @@ function labelParts(flag: string, text: string): readonly [machine: string, key:
   throw unlikeExample(flag, 'worker1:zone=a', text);
 }
 
-function pair(flag: string, text: string, example: string): readonly [machine: string, value: string] {
+function machineAndValue(
+  flag: string,
+  text: string,
+  example: string,
+): readonly [machine: string, value: string] {
   const [, machine, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (machine !== undefined && value !== undefined) return [machine, value];
   throw unlikeExample(flag, example, text);

@@ -1,4 +1,4 @@
-// What is wrong with the flags or the number of arguments of a `lab` command line.
+// Finds usage errors in a `lab` command line: bad flags, or a wrong number of arguments.
 
 import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import type { ParsedArgs } from '../../simulation/docker/command-line/parse.ts';
@@ -28,7 +28,7 @@ function arityProblem({ arity }: LabCommand, count: number): UsageProblem | unde
   };
 }
 
-/** @param message the error of Docker's flag parser, which reports nothing but text */
+/** @param message the error from Docker's flag parser, which provides no structured data */
 function flagProblem(message: string, flags: readonly Flag[]): UsageProblem {
   // `invalid argument "x" for "-n, --last" flag: must be ...` gives `x`, `--last` and `must be ...`.
   const [, value, flag, reason = ''] =
@@ -47,7 +47,7 @@ function flagProblem(message: string, flags: readonly Flag[]): UsageProblem {
   };
 }
 
-/** @param reason the error of a type in flag-types.ts */
+/** @param reason the error message from one of the flag types in flag-types.ts */
 function expectationIn(reason: string): Expectation | undefined {
   const [, min, max] = /^must be .* from (\d+) to (\d+)/.exec(reason) ?? [];
   if (min !== undefined && max !== undefined) return { min, max };

@@ -37,9 +37,9 @@ export interface RequestFailure {
   /** Undefined if there was nowhere to send the request. */
   readonly target: Target | undefined;
   readonly ending: RequestOutcome;
-  /** How long it took, microseconds. */
+  /** How long the request took, in microseconds. */
   readonly time: number;
-  /** Where it broke. Absent if it came no further than its target. */
+  /** The hop at which the request failed. Absent if it got no further than its target. */
   readonly hop?: Hop;
 }
 
@@ -53,9 +53,9 @@ export interface Batch {
   failure: RequestFailure | undefined;
   /** Set once a request has succeeded. */
   hasSuccess?: true;
-  /** Virtual time before which it is not reported. */
+  /** The virtual time before which the batch is not reported. */
   readonly heldUntil: number;
-  /** The streams of the requests in flight, each with its last hop. */
+  /** The requests in flight by stream ID, each with its last hop. */
   readonly open: Map<number, Route & { readonly hop?: Hop }>;
 }
 
@@ -63,13 +63,13 @@ export function recordedRequest({ sentAt, failure }: Batch): RecordedRequest {
   return { sentAt, failedAfter: failure?.time };
 }
 
-/** What a client remembers, as plain data. */
+/** The state of a `RequestClient`, as plain data. */
 export interface ClientState {
-  /** Oldest first. */
+  /** The batches that are not reported yet, oldest first. */
   readonly pending: Batch[];
-  /** When it polls next. Clients that poll at the same time share one. */
+  /** The alarm for the client's next poll. Clients that poll at the same time share one alarm. */
   alarm?: Alarm | undefined;
-  /** Of those clients, the one with the lowest rank goes first, also in a copy of the world. */
+  /** Clients that share an alarm are woken lowest rank first, so that a copy of the world keeps their order. */
   rank?: number;
 }
 
@@ -79,7 +79,7 @@ interface Alarm {
   readonly at: number;
 }
 
-/** The open clients of a swarm. A note wakes only the one that has its stream. */
+/** The open clients of a swarm. `byRequest` finds the client of a stream ID, so that only that client is notified. */
 interface OpenClients {
   readonly all: Set<RequestClient>;
   readonly byRequest: Map<number, RequestClient>;
@@ -98,8 +98,8 @@ export class RequestClient {
   onChange: (() => void) | undefined;
 
   /**
-   * @param onResult called when a batch has ended, in the order of sending. It may not read the swarm.
-   * @param state that of a client in the world of which this one is a copy
+   * @param onResult called when a batch has ended, in the order of sending. It must not read the swarm.
+   * @param state in a copy of a world, the state of the original's client
    */
   constructor(swarm: Swarm, onResult: (batch: Batch) => void, state: ClientState = { pending: [] }) {
     this.state = state;
@@ -164,12 +164,12 @@ export class RequestClient {
     return this.#addBatch(open, { target: undefined, ending: { kind: 'unknown' }, time: 0 });
   }
 
-  /** Reports a batch whose result is known, in its turn, without sending it. A timeout is reported at a later poll. */
+  /** Queues a batch with a known result without sending any request. A timeout is reported at a later poll. */
   repeat(failure: RequestFailure | undefined): void {
     this.#addBatch(new Map(), failure, failure?.ending.kind === 'silent' ? requestTimeout : 0);
   }
 
-  /** Replaces its alarm. @param at virtual time, as far as the clock of the external machine is right */
+  /** Replaces the client's alarm. @param at virtual time; exact only if the external machine's clock is not skewed */
   setAlarm(at: number): void {
     for (const { state } of this.#open.all) {
       if (state.alarm?.at !== at) continue;
@@ -181,7 +181,7 @@ export class RequestClient {
     this.state.alarm = { stream, at };
   }
 
-  /** It is negative, because `Swarm` assigns the positive IDs. */
+  /** An unused stream ID. It is negative, because `Swarm` assigns the positive IDs. */
   get #nextStream(): number {
     return -this.#swarm.world.journal.length;
   }
@@ -225,7 +225,7 @@ export class RequestClient {
     this.#report();
   }
 
-  /** A machine that goes down loses its requests and timers, and one that is frozen does not end them. */
+  /** Fails the requests whose sender is down or frozen, because such a machine would never end them. */
   #afterFault(): void {
     const { world } = this.#swarm;
     for (const [stream, { from }] of this.state.pending.flatMap(({ open }) => [...open]))

@@ -17,7 +17,7 @@ import { runsOn } from './running.ts';
  * Caches what last prevented convergence. Checking that first usually avoids a full scan after each event.
  */
 export class ConvergenceCache {
-  /** By service. */
+  /** By service ID, the task that last prevented convergence. */
   readonly taskIds = new Map<string, string>();
   /** The task lists of unfinished jobs. The store returns the same array until one of the tasks changes. */
   readonly undone = new WeakMap<Service, readonly Task[]>();
@@ -27,7 +27,7 @@ export class ConvergenceCache {
 interface Scan {
   readonly cache: ConvergenceCache;
   laggingId: string;
-  /** When it last found none. */
+  /** The state in which the search last found all services converged. */
   converged?: { readonly state: Reader; readonly handled: number; readonly changes: number };
 }
 
@@ -64,23 +64,23 @@ export function isConverged(
   world: SwarmWorld,
   state: Reader,
   service: Service,
-  blocking: ConvergenceCache,
+  cache: ConvergenceCache,
 ): boolean {
   if (service.jobStatus !== undefined) {
     const tasks = state.tasksOfService(service.id);
-    if (blocking.undone.get(service) !== tasks && jobProgress(service, tasks).isDone) return true;
-    blocking.undone.set(service, tasks);
+    if (cache.undone.get(service) !== tasks && jobProgress(service, tasks).isDone) return true;
+    cache.undone.set(service, tasks);
     return false;
   }
   const update = service.updateStatus?.state;
   if (update === 'updating' || update === 'rollback_started') return false;
-  const lastId = blocking.taskIds.get(service.id);
+  const lastId = cache.taskIds.get(service.id);
   const last = lastId === undefined ? undefined : state.get('task', lastId);
   if (last !== undefined && shouldRun(last) && !isSettled(world, state, service, last)) return false;
   const wanted = state.tasksOfService(service.id).filter(shouldRun);
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
-  if (waiting !== undefined) blocking.taskIds.set(service.id, waiting.id);
-  else if (lastId !== undefined) blocking.taskIds.delete(service.id);
+  if (waiting !== undefined) cache.taskIds.set(service.id, waiting.id);
+  else if (lastId !== undefined) cache.taskIds.delete(service.id);
   if (waiting !== undefined) return false;
   return wanted.length === desiredTaskCount(state, service) || hasRunOnce(world, state, service);
 }
@@ -113,8 +113,8 @@ function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Tas
 }
 
 /**
- * A container that has been told to stop can run for its whole grace period. A server that refuses its settings also
- * counts as running for the managers, until it exits.
+ * Whether a task's container is about to end, although the managers count it as running: its engine is shutting down,
+ * it is in its stop grace period, or its program refuses its settings.
  */
 function isEnding(world: SwarmWorld, host: string, taskId: string): boolean {
   const state = world.stateOf(host);
@@ -171,12 +171,12 @@ export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonl
   return { complete, total: complete + open.length, isDone: complete > 0 && open.length === 0 };
 }
 
-/** Whether `lab program` or a project says that a service without a job mode ends. Nothing waits for such a service. */
+/** Whether `lab program` or a project declares that a service without a job mode exits. Waits skip such a service. */
 function isStatedOneOff(world: SwarmWorld, { jobStatus, spec }: Service): boolean {
   return jobStatus === undefined && servicePrograms(world).get(spec.name)?.endsAfter !== undefined;
 }
 
-/** Whether a job without a job mode has completed in each of its slots. Swarm then leaves it at 0/1. */
+/** Whether a one-off service without a job mode has completed in all its slots. Swarm then leaves it at 0/1. */
 export function hasRunOnce(world: SwarmWorld, state: Reader, service: Service): boolean {
   const { id, spec } = service;
   if (!mayEnd(false, spec.task)) return false;

@@ -1,10 +1,10 @@
 // Decides whether a docker command waits for something that cannot happen, unless a further command or fault helps.
 //
-// There are three proofs. A slot is blocked: no node may take its task, or it is not restarted. Its tasks fail in a loop,
-// for a reason that the next task will meet too (failure-loops.ts). Or no task and no container has a timer that could
-// change anything. Without a proof the command waits on, as for a program that fails only at times.
-// A new timer of a task, or a new source of chance in a container, needs a line here or in failure-loops.ts, and a
-// case in test/lab/observe/long-waits.ts.
+// A wait is proven endless in three cases. A slot is blocked: no node may take its task, or the task is not restarted.
+// Its tasks fail in a loop, for a reason that the next task will meet too (failure-loops.ts). Or no task or container
+// has a timer that could change anything. Otherwise the command keeps waiting, as for a program that fails at random.
+// If you add a timer to tasks, or a source of randomness to containers, handle it here or in failure-loops.ts, and add
+// a case to test/lab/observe/long-waits.ts.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { isServing } from '../../simulation/agent/container.ts';
@@ -33,7 +33,7 @@ import { canReconnect } from './restarts.ts';
 
 /** Longer than the fixed timeouts of Swarm, such as the minute for which a task waits for its predecessor. */
 const settlingTime = 2 * minute;
-/** By how much batched reports and the client's polls can make a task's run look longer. */
+/** How much longer a task's run can appear because of batched reports and the client's polling. */
 const pollingError = second / 2;
 /** The scheduler's filters whose result does not depend on the tasks of other services. */
 const lastingFilters: readonly FilterName[] = ['ready', 'plugins', 'constraints', 'platform', 'max replicas'];
@@ -43,7 +43,7 @@ export class EndlessWaits {
   /** By the ID of the service. */
   readonly #loops = new Map<string, FailureLoop>();
   #faults = 0;
-  /** Since when no fault has struck, no job has advanced, and no service or node has changed. */
+  /** The virtual time of the last fault, job progress, or change to a service or node. */
   #steadySince = 0;
   #changedAt = 0;
   #isReliable: boolean | undefined;
@@ -125,7 +125,7 @@ export class EndlessWaits {
     });
   }
 
-  /** Whether the same containers will serve for good. Forgets the failures that other containers may have caused before. */
+  /** Whether the same containers will keep serving. If they changed, discards failure loops that depend on them. */
   #areLasting(scopes: readonly ServiceScope[], horizon: number): boolean {
     const swarm = this.#swarm;
     const standalone = swarm.machines.flatMap(({ name }) =>
@@ -161,7 +161,7 @@ export class EndlessWaits {
   }
 }
 
-/** The record of a node also changes whenever the node joins or leaves the network of a task. */
+/** Whether a change can affect placement. A node's record also changes when it joins a network, which is ignored. */
 function changesPlacement(event: StoreEvent): boolean {
   if (event.kind !== 'node' || event.action !== 'update') return event.kind !== 'volume';
   const { before, after } = event;
@@ -203,7 +203,7 @@ function isBlocked(scope: ServiceScope, isReliable: boolean): boolean {
   if (cause.kind !== 'shortfall') return false;
   const { obstacle } = cause;
   if (obstacle.kind === 'no node' && obstacle.allowed.length === 0) return true;
-  // The tasks of a job make room for each other.
+  // A job's tasks free their resources when they complete, so a pending task may still get a node.
   if (!isReliable || isJob(scope.service.spec.mode)) return false;
   if (obstacle.kind !== 'no node') return obstacle.kind === 'not restarted';
   return rejectionsIn(obstacle.error).every(({ filter }) => lastingFilters.includes(filter));

@@ -11,14 +11,14 @@ import { containerOf, type ServiceScope } from './cause/slots.ts';
 import { isNeverPushed } from './unpushed.ts';
 
 /**
- * What may let a later task succeed: nothing, another `machine`, a change in other `containers`, or mere `chance`.
+ * What could let a later task succeed: nothing, another `machine`, a change in other `containers`, or `chance`.
  */
 type Hope = 'none' | 'machine' | 'containers' | 'chance';
 
 /** The commands whose result depends on the time, on random numbers or on the identity of the task. */
 const varyingCommand = /random|\b(?:date|hostname|ifconfig|ip|ping|sort)\b|\{\{/i;
 const networkCommand = /\b(?:curl|nc|nslookup|wget)\b/;
-/** How often one slot has to fail. */
+/** The number of failures in one slot that counts as a loop. */
 const minFailures = 3;
 
 export class FailureLoop {

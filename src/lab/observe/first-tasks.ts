@@ -1,4 +1,4 @@
-// The first task that has run in each slot. The task history of the managers forgets it.
+// Records the first task that ran in each slot, because the managers' task history soon drops it.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
@@ -12,7 +12,7 @@ const firstTasks = new WeakMap<Swarm, Map<string, Task>>();
 /** The virtual time at which watching began. */
 const watchedSince = new WeakMap<Swarm, number>();
 
-/** @param original the swarm of which this one is a copy, and whose first tasks it takes over */
+/** @param original if `swarm` is a copy, the swarm whose first tasks it inherits */
 export function watchFirstTasks(swarm: Swarm, original?: Swarm): void {
   const tasks = new Map(original && firstTasks.get(original));
   firstTasks.set(swarm, tasks);
@@ -29,14 +29,17 @@ export function watchFirstTasks(swarm: Swarm, original?: Swarm): void {
   });
 }
 
-/** The managers briefly list such a task as running. A server that waits for a lock may still start. */
+/**
+ * Whether a task's program refuses to start. The managers briefly list such a task as running. False for a server that
+ * waits for a lock, because it may still start.
+ */
 function refusesToStart({ world }: Swarm, machine: string, { id }: Task): boolean {
   const memory = world.hasHost(machine) ? world.stateOf(machine) : undefined;
   const refusal = memory?.role === 'node' ? memory.daemon.containers.get(id)?.refusal : undefined;
   return refusal !== undefined && refusal.reason !== 'locked';
 }
 
-/** The first one with this task's name since `watchFirstTasks`, also of an earlier service of the same name. */
+/** The first task with the same name since `watchFirstTasks`. It may belong to an earlier service of that name. */
 export function firstTaskLike(swarm: Swarm, task: Task): Task | undefined {
   return firstTasks.get(swarm)?.get(taskName(task));
 }

@@ -9,7 +9,7 @@ import { type ReadingRun, staleRecords } from './stale-records.ts';
 /** The IDs of the services that have had a failed or rejected task. */
 const failedServices = new WeakMap<Swarm, Set<string>>();
 
-/** @param original the swarm of which this one is a copy, and whose failures it takes over */
+/** @param original if `swarm` is a copy, the swarm whose failures it inherits */
 export function watchFailedTasks(swarm: Swarm, original?: Swarm): void {
   const services = new Set(original && failedServices.get(original));
   failedServices.set(swarm, services);
@@ -22,7 +22,7 @@ export function watchFailedTasks(swarm: Swarm, original?: Swarm): void {
   });
 }
 
-/** Call it after an assertion has found no failed task. It adds a caveat if the service has had one. */
+/** Adds a caveat if the service once had a failed task. Call it after an assertion has found no failed task. */
 export function noteForgottenFailure({ swarm, notSimulated }: ReadingRun, service: string): void {
   const id = swarm.state()?.findByName('service', service)?.id;
   if (id === undefined || !failedServices.get(swarm)?.has(id)) return;

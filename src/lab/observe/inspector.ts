@@ -28,7 +28,7 @@ const maxQueries = 200_000;
 
 export class Inspector {
   readonly #source: SwarmSource;
-  readonly #blocking = new ConvergenceCache();
+  readonly #convergenceCache = new ConvergenceCache();
   readonly #nodes = new NodeViews();
   /** The number of queries since the world last advanced. */
   readonly #queries = { times: 0, handled: 0, now: 0 };
@@ -216,7 +216,7 @@ export class Inspector {
     if (state === undefined) return false;
     const { swarm } = this.#source;
     if (service === undefined) return areAllConverged(swarm, state);
-    return isConverged(swarm.world, state, this.#service(service), this.#blocking);
+    return isConverged(swarm.world, state, this.#service(service), this.#convergenceCache);
   }
 
   /**

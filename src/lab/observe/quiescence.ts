@@ -1,4 +1,4 @@
-// Detects that a swarm will not change any more by itself, also while faults are in force.
+// Detects quiescence: the swarm will not change any more by itself. Faults may still be active.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { longestCheckTime } from '../../simulation/agent/proxy/health.ts';
@@ -34,15 +34,15 @@ export class Quiescence {
   #isReached = false;
   #versions = '';
   #quietSince: number;
-  /** When every command that slept at the last change will have continued. It may then exit. */
+  /** The virtual time by which every command that was sleeping at the last change has woken up, and may exit. */
   #wakeAt = 0;
   #updatedTasks = 0;
   #busySince: number;
   #outlook: { readonly key: string; readonly willAct: () => boolean } | undefined;
 
   /**
-   * @param awaitsExitsFrom virtual time. That a container may later exit or turn unhealthy by itself is a
-   *   pending change only if it started then or later.
+   * @param awaitsExitsFrom a virtual time. A container that will later exit or turn unhealthy by itself counts as a
+   * pending change only if it started at or after this time.
    */
   constructor(swarm: Swarm, awaitsExitsFrom = Number.NEGATIVE_INFINITY) {
     this.#swarm = swarm;
@@ -83,7 +83,7 @@ export class Quiescence {
   #willManagersAct(state: Reader, versions: string): boolean {
     const swarm = this.#swarm;
     const key = `${versions} ${swarm.changes}`;
-    // A manager that joins can vote before any commit or change shows it.
+    // Do not use the cached result while a manager joins, because it can vote before any commit or change shows it.
     if (this.#outlook?.key !== key || swarm.machines.some(({ name }) => swarm.memoryOf(name)?.joining))
       this.#outlook = { key, willAct: outlookOf(swarm, state) };
     return this.#outlook.willAct();
@@ -119,7 +119,7 @@ export class Quiescence {
     );
   }
 
-  /** Notes the progress of the updates, and returns the longest time for which one of them may rest. */
+  /** Records the progress of updates, and returns the longest time for which any of them may pause. */
   #followUpdates(state: Reader | undefined, now: number): number {
     let pause = 0;
     let updatedTasks = 0;
@@ -157,7 +157,7 @@ function hasCaughtUp({ proxy, healthCheck: check }: Container, quietFor: number)
   return check === undefined || quietFor >= check.interval + check.timeout;
 }
 
-/** A proxy learns of a change at its next poll, and then checks the new backends. Requests need a moment to show that. */
+/** A proxy learns of a change at its next poll, and then checks the new backends. The 5 s let requests show it. */
 function catchUpTime(proxy: ProxyState): number {
   return (proxy.settings?.interval ?? 0) + longestCheckTime(proxy) + 5 * second;
 }
@@ -242,14 +242,14 @@ function isChanging({ phase, stopped, refusal, healthCheck, health }: Container)
   );
 }
 
-/** The image's behaviour says in advance whether a container will exit or become unhealthy. */
+/** Whether the image's scripted behaviour will make a running container exit or become unhealthy. */
 export function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Container): boolean {
   const turnsUnhealthy =
     healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
   return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));
 }
 
-/** A sleep that ends later than this stands for an endless one. */
+/** A sleep that is longer than this counts as endless. */
 const endlessSleep = 12 * 60 * minute;
 
 /** Whether the command of a container does nothing but sleep for a limited time, outside a loop. */

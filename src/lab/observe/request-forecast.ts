@@ -1,7 +1,7 @@
 // Predicts from the nodes' routing tables how a probe (a request that measures a service) would end, without
 // sending it. Only simple cases are predicted. If the outcome depends on chance or on a change in progress,
 // the forecast is undefined, and the probe has to be sent.
-// A new kind of request failure needs a line here, and a case in test/lab/properties/polling-cases.ts.
+// If you add a kind of request failure, handle it here, and add a case to test/lab/properties/polling-cases.ts.
 
 import { servesPort } from '../../simulation/agent/commands/listening.ts';
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';
@@ -48,7 +48,7 @@ export type Forecast =
   | { readonly kind: 'lost' | 'no machine' }
   /** A proxy has no backend for the request. `hasPolled`: its last poll of the swarm did not fail. */
   | { readonly kind: 'no backend'; readonly hasPolled: boolean }
-  /** A service gets no good answer from another. */
+  /** A call from one service to another fails. */
   | { readonly kind: 'call fails'; readonly from: string; readonly to: string; readonly cause: Forecast };
 
 /** A request that may take longer gets no forecast, because too much can change in the meantime. */

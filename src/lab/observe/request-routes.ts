@@ -1,5 +1,5 @@
-// Where the requests to a service or an address go: from a service's containers, through load balancers, or
-// through the machines as an ideal load balancer would choose them.
+// Computes the routes of requests to a service or an address: from a service's containers, through load balancers, or
+// through the machines that an ideal load balancer would choose.
 
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -20,11 +20,11 @@ export interface RequestPath {
   readonly service: string;
   /** Default: its first published TCP port; from a service, the target of that port, or else 80. */
   readonly port?: number;
-  /** A load balancer. Default: those that stand in front of the port, or else an ideal one. */
+  /** A load balancer. Default: the load balancers in front of the port, or else an ideal one. */
   readonly via?: string;
   /** The service whose containers send the requests. Default: a client outside the swarm. */
   readonly from?: string;
-  /** What is unknown about the route is taken to work. */
+  /** Set to assume that the unknown parts of the route work. */
   readonly presumesRoute?: true;
 }
 
@@ -32,7 +32,7 @@ export interface RequestPath {
 export interface Entrance extends RouteFacts {
   /** The service that publishes the port. */
   readonly entry: string;
-  /** The one that should answer. */
+  /** The service that should answer. */
   readonly service: string;
   /** Undefined if there is no such TCP port. */
   readonly port: PortConfig | undefined;
@@ -40,19 +40,19 @@ export interface Entrance extends RouteFacts {
 }
 
 export interface Routes {
-  /** The client takes them in turn. */
+  /** The client uses these routes in turn. */
   readonly routes: readonly Route[];
-  /** Why there is none. */
+  /** Why `routes` is empty. */
   readonly problem?: string;
   /** The number of machines that take requests. */
   readonly machines: number;
-  /** Whether the client leaves out a lost machine at once, which no real load balancer can. */
+  /** Set if the client skips a lost machine immediately, which no real load balancer can do. */
   readonly isIdeal?: true;
 }
 
 const httpPort = 80;
 
-/** A service that publishes no port is reached at its first address. Undefined for an address that no proxy has. */
+/** A service without a published port is reached at its first web address. Undefined if no proxy has the address. */
 export function entranceOf({ service, port: wanted, from }: RequestPath, swarm: Swarm): Entrance | undefined {
   const address = parseWebAddress(service);
   const port = publishedPorts(service, swarm).find(
@@ -129,7 +129,7 @@ export function routesOf(path: RequestPath, entrance: Entrance | undefined, swar
   };
 }
 
-/** Another swarm may publish the same port, and its answers say nothing about a service of this one. */
+/** The machines of the swarm under test. Another swarm may publish the same port, but its answers are irrelevant. */
 function testedMachines({ machines, world }: Swarm): readonly string[] {
   return machines.map(({ name }) => name).filter((name) => !isInOtherSwarm(world, name));
 }
@@ -154,7 +154,7 @@ function routesFrom(
   return routes.length > 0 ? { routes, machines: routes.length } : none(`no container of ${from} runs`);
 }
 
-/** A container that no other machine reaches, or that the managers have replaced, has no users. */
+/** Whether a container has no users: no other machine reaches it, or it was replaced and is partly cut off. */
 function isCutOff({ machine, task }: RunningContainer, swarm: Swarm): boolean {
   const isCutFrom = (other: string): boolean => !areLinked(swarm.world, machine, other);
   const others = testedMachines(swarm).filter((name) => name !== machine);
@@ -199,7 +199,7 @@ function usableMachines(service: string, { publishMode }: PortConfig, swarm: Swa
     .filter((name) => areLinked(world, clientName, name) && serves(name));
 }
 
-/** A machine that is cut off from a service behind the entry fails its health check too, unless all machines are. */
+/** Keeps the machines that reach the most of the service and its dependencies. Others would fail a health check. */
 function withoutCutOff(machines: readonly string[], { service }: Entrance, swarm: Swarm): readonly string[] {
   const { world } = swarm;
   if (!world.hasCutLink()) return machines;

@@ -57,7 +57,7 @@ const unlimited = Number.MAX_SAFE_INTEGER;
 
 type Until = (what: string, condition: () => boolean, limit: string) => void;
 
-/** Is told of each request or stream of a scenario. It returns a function to call when no more are sent. */
+/** Called when a scenario starts a request or a stream. Returns a function to call when the sending stops. */
 type OnSend = (options: TrafficOptions) => (() => void) | undefined;
 
 /** Sends single requests and streams of requests. */
@@ -74,7 +74,7 @@ export class RequestSender {
     this.#onSend = onSend;
   }
 
-  /** @param onLost called with the machine that sends, if it fails while the stream runs */
+  /** @param onLost called with the sending machine if that machine fails while the stream runs */
   traffic(given: TrafficOptions, onLost?: (host: string) => void): Traffic {
     checkTraffic('traffic', given);
     const { to, from, timeout = defaultTimeout, every, perSecond, keepAlive = false } = given;
@@ -139,7 +139,7 @@ export class RequestSender {
     };
   }
 
-  /** Like `send`, with the outcome as it is. @param http what a request to a port of a machine asks for */
+  /** Like `send`, but returns the raw outcome. @param http the HTTP request to send to a machine's port */
   sendHttp(to: string, given: RequestOptions, http?: HttpRequest): () => EndedRequest | undefined {
     checkRequest('request', given);
     const { from, timeout = defaultTimeout } = given;
@@ -201,8 +201,8 @@ export class RequestSender {
   }
 
   /**
-   * A client keeps the machine that its DNS server has named: a load balancer, or the first that takes
-   * requests now.
+   * Resolves a web address to one machine, as a DNS server would: a load balancer, or else the first machine that
+   * accepts requests now. The client keeps using that machine.
    */
   #originOfAddress(from: string | undefined, to: string): { readonly host: string; readonly target: Target } {
     const [swarm, address, path] = [this.#swarm, webAddress(to), { service: to }];

@@ -1,5 +1,5 @@
-// The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
-// While a request would end as a recent one did, it repeats that result and sends nothing.
+// The client for the conditions `responds` and `success`. It sends requests to a service on each route in turn. If a
+// request is forecast to end as a recent one did (request-forecast.ts), it repeats that result and sends nothing.
 //
 // The times and the routes of its requests follow from the virtual time, and not from when the client was created. So
 // a property and a measurement of one service see the same requests, although each has its own client.
@@ -25,8 +25,8 @@ import { ContainerTracker } from './running.ts';
 /**
  * - `steady`: one request per second.
  * - `outages`: as `steady`, but at the rate of `lab load` while requests fail or may begin to fail.
- * - `lossless`: always at that rate, and no result is repeated. A request that is in flight at a change may fail
- *   against its forecast.
+ * - `lossless`: always at that rate, and no result is repeated, because a request that is in flight during a change may
+ * fail despite its forecast.
  * - `all machines`: once per second, a batch with one request through each machine.
  */
 export type Pace = 'steady' | 'outages' | 'lossless' | 'all machines';
@@ -36,29 +36,29 @@ export const fastInterval = 100 * millisecond;
 const maxMachinesPerBatch = 20;
 /** In a large swarm, the pace `outages` sends up to this many requests in each fast interval. */
 const maxRequestsPerPoll = 4;
-/** For how long the result of one request is repeated at most. */
+/** The maximum time for which the result of one request is repeated. */
 const repeatTime = 15 * second;
 
 /** How the latest requests were spread over the swarm. */
 export type Spread = Omit<Routes, 'routes'>;
 
-/** What a client remembers, as plain data. */
+/** The state of a `ServiceClient`, as plain data. */
 export interface ServiceClientState {
   readonly client: ClientState;
-  /** The last one that the managers knew. A service responds without managers. */
+  /** The last entrance that the managers knew. It is kept because a service responds even without managers. */
   entrance?: Entrance | undefined;
   spread: Spread;
-  /** The services that send its requests, or that those pass. */
+  /** The services that send the requests, or that the requests pass through. */
   services: readonly string[];
   /** The requests whose results may be repeated. */
-  examples: Example[];
-  /** The number of faults, and the counts of the containers of `services`. */
+  examples: SampleRequest[];
+  /** A key made of the number of faults and the container counts of `services`, to detect changes. */
   situation: string;
   /** Until this virtual time, the pace `outages` is fast. */
   fastUntil: number;
 }
 
-interface Example {
+interface SampleRequest {
   readonly batch: Batch;
   readonly forecast: Forecast;
 }
@@ -82,7 +82,7 @@ export function sendEveryRequest(swarm: Swarm): void {
   setForecaster(swarm, () => undefined);
 }
 
-/** For the one observer of a swarm that counts all requests: those that are not sent leave no note. */
+/** Sets the swarm's only listener for repeated results. Those requests are not sent, so no note reports them. */
 export function onRepeatedResult(swarm: Swarm, listener: (hasFailed: boolean) => void): void {
   repeatListeners.set(swarm, listener);
 }
@@ -98,7 +98,7 @@ export function createServiceClientState(): ServiceClientState {
   };
 }
 
-function isBorneOut({ batch, forecast }: Example): boolean {
+function matchesForecast({ batch, forecast }: SampleRequest): boolean {
   return batch.open.size === 0 && (batch.failure === undefined) === (forecast.kind === 'served');
 }
 
@@ -111,8 +111,8 @@ export class ServiceClient {
   #routes: CurrentRoutes | undefined;
 
   /**
-   * @param onResult called when a batch has ended. It may not read the swarm.
-   * @param state in a copy of a world, that of the client in the original
+   * @param onResult called when a batch has ended. It must not read the swarm.
+   * @param state in a copy of a world, the state of the original's client
    */
   constructor(
     swarm: Swarm,
@@ -162,7 +162,7 @@ export class ServiceClient {
     if (this.#pace === 'outages') this.#state.fastUntil = this.#swarm.world.now + maxFailureGap;
   }
 
-  /** Faults often come at a round time. One microsecond more lets the client see them at once. */
+  /** Sets the alarm 1 µs after the next multiple of `interval`, to see faults at such round times immediately. */
   #setAlarm(interval: number): void {
     const { now } = this.#swarm.world;
     this.#client.setAlarm((Math.floor((now - 1) / interval) + 1) * interval + 1);
@@ -186,7 +186,7 @@ export class ServiceClient {
     }
   }
 
-  /** Enough to try each container through each machine so often that the failures of one pair make one outage. */
+  /** Enough to retry each machine and container pair within `maxFailureGap`, so that its failures form one outage. */
   #requestsPerPoll({ machines }: Spread): number {
     const containers = ContainerTracker.of(this.#swarm).count(this.#state.entrance?.service ?? '').total;
     const needed = Math.ceil((machines * containers * fastInterval) / maxFailureGap);
@@ -201,7 +201,7 @@ export class ServiceClient {
     const example = state.examples.find(
       (each) => this.#isCurrent(each) && equalData(each.forecast, forecast),
     );
-    if (example !== undefined && isBorneOut(example)) {
+    if (example !== undefined && matchesForecast(example)) {
       const { failure } = example.batch;
       this.#client.repeat(failure && { ...failure, target: route.target });
       repeatListeners.get(swarm)?.(failure !== undefined);
@@ -212,7 +212,7 @@ export class ServiceClient {
       state.examples = [...state.examples.filter((each) => this.#isCurrent(each)), { batch, forecast }];
   }
 
-  #isCurrent({ batch }: Example): boolean {
+  #isCurrent({ batch }: SampleRequest): boolean {
     const { now, struck } = this.#swarm.world;
     return batch.struck === struck && now - batch.sentAt < repeatTime;
   }

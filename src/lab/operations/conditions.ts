@@ -1,5 +1,5 @@
-// Operations on conditions: asserting one, waiting for one, and stating one as a property. Each takes the
-// condition as a whole or word by word.
+// Operations on conditions: asserting one, waiting for one, and stating one as a property. Each accepts the condition
+// as one string or as separate words.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import {
@@ -48,10 +48,10 @@ export interface Expectation {
   readonly description?: string;
 }
 
-/** The condition of each failed assertion or wait, for its report. A test runner would print a field of the error. */
+/** The condition of each failed assertion or wait, for its report. Not a field, which a test runner would print. */
 export const unmetConditions = new WeakMap<Error, ProbedCondition>();
 
-function unmet(error: Error, probed: ProbedCondition): Error {
+function withUnmetCondition(error: Error, probed: ProbedCondition): Error {
   unmetConditions.set(error, probed);
   return error;
 }
@@ -81,7 +81,7 @@ function noteStopping(
     session.properties.assertions.addCaveat(stoppingCaveat(text, condition.service));
 }
 
-/** The conditions whose words are too terse, or too wide, to show what was found. */
+/** Whether a condition's text does not show the value that was found, as with `web.running >= 2`. */
 function hidesValue(condition: Condition): boolean {
   if (condition.kind === 'running') return condition.comparison !== '=';
   return ['tasks', 'managers', 'failed'].includes(condition.kind);
@@ -97,7 +97,7 @@ function* inSwarmOf<R>(session: Session, words: readonly string[], fiber: Fiber<
   }
 }
 
-/** @returns the line of the assertion, which has held */
+/** @returns the text that reports the passed assertion */
 export function* expectCondition(
   session: Session,
   words: readonly string[],
@@ -144,7 +144,7 @@ function* assertCondition(
   const causes = isNegated ? [] : hiddenCauses(swarm, conditionIn(words, session), swarm.world.now);
   const message = `at ${formatTime(swarm.world.now)}: expected ${description}, but ${[found, ...causes].join('; ')}`;
   if (unavailable !== undefined) throw new NotTested(message);
-  throw unmet(new AssertionFailure(message), { condition: conditionIn(words, session), probe });
+  throw withUnmetCondition(new AssertionFailure(message), { condition: conditionIn(words, session), probe });
 }
 
 /** @throws WaitFailure at the timeout, or as soon as the condition can no longer become true */
@@ -182,10 +182,13 @@ function* awaitCondition(session: Session, words: readonly string[], limit: Wait
     return;
   }
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
-  throw unmet(new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason), {
-    condition,
-    probe,
-  });
+  throw withUnmetCondition(
+    new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason),
+    {
+      condition,
+      probe,
+    },
+  );
 }
 
 /** Adds a caveat if a condition is true only because it does not show a fault yet. */

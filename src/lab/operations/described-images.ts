@@ -1,5 +1,5 @@
-// The images that `lab image` has described, and the descriptions that came too late. A container keeps the behaviour that
-// it was created with.
+// Tracks the images that `lab image` has described, and the descriptions that came too late to take effect, because a
+// container keeps the behaviour that it was created with.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { type ImageBehaviour, imageName } from '../../simulation/model/images/image-behaviour.ts';
@@ -9,7 +9,7 @@ import type { Session } from '../session/session.ts';
 export class DescribedImages implements Feature {
   /** The images that were described since the world was created or loaded. */
   readonly names = new Set<string>();
-  /** The images that were described after their containers had started, and not used since, each with that virtual time. */
+  /** By image, the virtual time of a late description: the image had containers, and no new one has started since. */
   readonly late = new Map<string, number>();
   readonly #session: Session;
 
@@ -22,7 +22,7 @@ export class DescribedImages implements Feature {
     this.late.clear();
   }
 
-  /** A description of only the pull of an image, or of its one-off commands, is never late. */
+  /** Records a description. It is never late if it covers only the pull or the one-off commands of the image. */
   add(image: string, behaviour: ImageBehaviour): void {
     const { swarm } = this.#session;
     this.names.add(image);

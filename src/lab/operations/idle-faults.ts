@@ -1,5 +1,5 @@
-// Gives a workload a caveat for each of its own faults that changes nothing, such as the crash of a machine that is
-// off. The test fails if no other fault of the workload changes anything. A repair that changes nothing gets none.
+// Adds a caveat to a run for each "idle" fault of its script: one that changes nothing, such as the crash of a machine
+// that is off. The test fails if all the script's faults are idle. A repair that changes nothing gets no caveat.
 
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { listOf } from '../base/wording.ts';
@@ -10,9 +10,9 @@ import type { Session } from '../session/session.ts';
 export const idleFaultId = 'fault-hit-nothing';
 
 interface IdleFault {
-  /** The name of its `lab` command. */
+  /** The name of the fault's `lab` command. */
   readonly command: string;
-  /** The machines that it names. */
+  /** The machines that the fault names. */
   readonly hosts: readonly string[];
   /** Completes "changed nothing, because". */
   readonly reason: string;

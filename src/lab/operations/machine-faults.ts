@@ -1,4 +1,4 @@
-// Operations that inject and repair the faults of machines. If one machine is refused, none is changed.
+// Operations that inject and repair the faults of machines. If one of the machines is rejected, none is changed.
 
 import { machineNameServer } from '../../simulation/agent/network-files.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
@@ -33,7 +33,7 @@ export function restart(session: Session, targets: readonly string[], boot?: str
   else for (const host of hosts) session.swarm.faultLater({ kind: 'restart', host }, delay);
 }
 
-/** Scenarios pick machines at random, so one that is off is a caveat and no error. */
+/** A machine that is off causes a caveat and not an error, because scenarios pick machines at random. */
 export function pause(session: Session, targets: readonly string[]): void {
   const hosts = session.hosts(targets);
   const { world } = session.swarm;
@@ -46,7 +46,7 @@ export function pause(session: Session, targets: readonly string[]): void {
   );
 }
 
-/** Adds the caveat for a fault that changes none of its machines, because each is in that `state`. */
+/** Adds a caveat if a fault changes none of its machines. `state` describes them, such as `already off`. */
 function noteIfAll(
   session: Session,
   command: string,

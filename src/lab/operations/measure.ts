@@ -1,4 +1,4 @@
-// Operations on measurements: starting one, and finding one again.
+// Operations that start and look up measurements, which record the outages of a condition.
 
 import { equalData } from '../../simulation/model/equal.ts';
 import { failureWith } from '../base/failure.ts';
@@ -21,7 +21,7 @@ export function measure({ properties, swarm }: Session, words: readonly string[]
 
 /**
  * @param words a condition, or empty for any
- * @throws ScenarioFailure if there is none
+ * @throws ScenarioFailure if no measurement matches
  */
 export function findMeters({ properties, swarm }: Session, words: readonly string[]): readonly Meter[] {
   const { meters } = properties;

@@ -45,7 +45,7 @@ export function cut(session: Session, senders: Group, receivers: Group): void {
 }
 
 function cutLinks(session: Session, command: string, hosts: Group, faults: readonly Fault[]): void {
-  if (!faults.some((fault) => isHit(session, fault))) {
+  if (!faults.some((fault) => hasEffect(session, fault))) {
     const [reason, remedy] =
       hosts.length === 0
         ? ['its list of machines was empty', 'name at least one']
@@ -55,13 +55,13 @@ function cutLinks(session: Session, command: string, hosts: Group, faults: reado
   for (const fault of faults) inject(session, fault);
 }
 
-function isHit({ swarm }: Session, fault: Fault): boolean {
+function hasEffect({ swarm }: Session, fault: Fault): boolean {
   return recordOf(fault).count?.hits(fault, swarm.world) !== undefined;
 }
 
 /**
- * @param between default: every link is restored
- * @param and default: all other machines
+ * @param between one side of the links to restore. Default: every link is restored
+ * @param and the other side. Default: all other machines
  */
 export function heal(session: Session, between?: Group, and?: Group): void {
   if (between === undefined) {
@@ -74,7 +74,7 @@ export function heal(session: Session, between?: Group, and?: Group): void {
   inject(session, { kind: 'mend', from: other, to: one });
 }
 
-/** @returns the faults with which it has also changed the links of machines that a setting has added */
+/** @returns the extra faults that it injected for the links of machines that a setting has added */
 export function link(session: Session, between: Group, and: Group, given: LinkOptions): readonly Fault[] {
   const [one, other] = [machinesOf(session, between), machinesOf(session, and)];
   const settings = linkSettings(given);
@@ -89,8 +89,8 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
     const current = session.swarm.world.linkOf(from, to);
     return from === to || equalData({ ...current, ...settings }, current);
   };
-  // Settings that degrade nothing are a repair.
-  if (isHit(session, fault) && one.every((a) => other.every((b) => isSet(a, b) && isSet(b, a))))
+  // Settings that degrade nothing are a repair, and so get no caveat.
+  if (hasEffect(session, fault) && one.every((a) => other.every((b) => isSet(a, b) && isSet(b, a))))
     noteIdleFault(session, {
       command: 'link',
       hosts: [...one, ...other],
@@ -110,7 +110,7 @@ export function setPort(session: Session, target: string, port: string, kind: 'c
   const host = session.host(target);
   checkPort(port);
   const faults = firewallPorts(port).map((each): Fault => ({ kind, host, port: each }));
-  if (kind === 'close' && !faults.some((fault) => isHit(session, fault)))
+  if (kind === 'close' && !faults.some((fault) => hasEffect(session, fault)))
     noteIdleFault(session, {
       command: 'close-port',
       hosts: [host],
@@ -138,7 +138,7 @@ function machinesOf(session: Session, group: Group): Group {
   return session.hosts(group);
 }
 
-/** A computed group may be empty. The story then says so, in place of a fault that did not happen. */
+/** Whether the groups have links between them. If not, as with an empty group, adds a story line and a caveat. */
 function hasLinks(session: Session, command: string, groups: readonly Group[]): boolean {
   const isLinked = groups.filter(({ length }) => length > 0).length > 1 && new Set(groups.flat()).size > 1;
   if (isLinked) return true;

@@ -54,12 +54,12 @@ export function statusOf(session: Session): Status {
       update: updateStatus?.state,
     })),
   };
-  // An overview does not tell which service a check is about.
+  // Forget these reads, because a status overview does not show which service a failed check is about.
   forgetReads(world);
   return status;
 }
 
-/** The subject of an explanation of why a task or service is not on a node, or on any. */
+/** The `lab explain` subject for why a task or service is not on one node, or not on any node. */
 export function whyNotSubject(session: Session, first: string, second: string | undefined): string {
   if (second !== undefined) return `why-not ${session.machine(first)} for ${second}`;
   if (session.swarm.machines.some(({ name }) => name === first))

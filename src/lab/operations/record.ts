@@ -1,11 +1,11 @@
-// Records a figure of the user's own, which `swarmlab run` prints and compares.
+// Records a named number from the user's script, which `swarmlab run` prints and compares.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { number, text } from '../base/validate.ts';
 import type { Feature } from '../session/features.ts';
 import type { Session } from '../session/session.ts';
 
-/** The figures that the workload has recorded, in all worlds of the session. */
+/** The numbers that the script has recorded, in all worlds of the session. */
 export class Records implements Feature {
   readonly byName = new Map<string, number>();
 

@@ -135,7 +135,7 @@ export function setLoadBalancer(session: Session, name: string, given: LoadBalan
   return new LoadBalancer(session, name);
 }
 
-/** @param on default: every machine */
+/** @param on the machine to which the script applies. Default: every machine */
 export function defineImage(
   session: Session,
   name: string,
@@ -147,7 +147,7 @@ export function defineImage(
   parsed(`${JSON.stringify(name)} is not a valid image name, such as nginx:1.27`, name, parseImage);
   const { swarm } = session;
   const behaviour = imageBehaviour(script);
-  // An empty script only declares that the registry has the image, so that must be the image that was built.
+  // An empty script only declares that the registry has the image, so push the locally built image if there is one.
   const built =
     on === undefined && Object.keys(behaviour).length === 0 ? findUnpushed(swarm.world, name) : undefined;
   if (built) swarm.changeRegistry((state) => withPushed(state, name, { ...built.content, isDeclared: true }));

@@ -1,4 +1,4 @@
-// Operations that keep a copy of a world, and go back to it.
+// Operations that save a copy of a world, and restore it.
 
 import { text } from '../base/validate.ts';
 import type { Feature } from '../session/features.ts';
@@ -6,7 +6,7 @@ import type { Session } from '../session/session.ts';
 
 interface SavedWorld {
   readonly text: string;
-  /** In a clone with a seed, a world that is older than the clone continues with that seed. */
+  /** The seed with which the world continues. Set in a clone with a new seed, for worlds saved before the cloning. */
   readonly seed?: string;
 }
 
@@ -28,7 +28,7 @@ export function fork(session: Session, name: string): void {
   session.feature(SavedWorlds).byName.set(name, { text: session.save() });
 }
 
-/** @param read gives the saved session if no fork has the name */
+/** @param read returns the saved session if no fork has the name */
 export function loadWorld(session: Session, name: string, read: (name: string) => string): void {
   text('the world to load', name);
   const saved = session.feature(SavedWorlds).byName.get(name);

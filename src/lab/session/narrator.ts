@@ -1,4 +1,4 @@
-// What a session reports to the recorder of its chapters, beyond the events of its world.
+// The callbacks with which a session reports commands and captions to the recorder of chapters (see `lab say`).
 
 import { failureWith } from '../base/failure.ts';
 import { type Check, list, options, text } from '../base/validate.ts';
@@ -27,7 +27,7 @@ export interface Narrator {
   onCommand(machine: string, words: readonly string[]): OnResult;
   /** @param words the arguments of the command that has written the text, if there is one */
   onStderr(text: string, words: readonly string[] | undefined): void;
-  /** Called when a scenario starts to send requests. It calls the result when it stops. */
+  /** Called when a scenario starts to send requests. Returns a function that is called when the scenario stops. */
   onRequests(options: TrafficOptions): () => void;
   /** Called when `lab.raft` creates nodes outside the swarm. */
   onHarness(readLogs: () => readonly RaftLog[]): void;

@@ -31,7 +31,7 @@ export interface Terminal {
   readonly listFolder?: NonNullable<DockerHost['listFolder']>;
   readonly trees?: NonNullable<DockerHost['trees']>;
   /**
-   * @param kind what `lab` saves. On a real disk, it replaces only a file of that kind
+   * @param kind what `lab` saves. On a real disk, an existing file is replaced only if it is of that kind
    * @throws FileError
    */
   readonly writeFile: (path: string, text: string, kind?: 'plan' | 'session') => void;

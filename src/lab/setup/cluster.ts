@@ -217,7 +217,7 @@ export function resized(cluster: ClusterRequest, managers: number, workers: numb
   return { ...rest, managers, workers, ...(left.length > 0 && { nodes: Object.fromEntries(left) }) };
 }
 
-/** A cluster with other sizes, or with the settings of more machines. */
+/** Applies changes to a cluster. Entries of `nodes` are merged by machine name, and other fields are replaced. */
 export function withMachines(cluster: ClusterRequest, changes: Partial<ClusterRequest>): ClusterRequest {
   return { ...cluster, ...changes, ...(changes.nodes && { nodes: { ...cluster.nodes, ...changes.nodes } }) };
 }

@@ -37,7 +37,7 @@ type Misspelling<Word, Start extends string = ''> = Word extends `${infer Letter
       | Misspelling<Rest, `${Start}${Letter}`>
   : never;
 
-/** Any text can be the error of a pull, so only a misspelled keyword is a type error. */
+/** Makes a misspelled keyword a type error. Any other text is allowed, because it can be a pull's error message. */
 export type CheckedPull<Pull extends string> = Pull extends Misspelling<PullError> ? PullError : Pull;
 
 export interface ImageScript {
@@ -100,7 +100,7 @@ export interface ImageScript {
     readonly cpuPercent?: number;
     /** The CPU time of each request, such as `5ms`. Default: none. */
     readonly cpuPerRequest?: string;
-    /** It counts against the limit and the machine. Without it, stats show `4m` and nothing counts. */
+    /** The memory used. It counts against the limit and the machine. If absent, stats show `4m`, and none counts. */
     readonly memory?: string;
   };
   /** Lines that the program logs, once (`after` it starts) or repeatedly (`every`). */
@@ -234,7 +234,7 @@ function serveBehaviour({
   };
 }
 
-/** That of 1,000 CPUs. */
+/** The equivalent of 1,000 CPUs. */
 const maxCpuPercent = 100_000;
 
 function usageBehaviour({

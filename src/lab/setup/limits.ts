@@ -25,7 +25,7 @@ export function checkNewMachine({ world, machines }: Swarm, name: string): void 
 }
 
 /**
- * Each link that a fault changes takes memory.
+ * Limits the number of links that one fault changes, because each changed link takes memory.
  * @throws ScenarioFailure if there are too many
  */
 export function checkFaultSize(fault: Fault): void {

@@ -83,7 +83,7 @@ function membershipOf(state: SwarmTypes['state'] | undefined): Identity | Joinin
 /** The protocol ESP, in the form of a port. */
 export const espPort = '0/esp';
 
-/** What a firewall must admit before it sees the port of a message. @param now by the receiver's clock */
+/** The outer protocol that a firewall must admit to see a message's port. @param now the receiver's clock time */
 export function outerPortOf(
   body: SwarmTypes['body'],
   state: SwarmTypes['state'] | undefined,

@@ -36,7 +36,7 @@ export interface DockerHost {
   readonly input?: InputStream;
   /** @throws FileError with Go's message: `open x: no such file or directory` */
   readonly readFile: (path: string) => string;
-  /** The entries of a folder, sorted by name; undefined if it is none. Absent if the host has no folders. */
+  /** A folder's entries, sorted by name; undefined if the path is not a folder. Absent if the host has no folders. */
   readonly listFolder?: (path: string) => readonly FolderEntry[] | undefined;
   /** Absent if the host has no folders. */
   readonly trees?: FileTrees;

@@ -60,9 +60,9 @@ export interface Question {
   readonly service?: string | undefined;
   /** Which aspect of the service failed a check. `serving`: whether any task serves. Default: the number of its tasks. */
   readonly about?: 'data' | 'update' | 'requests' | 'serving' | 'surplus' | undefined;
-  /** How many tasks were expected at least. */
+  /** The minimum number of tasks that the check expected. Default: 1. */
   readonly atLeast?: number | undefined;
-  /** Where the last failed request broke. */
+  /** The hop of its route at which the last failed request failed. */
   readonly hop?: Hop | undefined;
 }
 
@@ -84,7 +84,7 @@ export function causeOf(swarm: SwarmState, question: Question): Cause | undefine
   if (quorum.kind === 'election') return ofService;
   const { loss, names, tasks, running, wanted } = ofService;
   const machines = lostMachines(scope, tasks[0]);
-  // Unavailable machines say more than how the last task has ended.
+  // Prefer unavailable machines as the reason, because they explain more than how the last task ended.
   const why: Loss | undefined = machines
     ? { kind: 'machine', task: tasks[0], times: 1, outages: machines.outages }
     : loss;
@@ -107,8 +107,9 @@ function withRoot(scope: ServiceScope, cause: ServiceCause): ServiceCause {
 }
 
 /**
- * Follows a need to the last service on the way that has no serving task. Undefined if the service at `address` serves.
- * @param via the services that have been passed, because services may need each other
+ * Follows the chain of dependencies from `address` to the last service that has no serving task. Undefined if the
+ * service at `address` serves.
+ * @param via the services visited so far, to detect dependency cycles
  */
 export function rootOf(
   scope: ServiceScope,
@@ -128,24 +129,24 @@ export function rootOf(
   );
 }
 
-/** The words with which a check or a query is about the managers. */
+/** Words that show that a check or query is about the managers. */
 const aboutManagers: readonly string[] = ['leader', 'quorum', 'converged'];
 
 /**
- * Finds a cause for a check or command that does not state its subject: the first problem of a service that `words`
- * name, or else a lost quorum if they are about the managers. Any other problem of the swarm explains nothing.
+ * Finds a cause for a check or command that does not state its subject: the first problem of a service named in
+ * `words`, or else a lost quorum if `words` are about the managers. Other problems are ignored as unrelated.
  */
 export function causeAmong(swarm: SwarmState, words: readonly string[]): Cause | undefined {
   const names = new Set(words.map((word) => word.replace(/=.*/, '')));
   const causes = [...names].flatMap((service) =>
     swarm.state()?.findByName('service', service) ? (causeOf(swarm, { service }) ?? []) : [],
   );
-  const isTrouble = (cause: Cause) =>
+  const isProblem = (cause: Cause) =>
     cause.kind === 'replaced' ? cause.loss.times > 1 : cause.kind !== 'unknown';
-  // While no manager runs, no name is known to be that of a service.
+  // While no manager runs, service names cannot be looked up, so any word may name a service.
   const needsManagers =
     swarm.state() === undefined ? names.size > 0 : aboutManagers.some((word) => names.has(word));
-  return causes.find(isTrouble) ?? (needsManagers ? quorumCause(swarm) : undefined);
+  return causes.find(isProblem) ?? (needsManagers ? quorumCause(swarm) : undefined);
 }
 
 /** Returns the first cause that applies to a service, or `unknown`. It does not consider the quorum. */
@@ -179,7 +180,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
   const closed = about === 'requests' ? closedPortOfService(scope, running) : undefined;
   if (closed) return { ...count, kind: 'not serving', how: 'port', closed };
   const how = about === 'requests' ? whyNotServing(scope, running) : undefined;
-  // While other tasks serve, a slot that stays empty fails no request.
+  // While other tasks serve, an empty slot does not make requests fail, so report the other reason.
   if (
     how &&
     how !== 'host port' &&
@@ -218,8 +219,8 @@ const permanentObstacles: readonly Obstacle['kind'][] = [
   'not retried',
 ];
 
-/** Most serious first. */
-const obstacles: readonly Obstacle['kind'][] = [
+/** All obstacle kinds, most serious first. */
+const obstaclesBySeverity: readonly Obstacle['kind'][] = [
   ...permanentObstacles,
   'not noticed',
   'paused',
@@ -269,7 +270,7 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[]): Shortfall | u
   ]).toSorted(
     byDescending(
       ([gap]) => isBlocked(gap),
-      ([{ obstacle }]) => -obstacles.indexOf(obstacle.kind),
+      ([{ obstacle }]) => -obstaclesBySeverity.indexOf(obstacle.kind),
       ([{ obstacle }]) => hasError(obstacle),
       ({ length }) => length,
     ),
@@ -297,7 +298,7 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[]): Shortfall | u
   };
 }
 
-/** A lost machine is first unavailable, and its tasks count as given up once it is back. */
+/** Whether two losses are of one kind. `machine` equals `given up`, which it becomes once the machine is back. */
 export function isSameEvent(one: Loss, other: Loss): boolean {
   const kindOf = ({ kind }: Loss): string => (kind === 'given up' ? 'machine' : kind);
   return kindOf(one) === kindOf(other);
@@ -420,7 +421,7 @@ function surplusOf(
   };
 }
 
-/** Undefined unless the task's agent has sent the stop signal, and waits for the container. */
+/** Describes a stop in progress. Undefined unless the agent has sent the stop signal and awaits the container. */
 function stopOf(scope: ServiceScope, slots: readonly Slot[], task: Task): Surplus['stop'] {
   const { swarm, service } = scope;
   if (agentWaitOf(swarm, machineOf(scope, task), task.id)?.kind !== 'stop') return undefined;
@@ -440,7 +441,7 @@ function stoppedUpdate(scope: ServiceScope, slots: readonly Slot[]): StoppedUpda
   if (state === undefined || state === 'updating' || state === 'completed') return undefined;
   const verdict = updateVerdictOf(scope.swarm, scope.service.id);
   const failure = verdict?.kind === 'exceeded' ? verdict : undefined;
-  // Only the updater knows why it has rolled back. A rollback that the user has requested is an update like any other.
+  // Only the updater's verdict shows that failures caused a rollback. Treat a user's rollback as a normal update.
   if (state !== 'paused' && state !== 'rollback_paused' && (!failure || verdict?.action !== 'rollback'))
     return state === 'rollback_started' ? undefined : { kind: 'update stopped' };
   const isOfUpdate = (task: Task): boolean => task.meta.createdAt >= startedAt;
@@ -450,7 +451,7 @@ function stoppedUpdate(scope: ServiceScope, slots: readonly Slot[]): StoppedUpda
   const hasFailed = (task: Task): boolean => hasEndedByItself(task) && isOfUpdate(task);
   const slot = slots.find((each) => each.some(hasFailed));
   const newest = slot && lossOf(scope, slot.slice(slot.findIndex(hasFailed)));
-  // A later task may have failed in another way, which has not stopped the update.
+  // If a later task failed in another way, report the counted task, because its failure stopped the update.
   const own = counted && hasFailed(counted) ? lossOf(scope, [counted]) : undefined;
   const loss = fault ?? (own === undefined || own.kind === newest?.kind ? newest : own);
   return { kind: 'update stopped', ...(loss && { loss }), ...(counted && failure && { failure }) };
@@ -472,7 +473,7 @@ function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
   return { allowed: names, outages: outagesOf(swarm, allowed), ...(typo && { typo }) };
 }
 
-/** The port that a service publishes, and on which its well-known image does not listen. */
+/** Finds a published port whose target port the service's well-known image does not listen on. */
 export function closedPortOfService(scope: ServiceScope, tasks: readonly Task[]): ClosedPort | undefined {
   for (const task of tasks.filter(shouldRun)) {
     const container = containerOf(scope, task);
@@ -494,7 +495,7 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
   const isBehindFirewall = (host: string): boolean =>
     [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port)) ||
     (receivesEsp(world.stateOf(host)) && world.isClosed(host, espPort));
-  // The routing mesh of any node can be the one that cannot reach a task.
+  // Check every node, because a request can enter the routing mesh at any of them.
   if (
     running.length > 0 &&
     scope.state
@@ -508,7 +509,7 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
   return hasHostPort && running.length < scope.state.list('node').length ? 'host port' : undefined;
 }
 
-/** A proxy on a manager can read the services again when the quorum returns, so it is not to blame. */
+/** Whether the proxy is to blame. One on a manager is not, because it can read the services once quorum returns. */
 function isFaultOfProxy({ state }: ServiceScope, { problem }: Hop, running: readonly Task[]): boolean {
   if (problem !== 'no manager') return problem === 'stale address' || problem === 'other network';
   return running.length > 0 && running.every(({ nodeId }) => state.get('node', nodeId)?.role === 'worker');

@@ -27,7 +27,7 @@ export interface QuorumCause {
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
   readonly absent: readonly AbsentMember[];
-  /** The tasks that the service of the question has lost, and that only a quorum can replace. */
+  /** The tasks that the service in question has lost, and that cannot be replaced without a quorum. */
   readonly stranded?: Stranded;
 }
 
@@ -35,7 +35,7 @@ export interface Stranded extends ServiceCount {
   /** The name of the first task. */
   readonly task: string;
   readonly loss: Loss;
-  /** Set if every machine that meets its constraints is unavailable, so that a quorum alone would not help. */
+  /** Set if all machines that meet the task's constraints are unavailable, so a quorum alone would not help. */
   readonly machines?: Pick<NoNode, 'allowed' | 'outages'>;
 }
 
@@ -57,19 +57,19 @@ export type ServiceCause = ServiceCount &
         readonly outages: readonly Outage[];
         readonly typo?: Typo;
       }
-    /** `lost` is a new task for which the updater waits, although its machine is unavailable. */
+    /** An update is in progress. `lost` is set if the updater waits for a new task on an unavailable machine. */
     | {
         readonly kind: 'updating';
       }
     | StoppedUpdate
-    /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
+    /** Containers run, but requests fail. `loopback`: they listen only on 127.0.0.1. `balancer`: an external one. */
     | {
         readonly kind: 'not serving';
         readonly how: 'loopback' | 'early' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
       }
-    /** Its published port leads to one on which its well-known image does not listen. */
+    /** The service's well-known image does not listen on the target of the published port. */
     | { readonly kind: 'not serving'; readonly how: 'port'; readonly closed: ClosedPort }
-    /** A proxy has no way to its tasks. If the proxy cannot read the services, it is the service itself. */
+    /** A proxy cannot reach the service's tasks, or the service is itself a proxy that cannot read the services. */
     | { readonly kind: 'not serving'; readonly how: 'proxy'; readonly hop: Hop }
     /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
@@ -78,11 +78,11 @@ export type ServiceCause = ServiceCount &
     | { readonly kind: 'unknown' }
   );
 
-/** The last update is paused, was rolled back, or is being rolled back for its failures. `loss` is why its task has failed. */
+/** The last update is paused, was rolled back, or is rolling back after failures. `loss` is why its task failed. */
 export interface StoppedUpdate {
   readonly kind: 'update stopped';
   readonly loss?: Loss;
-  /** Absent if the leader that has decided it is gone. */
+  /** The failure that stopped the update. Absent if the leader that counted it is gone. */
   readonly failure?: CountedFailure;
 }
 
@@ -104,9 +104,9 @@ export interface ServiceCount {
   readonly hasWindow?: true;
   /** The updater's verdict, if tasks of the last update fail and Swarm does not roll it back. */
   readonly noRollback?: UpdateVerdict | undefined;
-  /** The task on a lost machine that the updater waits for. */
+  /** The new task that the updater waits for, although its machine is unavailable. */
   readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
-  /** The services through which it needs `cause.service`, and why that service does not serve. */
+  /** The root cause: why a dependency does not serve. `via` lists the services between this one and that one. */
   readonly root?: { readonly via: readonly string[]; readonly cause: ServiceCause };
 }
 
@@ -125,13 +125,13 @@ export interface Shortfall {
   readonly other?: { readonly loss: Loss; readonly names: readonly string[] } | undefined;
 }
 
-/** All replicas ran on one machine or in one zone, although others could have run some. */
+/** All replicas ran on one machine or in one zone, although other machines or zones could have run some. */
 export interface Crowding {
   /** That machine or zone. */
   readonly place: string;
   /** Set if the place is a zone: its label, such as `node.labels.zone`. */
   readonly descriptor?: string;
-  /** `preference`: a placement preference divides by zones, and not by machines. `no preference`: none spreads by zones. */
+  /** `preference`: a placement preference spreads by zone, not by machine. `no preference`: nothing spreads by zone. */
   readonly why: 'start-first' | 'preference' | 'no preference' | 'never moved';
 }
 
@@ -143,16 +143,16 @@ export interface Surplus {
   readonly name: string;
   readonly machine: string;
   /**
-   * `given up`: the managers want it stopped. `one slot`: they want two tasks of one slot to run. `revived`: its agent
-   * has reported its end, and it was started again.
+   * `given up`: the managers want the task stopped. `one slot`: they want two tasks of one slot to run. `revived`: the
+   * agent has reported that the task ended, but its container was started again.
    */
   readonly why: 'start-first' | 'given up' | 'one slot' | 'revived';
   readonly isCutOff: boolean;
-  /** Set if the container has had its stop signal. `grace` is in microseconds. */
+  /** Set if the container has been sent its stop signal. `grace` is in microseconds. */
   readonly stop?: { readonly grace: number; readonly hasOutlastedWait: boolean };
 }
 
-/** A manager whose task reports wait behind one that it sent to a lost leader (R-R243). */
+/** A "silent" manager: its task status reports are queued behind a report that it sent to a lost leader (R-R243). */
 export interface Silence {
   readonly machine: string;
   readonly oldLeader: string;
@@ -169,18 +169,18 @@ export interface UnreportedTask extends Silence {
 /** Why a task has ended. `times` counts the consecutive tasks of its slot that ended in the same way. */
 export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
-  /** `out of memory`: by itself, as at its own limit. A full machine is a `lack`. */
+  /** `out of memory`: the container alone is the cause, as at its memory limit. A full machine is a `lack`. */
   | { readonly kind: 'node left' | 'out of memory' | 'killed' }
-  /** `by` is absent if the update that has stopped the task is being rolled back, and so its settings are gone. */
+  /** An update stopped the task. `by` is absent if that update is being rolled back, because its settings are gone. */
   | { readonly kind: 'update'; readonly by?: Rollout }
   /** Its machine lacks the image, and the registry is down. `before`: the loss of the last task that had an image. */
   | { readonly kind: 'registry'; readonly before: Loss | undefined }
   | { readonly kind: 'exit'; readonly code: number }
-  /** Its well-known image does not start with its settings. */
+  /** The task's well-known image refuses to start with the task's settings. */
   | { readonly kind: 'refusal'; readonly refusal: StartRefusal }
-  /** The task was stopped for a reason that no longer applies. `restart`: of its machine or engine. */
+  /** The task was stopped for a reason that no longer applies. `restart`: its machine or engine restarted. */
   | { readonly kind: 'given up'; readonly machine: string; readonly why?: 'node down' | 'drain' | 'restart' }
-  /** The leader has taken over an update, and has stopped the task before its successor ran. */
+  /** A new leader has taken over an update, and has stopped the task before its successor ran. */
   | { readonly kind: 'new leader'; readonly leader: string }
   /** Its program has exited, because it could not reach a service that it needs. */
   | { readonly kind: 'dependency'; readonly address: string }
@@ -188,7 +188,7 @@ export type Loss = { readonly task: Task; readonly times: number } & (
       readonly kind: 'unhealthy';
       readonly command: string;
       readonly mistake?: TestMistake;
-      /** Set if the check would have passed with more time. */
+      /** The check's start period. Set only if the check would have passed with more time. */
       readonly shortStartPeriod?: number;
       /** The address that its program was waiting for. */
       readonly lacks?: string | undefined;
@@ -237,7 +237,7 @@ export interface NoNode {
   readonly kind: 'no node';
   /** The scheduler's error message. */
   readonly error: string;
-  /** What the available machines lack. `places`: a host port or the replicas per node limit the tasks. */
+  /** What the available machines lack. `places`: a host port or the maximum of replicas per node is the limit. */
   readonly lacks?: 'resources' | 'places' | 'platform';
   /** If they lack resources: what the scheduler counts as unreserved on each available machine. */
   readonly rooms?: readonly {
@@ -260,7 +260,7 @@ export interface Typo {
   readonly host?: string;
 }
 
-/** `failing`: its manager cannot start, so Docker restarts its swarm node again and again. */
+/** `failing`: the machine's manager cannot start, so Docker keeps restarting its swarm node. */
 export type MachineState = 'off' | 'stopped' | 'frozen' | 'locked' | 'failing' | 'cut off';
 
 /**

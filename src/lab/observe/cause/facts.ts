@@ -1,5 +1,5 @@
-// Lists the facts that a cause rests on, most important first. `lab explain` finds the command or fault that made
-// each of them true (explain/origins/fact-origins.ts).
+// Lists the facts behind a cause (cause.ts), most important first. `lab explain` finds each fact's "origin": the
+// command or fault that made it true (explain/origins/fact-origins.ts).
 //
 // For example, db is pinned to worker1 by a label, and has no node. The facts are its constraint, and for every
 // node the reason why it does not qualify. Only worker1 has ever had the label, so only its removal is an origin.
@@ -38,7 +38,7 @@ export type Fact =
       readonly nodeId: string;
       readonly host: string;
     }
-  /** The nodes that have met these constraints do so no longer, or were removed. */
+  /** Nodes that once met these constraints no longer meet them, or were removed. */
   | {
       readonly kind: 'nodes excluded';
       readonly among: readonly string[];
@@ -85,7 +85,7 @@ export function quorumFacts({ group, absent }: Votes): readonly Fact[] {
   ];
 }
 
-/** Empty if nothing is wrong, or if only the history can tell what is. */
+/** Empty if nothing is wrong, or if the problem can be found only in the history. */
 export function serviceFacts(scope: ServiceScope, cause: ServiceCause): readonly Fact[] {
   const { service } = scope;
   switch (cause.kind) {
@@ -178,7 +178,7 @@ export function gapFacts(scope: ServiceScope, { task, loss, obstacle }: Gap): re
 
 export function lossFacts(scope: ServiceScope, loss: Loss): readonly Fact[] {
   const { task } = loss;
-  // After a rollback, the task has settings that the service has no longer.
+  // Use the task's own spec, because after a rollback the service no longer has those settings.
   const service = { ...scope.service, spec: { ...scope.service.spec, task: task.spec } };
   const ended: Fact = { kind: 'task ended', task };
   const node = scope.state.get('node', task.nodeId);
@@ -217,7 +217,7 @@ function dependencyFacts(scope: ServiceScope, address: string): readonly Fact[] 
   const { cause } = rootOf(scope, address) ?? {};
   if (cause === undefined) return [settingFact(scope.service, 'networks'), settingFact(service, 'networks')];
   const root = { ...scope, service: cause.service };
-  // Services may need each other, and then none of them is the root.
+  // If that service lacks a dependency too, the dependencies may form a cycle, which has no root.
   const waitsToo = slotsOf(root)
     .flat()
     .some((task) => containerOf(root, task)?.lacks !== undefined);
@@ -244,8 +244,8 @@ export function eligibilityFacts(
   nodes = state.list('node'),
   { constraints } = service.spec.task.placement,
 ): readonly Fact[] {
-  // A paused or drained node takes no new task, whatever has happened to its machine. But a node that was drained
-  // after its machine had failed still has the task that the service has lost.
+  // A paused or drained node takes no new task, so the state of its machine is usually irrelevant. It does matter if
+  // the node was drained after the machine failed, because the node then still has the service's lost task.
   const allowed = nodes.filter((node) => meetsConstraints(constraints, node));
   const dependsOnMachine = (node: Node): boolean =>
     node.spec.availability === 'active' ||
@@ -265,7 +265,7 @@ export function eligibilityFacts(
   ];
 }
 
-/** The conditions of the scheduler's filters that are false for a pending task. */
+/** The facts that make the scheduler's filters reject every node for a pending task. */
 export function placementFacts(scope: ServiceScope, task: Task, isBesideOldTask: boolean): readonly Fact[] {
   const { state } = scope;
   const { reservations, placement } = task.spec;
@@ -302,8 +302,8 @@ export function placementFacts(scope: ServiceScope, task: Task, isBesideOldTask:
 }
 
 /**
- * The settings by which the scheduler has rejected a node, each with a test for the services that use up the
- * same thing. The task's error is the only place where Swarm keeps the scheduler's reasons.
+ * The settings for which the scheduler rejected nodes, each with a predicate for services that compete for the same
+ * resource. They are parsed from the task's error, the only place where Swarm keeps the scheduler's reasons.
  */
 function contestedSettings({
   status: { err },

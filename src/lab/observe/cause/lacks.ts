@@ -1,5 +1,5 @@
-// What the machine of a failed task lacks, and which machines have it. Many outages begin when a task moves to a
-// machine without a file, an image, credentials or memory. A machine without a label gets no task (obstacles.ts).
+// Finds what the machine of a failed task lacks, and which machines have it. Many outages begin when a task moves to a
+// machine without a file, an image, credentials or memory. For missing labels, see obstacles.ts.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { findImage, imageIdOf } from '../../../simulation/agent/local-images.ts';
@@ -21,17 +21,17 @@ import { findUnpushed, isNeverPushed, type UnpushedImage } from '../unpushed.ts'
 import { containerOf, machineOf, type ServiceScope } from './slots.ts';
 
 export type Lack = { readonly machine: string } & (
-  | (Held & { readonly kind: 'path'; readonly path: string })
-  | (Held & { readonly kind: 'credentials' })
-  | (Held & { readonly kind: 'image'; readonly unpushed?: UnpushedImage })
+  | (WithHolders & { readonly kind: 'path'; readonly path: string })
+  | (WithHolders & { readonly kind: 'credentials' })
+  | (WithHolders & { readonly kind: 'image'; readonly unpushed?: UnpushedImage })
   /** The user's own registry lacks the image, and no machine has built it. */
-  | (Held & { readonly kind: 'push' })
-  /** `users`: the killed task first, and then the others that the machine is to run, the largest first. */
+  | (WithHolders & { readonly kind: 'push' })
+  /** `users`: the killed task, followed by the other tasks that should run on the machine, largest first. */
   | { readonly kind: 'memory'; readonly bytes: number; readonly users: readonly MemoryUser[] }
 );
 
-interface Held {
-  /** The machines that have it, also if they are off. For `credentials`, those that have the image already. */
+interface WithHolders {
+  /** The machines that have the missing thing, even if they are off. For `credentials`, the thing is the image. */
   readonly holders: readonly string[];
 }
 
@@ -43,7 +43,7 @@ export interface MemoryUser {
   readonly earlier?: { readonly task: Task; readonly machine: string };
 }
 
-/** Undefined unless the task has ended for something that its machine lacks. */
+/** Undefined unless the task failed because its machine lacks something. */
 export function lackOf(scope: ServiceScope, task: Task): Lack | undefined {
   const machine = machineOf(scope, task);
   if (machine === '') return undefined;
@@ -54,7 +54,7 @@ export function lackOf(scope: ServiceScope, task: Task): Lack | undefined {
   return task.status.err.startsWith('No such image: ') ? imageLack(scope.swarm, task, machine) : undefined;
 }
 
-/** The path that Docker's error names. */
+/** The missing mount source that the task's error names, if any. */
 export function missingSourceOf({ status: { err } }: Task): string | undefined {
   const found =
     /bind source path does not exist: (.*)$/.exec(err) ??
@@ -76,7 +76,7 @@ function imageLack(swarm: SwarmState, { spec }: Task, machine: string): Lack | u
   const unpushed = findUnpushed(swarm.world, image);
   if (unpushed !== undefined) return { kind: 'image', machine, holders, unpushed };
   if (isNeverPushed(swarm.world, image)) return { kind: 'push', machine, holders };
-  // A scripted error says more, and a registry that was down has the image.
+  // Report no lack if the pull failed with a scripted error or because the registry was down. Those explain more.
   return holders.length > 0 && isMissingInRegistry(swarm, machine, image)
     ? { kind: 'image', machine, holders }
     : undefined;
@@ -89,9 +89,9 @@ export function isMissingInRegistry({ world }: SwarmState, machine: string, imag
   return pull?.kind === 'denied' || pull?.kind === 'unknown';
 }
 
-type Stored = Pick<NodeMemory, 'volumes' | 'images'>;
+type StoredData = Pick<NodeMemory, 'volumes' | 'images'>;
 
-function holdersOf(swarm: SwarmState, has: (stored: Stored) => boolean): readonly string[] {
+function holdersOf(swarm: SwarmState, has: (stored: StoredData) => boolean): readonly string[] {
   const { world } = swarm;
   return world
     .hostNames()
@@ -101,8 +101,8 @@ function holdersOf(swarm: SwarmState, has: (stored: Stored) => boolean): readonl
     .sort(compareStrings);
 }
 
-function onDisk({ world }: SwarmState, host: string): Stored {
-  const stored: Stored = { volumes: new Map(), images: new Map() };
+function onDisk({ world }: SwarmState, host: string): StoredData {
+  const stored: StoredData = { volumes: new Map(), images: new Map() };
   for (const record of diskContent(world.hostOf(host).disk).flatMap(([, records]) => records)) {
     if (record.kind === 'volume') stored.volumes.set(record.name, new Map(record.entries));
     if (record.kind === 'image') stored.images.set(imageIdOf(record.image.digest), record.image);
@@ -115,7 +115,7 @@ function memoryLack(scope: ServiceScope, task: Task, machine: string, killed: Co
   const daemon = swarm.memoryOf(machine)?.daemon;
   if (!daemon || killed.behaviour.run?.kind === 'out-of-memory' || exceedsMemoryLimit(daemon, killed))
     return undefined;
-  // Tasks that kill each other in turns are seldom running at the same time, so those that wait to start count too.
+  // Count tasks that wait to start too, because tasks that OOM-kill each other in turn seldom run at the same time.
   const others = state
     .tasksOfNode(task.nodeId)
     .filter((each) => shouldRun(each) && !isSameSlot(each, task))

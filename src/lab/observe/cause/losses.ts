@@ -1,5 +1,5 @@
-// Why a task has ended, or was told to stop: its "loss". The orchestrator and the agent say why, as long as they
-// remember it (cluster/waits.ts).
+// Determines a task's "loss": why it ended or was told to stop. The reason comes from the orchestrator and the agent,
+// as long as they still have it in memory (cluster/waits.ts).
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import {
@@ -42,7 +42,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     if (reason === 'update') return updateLoss(scope, task);
     const loss = machineLoss(scope, task) ?? faultLoss(scope, task);
     if (loss !== undefined) return loss;
-    // The leader that knew the reason is gone.
+    // The leader that knew the reason is gone, so infer an update from the task's outdated spec.
     if (!shouldRun(task) && !equalData(task.spec, scope.service.spec.task)) return updateLoss(scope, task);
     if (!shouldRun(task) || container === undefined)
       return { ...base, kind: 'given up', machine: machineOf(scope, task) };
@@ -89,7 +89,7 @@ function updateLoss({ service }: ServiceScope, task: Task): Loss {
   };
 }
 
-/** Whether a program that exits with 0 runs at intervals, by a restart delay above the default. */
+/** Whether the program is a periodic job: it exits with 0, and its restart delay is above the default. */
 export function isPeriodic(loss: Loss): boolean {
   return (
     loss.kind === 'exit' && loss.code === 0 && (loss.task.spec.restart?.delay ?? 0) > defaultRestartDelay

@@ -1,11 +1,11 @@
-// Finds the service that another service waits for. For example, front exits without api, and api exits without db.
-// cause-of.ts follows these needs to db, whose cause is the root of all three.
+// Helpers to find the service that another service depends on. For example, front exits without api, and api exits
+// without db. cause-of.ts follows these dependencies to db, whose problem is the root cause for all three.
 
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { Loss, Obstacle, ServiceCause } from './cause.ts';
 
-/** The address that a task waits for, or without which it has ended. */
+/** The address that a task is waiting for, or that it could not reach before it ended. */
 export function missingAddress({
   loss,
   obstacle,
@@ -18,7 +18,7 @@ export function missingAddress({
   return loss?.kind === 'unhealthy' ? loss.lacks : undefined;
 }
 
-/** The address that the tasks of a service lack, according to its cause. */
+/** The address that a service's tasks cannot reach, according to the service's cause. */
 export function missingAddressOf(cause: ServiceCause): string | undefined {
   return missingAddress({
     loss: 'loss' in cause ? cause.loss : undefined,

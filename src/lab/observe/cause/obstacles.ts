@@ -1,5 +1,5 @@
-// A slot in which no task serves has a "gap", which consists of the "loss" (why the last task ended, losses.ts) and the
-// "obstacle" (why the next task does not serve yet).
+// Examines one slot of a service. A slot in which no task serves has a "gap", which consists of the "loss" (why the
+// last task ended, losses.ts) and the "obstacle" (why the next task does not serve yet).
 //
 // For example, worker1 crashes with web.2. At first the loss is the machine, and the obstacle is that the
 // managers have not noticed. Then the loss stays, and the obstacle becomes the restart delay, the start, and
@@ -54,7 +54,7 @@ export function gapOf(
   const { task = slot[0], obstacle = restartObstacle(scope, task) } = obstacles[0] ?? {};
   // With these obstacles, `task` itself is the lost task. With any other, its predecessor is.
   const isLost = ['not noticed', 'undecided', 'not restarted'].includes(obstacle.kind);
-  // A start-first update can leave an older task in the slot that is still on its way to serve.
+  // A start-first update can leave an older task in the slot that is still starting, and so is not lost.
   const hasBeenLost = (old: Task): boolean =>
     !shouldRun(old) || !['starting', 'health check'].includes(ownObstacleOf(scope, old, slot)?.kind ?? '');
   const older = slot.slice(slot.indexOf(task) + 1).filter(hasBeenLost);
@@ -72,7 +72,7 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   return oldTaskId === undefined || own.kind !== 'starting' ? own : { kind: 'starting', step: 'old task' };
 }
 
-/** The same without the waits of the restart supervisor, which run beside the preparation of the task. */
+/** Like `obstacleOf`, but ignores the restart supervisor's waits, which overlap with the preparation of the task. */
 export function ownObstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | undefined {
   const { state, err } = task.status;
   const container = containerOf(scope, task);
@@ -118,13 +118,13 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
   return { kind: 'program starts', time: container.behaviour.serves?.after ?? 0 };
 }
 
-/** Whether a task without a replacement may still get one. */
+/** The obstacle of a task that has no replacement: either its restart was refused, or it may still get one. */
 export function restartObstacle({ swarm }: ServiceScope, task: Task): Obstacle {
   const refusal = restartRefusalOf(swarm, task);
   return refusal ? { kind: 'not restarted', refusal } : { kind: 'undecided' };
 }
 
-/** Whether a host port is held by the task that this one replaces, whose available machine is about to release it. */
+/** Whether a task waits for a host port that its predecessor, on an available machine, is about to release. */
 function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): boolean {
   const hasLiveOldTask = slot
     .flatMap(({ id }) => state.get('task', id) ?? [])
@@ -137,7 +137,7 @@ function awaitsOwnPort({ swarm, state }: ServiceScope, task: Task, slot: Slot): 
   return hasLiveOldTask && rejectionsIn(task.status.err).some(({ filter }) => filter === 'host ports');
 }
 
-/** Leaves out the old entry of a machine that has joined again. That entry is down, but the machine is not. */
+/** All nodes except the old entries of machines that have rejoined. Such an entry is down, but its machine is not. */
 function currentNodes({ swarm, state }: ServiceScope): readonly Node[] {
   const isOldEntry = (node: Node) =>
     hasLeft(swarm, hostOf(swarm, node), node.id) &&
@@ -152,7 +152,7 @@ function machinesAmong(swarm: SwarmState, allowed: readonly Node[]): Pick<NoNode
   };
 }
 
-/** The machines that may run a replacement of a task, if none of them is available. */
+/** The machines that could run a task's replacement. Undefined unless all of them are unavailable. */
 export function lostMachines(scope: ServiceScope, { nodeId, slot }: Task): Stranded['machines'] {
   const { constraints } = scope.service.spec.task.placement;
   // The task of a global service has no slot, and is replaced only on its own node.

@@ -1,18 +1,18 @@
-// Chooses the cause of an outage from the causes that it had at regular times. No single moment will do: when a
-// limit ends, a service that has waited for its machine for a minute may just be starting.
-// Every run reads these causes, so that a sweep can group its failures.
+// Chooses one cause for an outage from "readings": causes sampled at regular intervals. A single reading can mislead:
+// when a time limit ends, a service that has waited a minute for its machine may just be starting.
+// Every run takes these readings, so that a sweep over many seeds can group its failures by cause.
 
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import type { Cause, Shortfall } from './cause.ts';
 import { isBlocked, isSameEvent } from './cause-of.ts';
 
-/** Undefined for a moment at which nothing explains why the condition is false. */
+/** The cause at one moment. Undefined if nothing explains why the condition is false at that moment. */
 export type Reading = Cause | undefined;
 
 /**
- * The cause that the most readings have. Of those readings, it returns the latest with the fewest running tasks.
- * @param given at equal intervals, oldest first
+ * Finds the most frequent cause. Of the readings with that cause, returns the latest with the fewest running tasks.
+ * @param given the readings to choose from, taken at equal intervals, oldest first
  * @param all the readings of the whole outage
  */
 export function longestCause(given: readonly Reading[], all = given): Cause | undefined {
@@ -21,23 +21,23 @@ export function longestCause(given: readonly Reading[], all = given): Cause | un
   const [longest] = groupsOf(readings.toReversed(), phaseOf).toSorted(
     byDescending(
       ([{ kind }]) => kind !== 'unknown',
-      // A finished replacement is only history, which a condition with a window goes on seeing.
+      // Rank finished replacements low: they are in the past, although a condition with a time window still fails.
       ([{ kind }]) => kind !== 'replaced',
-      // That an update is in progress says less than how its requests have failed.
+      // If requests failed, how they failed explains more than the fact that an update is in progress.
       ([{ kind }]) => kind !== 'updating' || !hasFailedRequests,
       ({ length }) => length,
     ),
   );
   const [worst] = longest?.toSorted(byDescending((each) => ('running' in each ? -each.running : 0))) ?? [];
   if (worst?.kind !== 'shortfall' || worst.obstacle.kind === 'no node') return worst;
-  // Later readings no longer show where the replicas ran, or that a machine which has returned was away.
+  // Take details from earlier readings. Later ones do not show where the replicas ran, or that a machine was down.
   const earlier = readings.flatMap((each) =>
     each.kind === 'shortfall' && each.service.id === worst.service.id ? each : [],
   );
   const crowding = earlier.find((each) => each.crowding !== undefined)?.crowding;
-  // The loss is what went wrong first, unless the tasks keep ending in one way.
+  // Report the first loss, unless the tasks are in a crash loop.
   const first = earlier.find(({ names, loss }) => loss && names.some((name) => worst.names.includes(name)));
-  // Once the registry is back, only the error of the last failed pull is left.
+  // Once the registry is back, readings show only the error of the last pull, so prefer one that blames the registry.
   const pull =
     worst.loss?.kind === 'error' ? earlier.findLast(({ loss }) => loss?.kind === 'registry') : undefined;
   const loss = (isCrashLoop(worst) ? pull : first)?.loss ?? worst.loss;
@@ -50,35 +50,35 @@ export function longestCause(given: readonly Reading[], all = given): Cause | un
 }
 
 /**
- * A brief state is no cause if the condition is false for most of the outage, before or after that state, without
- * anything wrong. The exception is a condition that counts requests, whose window goes on seeing that state.
+ * Drops readings of a brief problem if nothing is wrong for most of the outage, because that problem is then not the
+ * cause. They are kept for a condition that counts requests over a time window, which a brief problem can make fail.
  */
 function withoutBriefStates(readings: readonly Reading[]): readonly Cause[] {
-  const isTrouble = (each: Reading): boolean =>
+  const isProblem = (each: Reading): boolean =>
     each !== undefined && each.kind !== 'unknown' && each.kind !== 'replaced';
-  // A calm period that is longer than half of the outage includes its middle.
+  // A period without problems that covers more than half of the outage must include its middle.
   const middle = Math.floor(readings.length / 2);
-  const start = readings.slice(0, middle).findLastIndex(isTrouble) + 1;
-  const end = readings.findIndex((each, i) => i >= middle && isTrouble(each));
+  const start = readings.slice(0, middle).findLastIndex(isProblem) + 1;
+  const end = readings.findIndex((each, i) => i >= middle && isProblem(each));
   const calm = readings.slice(start, end < 0 ? undefined : end);
   const isMostlyCalm = 2 * calm.length > readings.length && !calm.some((each) => each && 'hasWindow' in each);
   return (isMostlyCalm ? calm : readings).filter((each) => each !== undefined);
 }
 
-/** Without an update, a task would still run although the registry is down. Swarm soon deletes that task's record. */
+/** Finds the update that stopped a task while the registry was down. Only early readings still have that task. */
 function updateBefore(readings: readonly Reading[]): Shortfall['other'] {
   const first = readings.find((each) => each?.kind === 'shortfall');
   const loss = first?.loss?.kind === 'registry' ? first.loss.before : first?.loss;
   return first && loss?.kind === 'update' ? { loss, names: first.names } : undefined;
 }
 
-/** The cause of an outage that goes on. If its last cause will not pass by itself, that one takes the most time. */
+/** The cause of an ongoing outage. Prefers the last cause if it will not go away, because it will last longest. */
 export function causeOfOpenOutage(readings: readonly Reading[]): Cause | undefined {
   const last = readings.at(-1);
   return last !== undefined && isLasting(last) ? last : longestCause(readings);
 }
 
-/** False for a step of a recovery, such as an election, a restart delay or an update in progress. */
+/** Whether a cause persists. False for a step of a recovery, such as an election, a restart delay or an update. */
 export function isLasting(cause: Cause): boolean {
   if (!('service' in cause)) return cause.kind === 'no quorum';
   if (cause.kind === 'shortfall') return isBlocked(cause);
@@ -107,7 +107,7 @@ export function causeKeyOf(cause: Cause): string {
   return `${cause.service.spec.name} ${cause.kind === 'replaced' ? 'shortfall' : cause.kind} ${obstacle}`;
 }
 
-/** Equal for the readings of one phase. The restart delays and starts of a crash loop are one phase. */
+/** A key that is equal for all readings of one phase. The restart delays and starts of a crash loop are one phase. */
 function phaseOf(cause: Cause): unknown {
   if (!('service' in cause)) return [cause.kind];
   if (cause.kind === 'not serving') return [cause.service.id, cause.kind, cause.how];

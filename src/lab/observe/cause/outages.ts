@@ -29,7 +29,7 @@ export function hostOf({ world }: SwarmState, node: Node | undefined): string {
 
 /**
  * Returns the nodes that cannot take a task, grouped by the reason.
- * @param isForNewTask the task is not placed yet, so a paused node cannot take it, although it keeps its own tasks
+ * @param isForNewTask whether the task is not placed yet. A paused node keeps its tasks, but takes no new one.
  */
 export function outagesOf(
   swarm: SwarmState,
@@ -63,8 +63,8 @@ export function outagesOf(
 }
 
 /**
- * Whether the machine of a drained or paused node is unavailable too, and does not return by itself. That matters only
- * if no node is active, because the repair of an active node's machine would be enough.
+ * Whether a drained or paused node's machine is also unavailable, and will not restart by itself. False if any allowed
+ * node is active, because repairing that node's machine would be enough.
  * @param allowed the nodes that meet the constraints
  */
 export function hasSecondObstacle(swarm: SwarmState, node: Node, allowed: readonly Node[]): boolean {
@@ -91,7 +91,7 @@ function availabilityOutage({ spec }: Node): Outage['state'] | undefined {
   return spec.availability === 'drain' ? 'drained' : 'paused';
 }
 
-/** The machines of some outages, each once. */
+/** The distinct machines of the outages. */
 export function machinesIn(outages: readonly Outage[]): readonly string[] {
   return [...new Set(outages.flatMap(({ machines }) => machines))];
 }

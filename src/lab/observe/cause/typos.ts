@@ -50,13 +50,13 @@ function intendedConstraint(
   return (match ?? similar.find(([name, known]) => isLabel(name) && abbreviates(value, known)))?.join('==');
 }
 
-/** Whether one word is the start of the other, as with `prod` and `production`. `prod-eu` and `prod2` are other values. */
+/** Whether one word is a prefix of the other, as with `prod` and `production`, but not `prod-eu` or `prod2`. */
 function abbreviates(one: string, other: string): boolean {
   const [short, long] = one.length < other.length ? [one, other] : [other, one];
   return short.length >= 3 && /^[a-z]+$/i.test(long) && long.toLowerCase().startsWith(short.toLowerCase());
 }
 
-/** The keys have their prefixes, as in `node.labels.zone`. */
+/** A node's labels and engine labels, with prefixed keys such as `node.labels.zone`. */
 export function labelsOf({ spec, description }: Node): readonly Attribute[] {
   return [
     ...spec.labels.map(([key, value]): Attribute => [nodeLabelPrefix + key, value]),

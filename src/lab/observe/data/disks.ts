@@ -1,8 +1,8 @@
-// What has happened to the files of volumes and host folders: whether they still exist, and where they were copied to.
-// It reads the disks, and the notes that containers make about their files. It writes nothing.
+// Tracks the files of volumes and host folders: whether they still exist, and where they were copied to. It only reads
+// the disks, and the notes (simulation reports) that containers emit about their files.
 //
-// Most programs are not simulated, so their volumes have no files. Such a volume still stands for their data: it counts
-// as emptied after `rm -r /data/*`, and as copied once `cp`, `tar` or `docker cp` has read it and has filled another.
+// Most programs are not simulated, so their volumes have no files. Such a volume still represents their data: it counts
+// as emptied after `rm -r /data/*`, and as copied once `cp`, `tar` or `docker cp` has read it and written to another.
 
 import { type FilesNote, folderMark } from '../../../simulation/agent/mounts.ts';
 import {
@@ -35,12 +35,12 @@ export function isGone(fate: DataFate): boolean {
   return fate !== 'kept' && fate !== 'in its container' && fate !== 'ends with its container';
 }
 
-/** A path with its disk or file server in front, so that it is unique in the world. */
+/** A path prefixed with its disk or file server, so that it is unique in the world. */
 type Location = string;
 
 /** What a task has found on the disk when it started. */
 export interface FoundData {
-  /** Equal for two tasks that see the same files. A volume that is created again is another copy. */
+  /** Identifies the copy of the data. Equal for tasks that see the same files. A recreated volume is a new copy. */
   readonly copy: string;
   /** The volume or host folder. Empty for the container's own files. */
   readonly root: Location;
@@ -56,7 +56,7 @@ interface Erasure {
   readonly fate: 'emptied' | 'lost in a crash';
   readonly service: string;
   readonly at: number;
-  /** The number of events that the world had handled. */
+  /** The number of events that the world had handled at the time of the erasure. */
   readonly event: number;
   readonly files: readonly Location[];
 }
@@ -65,7 +65,7 @@ interface Erasure {
 export interface DiskHistory {
   /** By machine, how often its disk was erased. */
   readonly wipes: Map<string, number>;
-  /** The last write to each file. `service` is empty if the writer was no task. */
+  /** The last write to each file. `service` is empty if the writer was not a task. */
   readonly writes: Map<Location, { readonly at: number; readonly service: string }>;
   /** The files that were written to a slow disk. */
   readonly slowWrites: Map<Location, { readonly machine: string; readonly path: string }>;
@@ -77,7 +77,7 @@ export interface DiskHistory {
   readonly erasures: Map<Location, Erasure>;
 }
 
-/** Longer than a healthy disk takes to sync. Any program loses its very last writes in a crash, so those do not count. */
+/** Longer than a healthy disk takes to sync. A crash counts as a data loss only for writes that are slower. */
 const syncTime = 100 * millisecond;
 
 export class Disks {
@@ -120,7 +120,7 @@ export class Disks {
     };
   }
 
-  /** From now on, notices if the data of an access is erased. */
+  /** Starts to track the data of an access, to detect when it is erased. */
   follow(access: DataAccess): void {
     const { root, initialFiles, needsOwnFiles } = access;
     if (root === '') return;
@@ -159,7 +159,7 @@ export class Disks {
     const copied = [...found.files, ...found.initialFiles].filter((file) => {
       const write = writes.get(join(found.root, file));
       if (write !== undefined) return write.at >= home.at && write.service !== home.service;
-      // A loaded session does not know who has written its files.
+      // In a loaded session the writers of files are unknown, so count any file that `home` did not have.
       return found.files.includes(file) && !home.files.includes(file);
     });
     if (copied.length === 0) return found.files.length === 0 && this.#isFilledFrom(home.root, found.root);
@@ -167,7 +167,7 @@ export class Disks {
     return copied.some((file) => originals?.has(file) ?? true);
   }
 
-  /** @param service that of the task that has made the change, if the observer knows it */
+  /** @param service the service of the task that made the change, if the observer knows it */
   noteFiles(machine: string, { action, source, key, taskId }: FilesNote, service = ''): void {
     const { reads, fills, erasures } = this.history;
     const location = this.#locate(machine, source, key);
@@ -180,7 +180,7 @@ export class Disks {
         this.#noteRemoval(machine, source, key, taskId);
         return;
       case 'remove files': {
-        // A program may do that to the jobs that it has worked off.
+        // Ignore removals by a task, because a program may delete the files of jobs that it has finished.
         const files = taskId === '' ? this.#filesIn(machine, source, key) : [];
         if (files.length > 0 && files.every((file) => !file.includes('/', key.length + 1)))
           this.#noteRemoval(machine, source, key, taskId);
@@ -198,7 +198,7 @@ export class Disks {
     }
   }
 
-  /** After `lab volume` or a machine's shell has written or deleted one file. */
+  /** Records that `lab volume` or a machine's shell has written or deleted one file. */
   noteCommand(machine: string, source: string, key: string, isDeletion: boolean): void {
     if (!isDeletion) {
       this.#noteWrite(machine, source, key, '');
@@ -207,7 +207,7 @@ export class Disks {
     const location = this.#locate(machine, source, key);
     const write = this.history.writes.get(location);
     this.#noteRemoval(machine, source, key, '');
-    // The shell reports single files, so the last one empties a folder, unless it was only a test of the permissions.
+    // The shell reports each file, so the last deletion empties the folder. Skip folder marks and brief test files.
     if (isMark(key) || (write?.service === '' && this.#world.now - write.at < syncTime)) return;
     for (const first of this.#foldersWith(location))
       if (this.#filesOf(first, machine).length === 0) this.#erase(first, 'emptied', [location]);
@@ -239,7 +239,7 @@ export class Disks {
     const location = this.#locate(machine, source, key);
     writes.set(location, { at: this.#world.now, service });
     this.#noteIfSlow(machine, source, key);
-    // A service that writes a file again has not got its content back.
+    // Rewriting an erased file restores the data, unless the writer is the service that lost it.
     for (const folder of erasures.size === 0 ? [] : withParents(location)) {
       const erasure = erasures.get(folder);
       if (erasure?.files.includes(location) && erasure.service !== service) this.#restore(folder);
@@ -254,7 +254,7 @@ export class Disks {
     this.history.slowWrites.set(this.#locate(machine, source, key), { machine, path });
   }
 
-  /** Programs delete single files all the time. Data is gone with its whole folder, or with a database's initial file. */
+  /** Counts data as lost only if its whole folder or a database's initial file is removed, not any other file. */
   #noteRemoval(machine: string, source: string, key: string, taskId: string): void {
     const { writes, slowWrites, fills } = this.history;
     const location = this.#locate(machine, source, key);
@@ -288,7 +288,7 @@ export class Disks {
     return withParents(file).flatMap((folder) => this.#folders.get(folder) ?? []);
   }
 
-  /** @param machine one that runs, which for a file server need not be that of the access */
+  /** @param machine a running machine. For data on a file server, it need not be the machine of the access. */
   #filesOf({ mount, root, folder }: DataAccess, machine: string): readonly Location[] {
     return this.#filesIn(machine, mount?.source ?? '', folder).map((file) => join(root, file));
   }

@@ -1,5 +1,5 @@
-// Where each slot has its data, and which tasks have started without it. A slot's data is where its first task had it,
-// until the user copies it. A service that is created again under the same name needs that data too.
+// Tracks the "home" of each slot's data, and which tasks have started without that data. The home is where the slot's
+// first task had the data, until the user copies it. A service that is recreated under the same name keeps its homes.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -12,7 +12,7 @@ import type { DataAccess } from './observer.ts';
 
 /** A task has started without the data of its slot. */
 export interface DataLoss {
-  /** The task that first had the data. */
+  /** The access of the task that first had the data. */
   readonly home: DataAccess;
   readonly task: Task;
   readonly machine: string;
@@ -29,7 +29,7 @@ export type DataLack = Pick<DataLoss, 'home' | 'task' | 'machine' | 'finds'>;
 /** Plain data. */
 export interface HomesHistory {
   readonly accesses: DataAccess[];
-  /** For each slot and path, the first access, which says where the data is. */
+  /** The first access for each slot and path. It defines where the data is. */
   readonly homes: DataAccess[];
   readonly losses: DataLoss[];
 }
@@ -45,9 +45,9 @@ export class Homes {
   /** By task ID. */
   readonly #losses = new Map<string, DataLoss[]>();
   readonly #accessesOfSlot = new Map<string, DataAccess[]>();
-  /** The `useOf` of each access. */
+  /** The `useOf` key of every access. */
   readonly #uses = new Set<string>();
-  /** The `useOf` and the copy of each home. */
+  /** The `useOf` key and the `copy` of every home. */
   readonly #homeUses = new Set<string>();
 
   constructor(world: SwarmWorld, disks: () => Disks) {
@@ -59,7 +59,7 @@ export class Homes {
     return this.#history;
   }
 
-  /** @param keeps the services whose history continues */
+  /** @param keeps selects the services whose history continues */
   continueFrom({ accesses, homes, losses }: HomesHistory, keeps = (_service: string) => true): void {
     this.#history = { accesses: [], homes: homes.filter(({ service }) => keeps(service)), losses: [] };
     for (const index of [this.#accesses, this.#losses, this.#accessesOfSlot, this.#uses]) index.clear();
@@ -81,7 +81,7 @@ export class Homes {
     return this.#accessesOfSlot.get(slot)?.at(-1);
   }
 
-  /** The access with which a slot has got its data back after its last loss, unless that data is gone now. */
+  /** The access with which a slot got its data back after a loss. Undefined if there is none, or the data is gone. */
   returnAfter({ home, task, at }: DataLoss): DataAccess | undefined {
     const current = this.#ofSlot.get(home.slot)?.find(({ path }) => path === home.path);
     if (current === undefined || this.#disks().fateOf(current) !== 'kept') return undefined;
@@ -110,7 +110,8 @@ export class Homes {
   /** The data that a running task lacks now. Its volume may have been emptied or restored since its start. */
   lacksOf(task: Task): readonly DataLack[] {
     const own = this.accessesOf(task.id);
-    const isInUse = (home: DataAccess): boolean => placeOf(home, own).some(({ copy }) => copy === home.copy);
+    const isInUse = (home: DataAccess): boolean =>
+      accessesForHome(home, own).some(({ copy }) => copy === home.copy);
     const erased = (this.#ofSlot.get(own[0]?.slot ?? '') ?? []).filter(
       (home) => isInUse(home) && this.#disks().erasureOf(home) !== undefined,
     );
@@ -126,7 +127,7 @@ export class Homes {
     const disks = this.#disks();
     const inSlot = [...(this.#ofSlot.get(taskName(task, machine)) ?? [])];
     for (const home of inSlot.length > 0 ? inSlot : this.#homesLeft(task)) {
-      const searched = placeOf(home, own);
+      const searched = accessesForHome(home, own);
       const isInUse = searched.some(({ copy }) => copy === home.copy);
       if (isInUse && disks.erasureOf(home) === undefined) continue;
       const restored = searched.find((each) => !this.#homeUses.has(each.copy) && disks.isCopy(each, home));
@@ -168,7 +169,7 @@ export class Homes {
     return this.#uses.has(useOf(found)) ? 'newer data' : 'nothing';
   }
 
-  /** A global service gets new slots when it moves. It has moved if its constraints exclude all machines that it has had. */
+  /** The homes that a global service left by moving to new slots: its constraints now exclude all its old machines. */
   #homesLeft({ serviceAnnotations: { name }, serviceId, meta }: Task): readonly DataAccess[] {
     const swarm = SwarmView.of(this.#world);
     if (swarm.state()?.get('service', serviceId)?.spec.mode.kind !== 'global') return [];
@@ -202,8 +203,8 @@ export class Homes {
   }
 }
 
-/** The accesses of a task in which it looks for the data of `home`. An update may have moved the volume to another path. */
-function placeOf(home: DataAccess, own: readonly DataAccess[]): readonly DataAccess[] {
+/** The accesses in which a task looks for the data of `home`. An update may have moved the volume to another path. */
+function accessesForHome(home: DataAccess, own: readonly DataAccess[]): readonly DataAccess[] {
   const inPlace = own.filter(({ path }) => path === home.path);
   return inPlace.length > 0 ? inPlace : own;
 }

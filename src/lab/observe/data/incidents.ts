@@ -1,4 +1,4 @@
-// What users must be told about the data of their services, according to its observer.
+// Derives the data incidents to report to the user, such as lost data or two writers, from a `DataObserver`.
 
 import { distinctBy, groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
@@ -7,7 +7,7 @@ import type { DataLoss } from './homes.ts';
 import { isUnderHostname } from './mounts.ts';
 import type { DataAccess, DataObserver, Writers } from './observer.ts';
 
-/** `access` is one of the accesses involved. `at` is when it began, or for `gone` when the data was first used. */
+/** `access` is one of the accesses involved. `at` is when the incident began, or for `gone` the data's first use. */
 export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
   | { readonly kind: 'loss'; readonly loss: DataLoss; readonly fate: DataFate }
   /** After a loss, `access` has the data of its slot again. */
@@ -19,7 +19,7 @@ export type DataIncident = { readonly access: DataAccess; readonly at: number } 
   | { readonly kind: 'separate copies'; readonly machines: readonly string[]; readonly beganEmpty: boolean }
 );
 
-/** The most serious first. Of incidents that repeat, as in a crash loop, only the last is listed. */
+/** Lists incidents, most serious first. An incident that repeats, as in a crash loop, is listed only the last time. */
 export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
   const { homes, losses, overlaps } = observer.history;
   const lost = losses
@@ -42,7 +42,7 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
       : [];
   });
   const current = observer.writers;
-  const shared = [...overlaps, ...current].filter(areRivals).map((writers): DataIncident => {
+  const shared = [...overlaps, ...current].filter(areConflicting).map((writers): DataIncident => {
     const access = writers.at(-1) ?? writers[1];
     return { kind: 'writers', access, at: access.at, writers, isOver: !current.includes(writers) };
   });
@@ -69,7 +69,7 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
   return distinctIncidents(all.filter(({ access }) => isWorthKeeping(access)));
 }
 
-/** Keeps the first of the incidents that repeat. An empty start on another machine is no repeat. */
+/** Removes repeated incidents, keeping the first. A start without data on another machine is not a repeat. */
 export function distinctIncidents(incidents: readonly DataIncident[]): readonly DataIncident[] {
   return distinctBy(incidents, (each) => [
     each.kind,
@@ -103,13 +103,13 @@ export function whereaboutsOf(access: DataAccess, fate: DataFate): Whereabouts {
   return { fate: isUnderHostname(access) ? 'under old hostname' : fate, place: source || path, machine };
 }
 
-/** A user who names a writable volume wants its files kept, whatever they are. */
+/** Whether data is essential or in a named writable volume, which shows that the user wants its files kept. */
 export function isWorthKeeping({ isEssential, source, mount }: DataAccess): boolean {
   return isEssential || (source !== '' && mount?.readOnly === false);
 }
 
-/** Different programs share files by design, and so do replicas on a file server, unless they are a database. */
-function areRivals(writers: Writers): boolean {
+/** Whether writers conflict. Different programs or replicas on a file server may share files, but databases cannot. */
+function areConflicting(writers: Writers): boolean {
   const [slots, services] = [new Set<string>(), new Set<string>()];
   let databases = 0;
   for (const { isShared, slot, service, needsOwnFiles } of writers) {

@@ -1,5 +1,5 @@
-// Where a container keeps its data. A program that `lab program --data` or a project has described says so itself.
-// For any other, its mounts and its profile decide, by the rules that projects use (storage.ts).
+// Finds where a container keeps its data. The paths come from `lab program --data` or a project, if either describes
+// the program. Otherwise they are inferred from the mounts and the image's profile, by the rules in storage.ts.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -18,7 +18,7 @@ import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { servicePrograms } from '../programs.ts';
 import { isIn, type Storage, storageOf } from './storage.ts';
 
-/** A path in a container whose files a later task may miss. */
+/** A path in a container whose files a later task may need. */
 export interface DataMount {
   readonly path: string;
   /** The volume or folder. Empty if the files end with the container. */
@@ -39,7 +39,7 @@ export function describedData(world: SwarmWorld, service: string): readonly stri
   return program === undefined ? [] : [...program.data, ...program.sharedData];
 }
 
-/** @param actual the mounts of the container, which has the volumes of its image too, and whose templates are expanded */
+/** @param actual the container's mounts, including the volumes of its image, with templates expanded */
 export function dataMountsOf(
   world: SwarmWorld,
   task: TaskOfService & Pick<Task, 'serviceId'>,
@@ -52,7 +52,7 @@ export function dataMountsOf(
   const described = describedData(world, name);
   const profile = serviceProfile(task);
   if (described.length + actual.length === 0 && !profile.needsVolume) return [];
-  // An existing volume keeps the options of its creation.
+  // An existing volume keeps the options with which it was created.
   const mounts = actual.map((mount): Mount => {
     const { driver, options } = memory?.volumeInfo.get(mount.source) ?? mount;
     return { ...mount, driver, options };
@@ -81,7 +81,7 @@ export function dataMountsOf(
   };
   if (described.length > 0) return described.map((path) => at(path, true, sharedData.includes(path)));
 
-  // An image also declares volumes for something other than its data, such as logs.
+  // Find the volumes that the image declares for something other than its data, such as logs.
   const side = (profile.build?.volumes ?? []).filter(
     (volume) =>
       !profile.data?.some((path) => isIn(path, volume)) && !declared.some(({ target }) => target === volume),
@@ -92,7 +92,7 @@ export function dataMountsOf(
     const { type, target, readOnly } = mount;
     const { holdsData = false, scope } = storageAt(mount, profile) ?? {};
     if (type === 'volume' ? profile.kind !== undefined && side.includes(target) : !holdsData) return [];
-    // The volume that the image of a cache declares is no sign that the user wants to keep its files.
+    // A volume that only the image of a cache declares does not show that the user wants to keep its files.
     const isWanted = unkept !== undefined || declared.some((each) => each.target === target);
     return at(target, holdsData && isWanted && !readOnly, scope === 'shared');
   });

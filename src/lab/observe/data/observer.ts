@@ -1,6 +1,6 @@
-// The one observer of the data of services. It notes where each container has its data when it starts, and so knows
-// which machine has the data, whether a task has started without it, whether it has two writers, and whether it is gone.
-// disks.ts follows the files, and homes.ts compares each task with the first one of its slot.
+// Tracks the data of services. When a container starts, the observer records an "access" for each path with data. From
+// these it knows which machine has the data, whether a task started without it, whether it has two writers, and whether
+// it is gone. disks.ts tracks the files, and homes.ts compares each task with its slot's first access (its "home").
 
 import { isInOtherSwarm } from '../../../simulation/cluster/swarm-under-test.ts';
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
@@ -26,9 +26,9 @@ export interface DataAccess extends DataMount, FoundData {
   readonly machine: string;
   /** When its container started, in microseconds of virtual time. */
   readonly at: number;
-  /** The number of events that the world had handled. Files that were lost up to then were not its data. */
+  /** The number of events that the world had handled at the start. Files lost before then are not this task's data. */
   readonly event: number;
-  /** Its program corrupts its files if a second process writes to them. */
+  /** Whether the task's program corrupts its files if a second process writes to them. */
   readonly needsOwnFiles: boolean;
   /** The replicas that the service wanted. Infinite if it has a task for each machine. */
   readonly replicas: number;
@@ -45,18 +45,18 @@ export interface DataHistory extends HomesHistory {
   readonly disks: DiskHistory;
 }
 
-/** What has happened to the data at one path of one service since the observer was made, for the judge of a change. */
+/** How one service has used the data at one path since the observer was created. Used to evaluate a change. */
 export interface DataUse
   extends Pick<DataAccess, 'service' | 'path' | 'source' | 'isEssential' | 'replicas'> {
   /** The machines that have had the data. Empty if all machines share it. */
   readonly machines: ReadonlySet<string>;
   /** The tasks that have started without the data of their slot, as the old machine and the new one. */
   readonly moves: ReadonlyMap<string, string>;
-  /** The most separate copies that were in use at one time. */
+  /** The maximum number of separate copies in use at one time. */
   readonly copies: number;
-  /** The most containers that have used one copy at one time. */
+  /** The maximum number of containers that used one copy at one time. */
   readonly writers: number;
-  /** The same, counting only the containers of this service. */
+  /** Like `writers`, but counts only the containers of this service. */
   readonly ownWriters: number;
 }
 
@@ -89,15 +89,15 @@ export class DataObserver {
   readonly #open = new Map<string, DataAccess[]>();
   /** The same accesses by service and path. */
   readonly #openAtPath = new Map<string, Set<DataAccess>>();
-  /** By slot and path. */
+  /** The latest access for each slot and path. */
   readonly #latest = new Map<string, DataAccess>();
   /** How many accesses are older than the observer. */
   #inherited = 0;
 
   /**
-   * The observer of the whole run.
-   * @param history for a new copy of a world, the history of the original. Without it, the observer of a world that has
-   * run before begins with the task history of the managers.
+   * Returns the world's shared observer, which covers the whole run.
+   * @param history for a new copy of a world, the history of the original. Without it, a new observer starts from the
+   * managers' task history.
    */
   static of(world: SwarmWorld, history?: DataHistory): DataObserver {
     const observer =
@@ -135,7 +135,7 @@ export class DataObserver {
 
   /**
    * Takes over the history of the world of which this one is a copy.
-   * @param keeps the services whose history continues
+   * @param keeps selects the services whose history continues
    */
   continueFrom(history: DataHistory, keeps?: (service: string) => boolean): void {
     const { overlaps, stranded, disks } = history;
@@ -148,7 +148,7 @@ export class DataObserver {
     this.#latest.clear();
     this.#overlapping = new Set(overlaps.map((all) => all.at(-1)));
     for (const access of this.homes.history.accesses) this.#index(access);
-    // Slots that have shared a volume gain no writer when one of them returns to it.
+    // Restore the peaks from the overlaps. Count each slot once, because a slot that returns is not a new writer.
     for (const all of overlaps) {
       const slots = distinctBy(all, ({ slot }) => slot);
       for (const access of distinctBy(all, keyOf)) this.#raisePeaks(access, 0, slots);
@@ -191,13 +191,13 @@ export class DataObserver {
   }
 
   /**
-   * Where a service has its data for a property, which forgives the past: the data is where its containers have it now.
-   * @param saved the history of such a result in the world of which this one is a copy
+   * Returns new homes for a property, which ignores earlier losses: the data is where the containers have it now.
+   * @param saved in a copy of a world, the history of the homes that this method returned in the original
    */
   homesFromNow(service: string, saved?: HomesHistory): Homes {
     const homes = new Homes(this.#world, () => this.#disks);
     const running = this.#running().filter(({ task }) => task.serviceAnnotations.name === service);
-    // The property may just have made another swarm the one under test.
+    // Record the running containers, because the property may just have switched the swarm under test.
     for (const { task, machine, container } of running)
       if (this.#noteStart(task, machine, container.mounts)) this.#count(this.accessesOf(task));
     if (saved !== undefined) homes.continueFrom(saved);
@@ -308,7 +308,7 @@ export class DataObserver {
     else if (body.kind === 'configure' && body.config.role === 'registry') this.#followPrograms();
   }
 
-  /** `lab program` may describe the data of a service that runs already. Its history then begins again. */
+  /** Restarts the history of each running service whose data paths `lab program` has changed. */
   #followPrograms(): void {
     const isCurrent = (service: string): boolean =>
       this.#described.get(service) === describedData(this.#world, service).join();
@@ -322,7 +322,7 @@ export class DataObserver {
 
   #noteEndedTasks(): void {
     const state = SwarmView.of(this.#world).state();
-    // A task whose container was gone after a restart of the daemon has only the message of its last step.
+    // If a task's container was gone after a daemon restart, only its status message shows that it had started.
     const ended = (state?.list('task') ?? []).filter(
       ({ status, spec }) =>
         status.state > TaskState.Running &&
@@ -377,7 +377,7 @@ export class DataObserver {
     this.#described.set(access.service, describedData(this.#world, access.service).join());
   }
 
-  /** Also forgets the access that this one replaces, which spares a rolling update the search of all others. */
+  /** Adds an open access, and closes its ended predecessor, so that a rolling update need not scan all accesses. */
   #addOpen(access: DataAccess): void {
     const [key, place] = [keyOf(access), `${access.slot} ${access.path}`];
     addToGroup(this.#open, access.copy, access);
@@ -399,14 +399,14 @@ export class DataObserver {
   readonly #isWriting = ({ isShared, task, machine, mount }: DataAccess): boolean =>
     !mount?.readOnly && runsOn(this.#world, machine, task.id) && (isShared || !this.#isGivenUp(task));
 
-  /** A returning machine briefly runs the old task beside the new one. No setting avoids that, so it is not counted. */
+  /** Whether a lost node's task was replaced. It runs again briefly when the node returns, which no setting avoids. */
   #isGivenUp({ id }: Task): boolean {
     if (!this.#stranded.has(id)) return false;
     const task = SwarmView.of(this.#world).state()?.get('task', id);
     return (task?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
   }
 
-  /** Updates the overlaps and peaks that these accesses can have changed. A service may have thousands of tasks. */
+  /** Updates only the overlaps and peaks that these accesses affect, because a service may have thousands of tasks. */
   #count(changed: readonly DataAccess[]): void {
     const countedPaths = new Set<string>();
     for (const access of distinctBy(changed, (each) => [keyOf(each), each.copy])) {
@@ -450,7 +450,7 @@ export class DataObserver {
     return [...this.#open.values()].flat();
   }
 
-  /** The containers of a machine whose engine is down or frozen may run again. */
+  /** Whether an access's container runs, or may run again because its engine is only down or frozen. */
   #mayRun({ machine, task }: DataAccess): boolean {
     const world = this.#world;
     return runsOn(world, machine, task.id) || !world.isUp(machine) || world.isPaused(machine);
@@ -465,7 +465,7 @@ export class DataObserver {
   }
 }
 
-/** A task that mounts a copy at two paths has two accesses in a row. */
+/** Undefined for fewer than two tasks. A task that mounts one copy at two paths counts once. */
 function asWriters(accesses: readonly DataAccess[]): Writers | undefined {
   const [first, second, ...more] = accesses.filter(({ task }, i) => task.id !== accesses[i - 1]?.task.id);
   return first === undefined || second === undefined ? undefined : [first, second, ...more];

@@ -9,7 +9,7 @@ import { backingOf } from '../../../simulation/model/volume-options.ts';
 /** What is known about the files of a program. */
 export type DataProfile = Pick<ImageProfile, 'data' | 'writer' | 'embeddedDatabase' | 'isProxy'>;
 
-/** Whether it keeps data for other services, as a database or a queue does. */
+/** Whether a program keeps data for other services, as a database or a queue does. */
 export function isStore({ writer, embeddedDatabase }: DataProfile): boolean {
   return writer !== 'any' && embeddedDatabase === undefined;
 }
@@ -24,7 +24,7 @@ export interface Storage extends Pick<Mount, 'source' | 'target' | 'readOnly'> {
   readonly name: string;
   /** `system`: a path that every machine has, such as the Docker socket. */
   readonly scope: PathScope | 'system';
-  /** Only the machines can tell its scope, and the user has not set it: it is a host path or an external volume. */
+  /** Whether `scope` is a guess: the source is a host path or an external volume with no scope set by the user. */
   readonly isScopeGuessed: boolean;
   /** Whether the service writes files there that it needs later. */
   readonly holdsData: boolean;
@@ -81,12 +81,12 @@ const sharedPath =
 const systemPath =
   /^\/(?:dev|proc|sys|run|boot|var\/(?:run|log|lib\/(?:docker|containerd))|lib\/modules|usr\/(?:share|bin))(?:\/|$)|^\/etc\/(?:os-release|lsb-release|machine-id|hostname|hosts|passwd|group|resolv\.conf|ssl\/certs)\/?$/;
 
-/** Folders that every machine has, and that are there for its users. */
+/** Folders that exist on every machine, but hold users' files rather than the system's. */
 const userFolder = /^\/(?:home|media|mnt|opt|root|srv)\/*$/;
 
 /**
- * @param folder that of the stack file. Its name is in the path of a relative mount, but says nothing about it.
- * @param hasData a server is known to keep its data there, which it can do in any folder
+ * @param folder the stack file's folder. It is part of a relative mount's path, but its name is not a hint.
+ * @param hasData whether a server is known to keep its data there. If so, the scope is never `system`.
  */
 export function pathScope(
   path: string,
@@ -102,13 +102,13 @@ export function pathScope(
   return sharedPath.test(steps.join('/')) ? 'shared' : 'local';
 }
 
-/** The setting of the longest path that contains this one. */
+/** The user's setting for the longest configured path that contains this one. */
 export function configuredScope(path: string, settings: StorageSettings): PathScope | undefined {
   const matches = [...settings].filter(([parent]) => isIn(path, parent));
   return matches.sort(([a], [b]) => b.length - a.length)[0]?.[1];
 }
 
-/** A volume of a plugin or on a file server follows its task. */
+/** A volume from a plugin or on a file server is shared: its task sees the same files on any machine. */
 export function volumeScope(
   driver: string,
   options: ReadonlyMap<string, string>,

@@ -1,13 +1,13 @@
 // Divides an outage into phases: the waits on its critical path, in order. Their lengths add up to the outage.
 //
-// Several waits can run at once, so the path is found backwards. The last phase is the wait whose end has ended the
-// outage. The phase before it is the wait whose end has let that one begin, and so on. For example, an image is pulled
-// during a restart delay. If the pull is over first, only the delay is a phase. Otherwise only the pull is.
+// Several waits can run at once, so the path is found backwards. The last phase is the wait whose end ended the outage.
+// The phase before it is the wait whose end let the last one begin, and so on. For example, an image is pulled during a
+// restart delay. If the pull ends first, only the delay is a phase. Otherwise only the pull is.
 //
-// A wait that a command or a repair ends, or that never ends, would absorb any time that was saved before it. So the
-// phases before such a wait name no setting.
+// If a wait never ends, or ends only through a command or a repair, shortening earlier waits would not shorten the
+// outage. So the phases before such a wait name no setting.
 //
-// Only a measurement and a report's second run log the waits as they go. Other callers get the log from a replay.
+// Waits are logged live only in a measurement and in the second run of a report. Other callers replay the run.
 
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { FailureLimit } from '../../../simulation/cluster/waits.ts';
@@ -49,7 +49,7 @@ export type PhaseKind =
   | 'update stopped'
   | 'other';
 
-/** The flags that a phase can name. tools/diagnosis/phase-remedies.ts shortens those that set a time. */
+/** The flags that a phase can name. tools/diagnosis/phase-remedies.ts proposes shorter values for the durations. */
 export type PhaseSetting =
   | '--dispatcher-heartbeat'
   | 'lab balancer --health-interval'
@@ -73,9 +73,9 @@ export interface Phase {
   readonly seconds: number;
   /** The flag that decides its length, such as `--restart-delay`. Absent unless changing it changes the outage. */
   readonly setting?: string;
-  /** The value of that setting: a number of seconds, or a string if it is no duration. */
+  /** The value of that setting: a number of seconds, or a string if it is not a duration. */
   readonly value?: number | string;
-  /** Set if that value is the old task's, which keeps it although the service has another one now. */
+  /** Set if that value comes from the old task's spec, and the service now has a different value. */
   readonly isOldValue?: true;
   /** Only for `update stopped`: whether the update is paused or was rolled back. */
   readonly state?: UpdateState;
@@ -101,19 +101,19 @@ export interface Wait extends Omit<Phase, 'seconds' | 'otherSlot'> {
   readonly setting?: PhaseSetting;
   /** The waits of one slot follow each other. Empty for a wait of the whole service. */
   readonly slot: string;
-  /** Tells it from other waits of its kind, such as the ID of its task. */
+  /** Distinguishes the wait from others of its kind. For example, the ID of its task. */
   readonly id: string;
-  /** The timer that its setting has started. If the wait ends before that, the setting has not decided its length. */
+  /** The timer that `setting` started. If the wait ends before it fires, the setting did not decide its length. */
   readonly timer?: number;
-  /** Set if it does not end by itself. */
+  /** Set if the wait does not end by itself. */
   readonly isLasting?: true;
-  /** When it will end, if no event marks that end. */
+  /** When the wait will end. Set only if no event marks that end. */
   readonly endsAt?: number;
   /** The ID of the task that waits. For a loop, that of its current attempt. */
   readonly attempt?: string;
   /** The version of that task's spec. */
   readonly version?: number | undefined;
-  /** When a task without a node was created, or the first failed task of a loop. */
+  /** The creation time of a task that has no node, or of the first failed task of a loop. */
   readonly since?: number;
   /** Only for a loop: when its last failed task was created. */
   readonly lastFailure?: number;
@@ -122,7 +122,7 @@ export interface Wait extends Omit<Phase, 'seconds' | 'otherSlot'> {
 interface Span {
   wait: Wait;
   from: number;
-  /** Infinity while it lasts. */
+  /** Infinity while the wait lasts. */
   to: number;
   dueAt: number | undefined;
 }
@@ -146,7 +146,7 @@ export function logWaits(log: WaitLog, waits: readonly Wait[], { world }: SwarmS
   log.open = waits.map((wait) => {
     const key = `${wait.kind} ${wait.slot} ${wait.id}`;
     const latest = log.latest.get(key);
-    // A new leader continues a restart delay, so that delay has run beside the election. A loop outlasts short runs.
+    // Reuse the span of a restart delay, which a new leader continues, and of a loop, which outlasts short runs.
     const isKnown =
       latest !== undefined && (before.has(latest) || wait.kind === 'restart delay' || isLoop(wait));
     const span = isKnown ? latest : { wait, from: world.now, to: world.now, dueAt: undefined };
@@ -167,8 +167,8 @@ export function logWaits(log: WaitLog, waits: readonly Wait[], { world }: SwarmS
 }
 
 /**
- * @param to the end of the outage or, unless it `isOver`, of its observation
- * @param hasAllSettings also name the settings that would matter once the later waits are removed, as a fix needs
+ * @param to the end of the outage or, if `isOver` is false, the end of the observation
+ * @param hasAllSettings whether to also name settings that would matter only once later waits are removed, for fixes
  */
 export function phasesOf(
   log: WaitLog,
@@ -177,12 +177,12 @@ export function phasesOf(
   isOver: boolean,
   hasAllSettings = false,
 ): readonly Phase[] {
-  // The condition was true while such a task had no node, so it has not begun the outage.
+  // A task that had no node before the outage, while the condition was still true, did not cause the outage.
   const isSpare = ({ wait }: Span): boolean => !isLoop(wait) && (wait.since ?? from) < from;
   const spans = log.spans.filter(({ wait }) => !isLoop(wait));
   // A condition on requests notices the end of a wait only with its next request.
   const hasJustEnded = (span: Span): boolean => span.to > to - requestLag && span.to <= to;
-  // Once another task serves, requests no longer wait for this slot. Its wait leaves the log, but has not ended.
+  // Once another task serves, requests no longer wait for this slot, so its wait leaves the log without ending.
   const isDropped = ({ wait, to: end }: Span): boolean =>
     wait.isLasting === true &&
     wait.slot !== '' &&
@@ -190,11 +190,11 @@ export function phasesOf(
     !spans.some((each) => each.wait.slot === wait.slot && each.from >= end);
   const isBypassed = (span: Span): boolean =>
     isDropped(span) ||
-    (goesOn(span, to) && spans.some((each) => each.wait.kind === 'program start' && hasJustEnded(each)));
+    (lastsBeyond(span, to) && spans.some((each) => each.wait.kind === 'program start' && hasJustEnded(each)));
   const candidates = spans.filter(
     (each) => !(isOver && ((isSpare(each) && each.to > to) || isBypassed(each))),
   );
-  // In a loop that is slower than the outage, the single waits have decided the length.
+  // Ignore loops whose last failure was before the outage, because the individual waits then decide its length.
   const loops = log.spans.filter(({ wait }) => isLoop(wait) && (wait.lastFailure ?? from) >= from);
   const path: Phase[] = [];
   let next: Span | undefined;
@@ -218,10 +218,10 @@ export function phasesOf(
     const loop = step && loopAround(step, loops, log.spans, end, isOpen);
     const span = loop ?? step;
     const start = Math.max(from, loop ? loopStart(loop) : startOf(span, candidates, end, isOpen));
-    // Something else has ended the outage, such as a container that the managers had given up.
-    isAbsorbed ||= isOver && end === to && goesOn(step, to);
+    // If the last wait continues, something else ended the outage, such as a container that the managers had given up.
+    isAbsorbed ||= isOver && end === to && lastsBeyond(step, to);
     isAbsorbed ||= !hasAllSettings && loop === undefined && isSuperseded(span, next);
-    const phase = describe(span, next, end, !isAbsorbed);
+    const phase = phaseOfSpan(span, next, end, !isAbsorbed);
     addBefore(path, { ...phase, seconds: (end - start) / second });
     const isEndedFromOutside =
       span?.wait.isLasting ||
@@ -241,7 +241,7 @@ const requestLag = 2 * second;
 const requestGap = second / 10;
 
 /** Whether a wait has lasted beyond `end`. The routing of requests has no end of its own. */
-function goesOn(span: Span | undefined, end: number): boolean {
+function lastsBeyond(span: Span | undefined, end: number): boolean {
   if (span === undefined || span.wait.kind === 'routing' || span.wait.kind === 'scheduling') return false;
   return Math.min(span.to, span.wait.endsAt ?? span.to) > end + second;
 }
@@ -252,7 +252,7 @@ function isSuperseded(span: Span | undefined, next: Span | undefined): boolean {
   return before?.slot === after?.slot && !before?.isLasting && before?.version !== after?.version;
 }
 
-/** In a loop, task after task of a slot fails in the same way. Its single waits do not decide when it ends. */
+/** Whether a wait is a loop, in which a slot's tasks keep failing alike. The waits in it do not decide when it ends. */
 function isLoop({ kind }: Wait): boolean {
   return kind === 'crash loop' || kind === 'registry';
 }
@@ -261,7 +261,7 @@ function loopStart({ wait, from }: Span): number {
   return Math.min(from, wait.since ?? from);
 }
 
-/** The loop in which a wait is only one step. The attempt that leaves a loop has its own phases after its delay. */
+/** Finds the loop that contains a wait. The attempt that ends a loop gets its own phases after its restart delay. */
 function loopAround(
   { wait: step }: Span,
   loops: readonly Span[],
@@ -281,7 +281,10 @@ function loopAround(
   });
 }
 
-/** Undefined unless a setting that no phase names has kept another slot empty for most of the outage, and to its end. */
+/**
+ * Finds the longest wait of another slot that is still empty at the end of the outage. The wait must cover most of the
+ * outage, and have a setting that no phase names.
+ */
 function otherSlotOf(
   spans: readonly Span[],
   slot: string,
@@ -296,12 +299,12 @@ function otherSlotOf(
     .filter(({ wait }) => wait.setting !== undefined && !path.some(({ setting }) => setting === wait.setting))
     .filter((each) => 2 * lengthOf(each) > to - from)
     .sort(byDescending(lengthOf));
-  return longest && { ...describe(longest, undefined, to, true), seconds: lengthOf(longest) / second };
+  return longest && { ...phaseOfSpan(longest, undefined, to, true), seconds: lengthOf(longest) / second };
 }
 
 /**
- * A wait that never ends has no critical path. It counts from when nothing else is left, because the waits beside it
- * would remain if it were removed.
+ * The start of a phase. A wait that never ends has no critical path, so it counts only from the end of the other waits
+ * of its slot, because those would remain if it were removed.
  */
 function startOf(span: Span | undefined, spans: readonly Span[], end: number, isOpen: boolean): number {
   const isBeside = ({ wait }: Span): boolean => wait.slot === span?.wait.slot && wait.setting !== undefined;
@@ -309,11 +312,11 @@ function startOf(span: Span | undefined, spans: readonly Span[], end: number, is
   return earlier.reduce((latest, { to }) => (to < end ? Math.max(latest, to) : latest), span?.from ?? 0);
 }
 
-/** Messages and writes take less than this. A longer wait is for something that no component has named. */
+/** Messages and writes take less than this. A longer `scheduling` wait has an unknown reason, and becomes `other`. */
 const longestScheduling = 3 * second;
 
-/** What a wait has turned out to be. @param next the wait that has followed it */
-function describe(
+/** Converts a wait to a phase. @param next the wait that followed it */
+function phaseOfSpan(
   span: Span | undefined,
   next: Span | undefined,
   end: number,
@@ -352,5 +355,5 @@ function addBefore(path: Phase[], phase: Phase): void {
   else path.unshift(phase);
 }
 
-/** A shorter outage is over before anyone wonders where its time goes, so text leaves its phases out. */
+/** Text output omits the phases of outages shorter than this, because they are of little interest. */
 export const shortOutage = 3 * second;

@@ -1,5 +1,5 @@
-// Finds the outages of a condition, and those of requests. Properties, measurements, `lab load`, explanations, the
-// timeline and the stack check all record them here. A verdict adds its own rules on top (properties/monitor.ts).
+// Records the outages of a condition or of requests. Properties, measurements, `lab load`, explanations, the timeline
+// and the stack check all use it. A property's verdict applies further rules (properties/monitor.ts).
 //
 // An outage of a condition is a period in which it is false. An outage of requests runs from the first failed request
 // to the end of the last, and failures that are at most `maxFailureGap` apart belong to one outage. For example, a lost
@@ -10,8 +10,8 @@ import { count } from '../../base/wording.ts';
 import type { Phase } from './phases.ts';
 
 /**
- * For how long an outage is followed before it counts as one that does not end. The longest recovery of Swarm is that
- * of a silent manager, after 16 minutes (R-R243).
+ * How long an outage is observed before it counts as endless. Swarm's slowest recovery takes 16 minutes, after a
+ * manager's task reports get stuck behind one sent to a lost leader (R-R243).
  */
 export const outageHorizon = 20 * minute;
 
@@ -40,19 +40,19 @@ export interface Outage {
   requests?: RequestCounts;
   /** While an outage of requests is open: the end of its last failure, and the number of successes since. */
   lastFailure?: { readonly end: number; successes: number };
-  /** Only in a measurement: when the end of its world, or the final repair, has cut it short. */
+  /** Only in a measurement: the time at which the end of its world, or the final repair, cut the outage short. */
   cutAt?: number;
   /** Only in a measurement, once it has ended or was cut short. */
   phases?: readonly Phase[];
 }
 
-/** It keeps all its state in its arguments, which are plain data, so that a copy of a world can continue. */
+/** Keeps all its state in the constructor's arguments, which are plain data, so that a copy of a world can continue. */
 export class OutageRecorder {
   /** Oldest first. */
   readonly outages: Outage[];
   readonly #state: { outage?: Outage };
 
-  /** @param state its `outage` is the current or latest one */
+  /** @param state holds the current or latest outage */
   constructor(outages: Outage[] = [], state: { outage?: Outage } = {}) {
     this.outages = outages;
     this.#state = state;
@@ -101,7 +101,7 @@ export class OutageRecorder {
     outage.lastFailure = { end, successes: 0 };
   }
 
-  /** In seconds, with an open outage until `now`. */
+  /** The total and the longest outage in seconds. An open outage counts until `now`. */
   seconds(now: number): { readonly total: number; readonly longest: number } {
     const lengths = this.lengths(now).map((length) => length / second);
     return { total: lengths.reduce((sum, each) => sum + each, 0), longest: Math.max(0, ...lengths) };

@@ -1,4 +1,4 @@
-// The outages of a stream of requests, as `lab load` sends it.
+// Records the outages of a stream of requests, such as the stream that `lab load` sends.
 
 import type { RequestsNote } from '../../../simulation/cluster/traffic/requests.ts';
 import { second } from '../../../simulation/model/duration.ts';

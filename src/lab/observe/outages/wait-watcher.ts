@@ -1,4 +1,4 @@
-// Keeps a log of waits (phases.ts) up to date while a world runs.
+// Keeps the log of what a service waits for during an outage (phases.ts) up to date while a world runs.
 
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
@@ -9,11 +9,11 @@ import { isBackgroundTraffic } from '../running.ts';
 import { logWaits, type Wait, type WaitLog } from './phases.ts';
 import { waitsOf } from './waits.ts';
 
-/** A reading examines every task. With more than this many tasks, the readings are a millisecond per task apart. */
+/** Reading the waits examines every task. Above this number of tasks, readings are spaced by 1 ms per task. */
 const fewTasks = 100;
 /**
- * A stuck swarm can wait for a day. After this long without a commit or an input, the readings are a second apart
- * for each such period that has passed.
+ * A stuck swarm can wait for a day, so readings slow down: their interval grows by a second for each period of this
+ * length without a commit or an input.
  */
 const longSilence = 600 * second;
 
@@ -23,7 +23,7 @@ export class WaitWatcher {
   #readAt = Number.NEGATIVE_INFINITY;
   #interval = 0;
   #isStale = false;
-  #managers = '';
+  #commitKey = '';
   #changedAt: number | undefined;
 
   constructor(swarm: SwarmState, waits: () => readonly Wait[]) {
@@ -38,9 +38,9 @@ export class WaitWatcher {
     const { now } = swarm.world;
     const elapsed = now - this.#readAt;
     const isBackground = isBackgroundTraffic(body);
-    const hasCommitted = managersOf(swarm) !== this.#managers;
+    const hasCommitted = commitKeyOf(swarm) !== this.#commitKey;
     if (hasCommitted || kind === 'fault' || (kind === 'command' && !isBackground)) this.#changedAt = now;
-    // The start of a program is no event, so time alone can end a wait.
+    // No event marks that a program has finished starting, so read again after a second even if nothing happened.
     this.#isStale ||= elapsed >= second || !isBackground || hasCommitted;
     this.#changedAt ??= now;
     const pause = Math.floor((now - this.#changedAt) / longSilence) * second;
@@ -56,13 +56,13 @@ export class WaitWatcher {
   #read(log: WaitLog): void {
     const swarm = this.#swarm;
     logWaits(log, this.#waits(), swarm);
-    [this.#readAt, this.#isStale, this.#managers] = [swarm.world.now, false, managersOf(swarm)];
+    [this.#readAt, this.#isStale, this.#commitKey] = [swarm.world.now, false, commitKeyOf(swarm)];
     const tasks = swarm.state()?.list('task').length ?? 0;
     this.#interval = tasks > fewTasks ? Math.min(second, tasks * millisecond) : 0;
   }
 }
 
-/** Other watchers send requests too, so these events must not decide when the waits are read. */
+/** Whether an event belongs to a request. Other watchers send requests too, which must not affect the readings. */
 function isRequestTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
   if (body.kind === 'agent.network')
     return body.what === 'served' || body.what === 'asks' || body.what === 'query';
@@ -71,19 +71,19 @@ function isRequestTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
   );
 }
 
-/** Changes with each commit, and with the leader. */
-function managersOf(swarm: SwarmState): string {
+/** A key that changes with each commit and each new leader. */
+function commitKeyOf(swarm: SwarmState): string {
   const leader = swarm.leader();
   return leader === undefined ? '' : `${leader} ${swarm.managerOf(leader)?.store.version}`;
 }
 
-/** By world, the waits that have been read since it last changed, by question. */
+/** For each world, the waits that have been read since it last changed, keyed by question. */
 const readings = new WeakMap<
   object,
   { readonly moment: string; readonly waits: Map<string, readonly Wait[]> }
 >();
 
-/** As `waitsOf`. Several watchers that ask the same question at one moment share one reading. */
+/** Like `waitsOf`, but cached, so that watchers that ask the same question at one moment share the result. */
 export function sharedWaitsOf(swarm: SwarmState, question: Question): readonly Wait[] {
   const { world } = swarm;
   const moment = `${world.now} ${world.handled} ${world.journal.length}`;

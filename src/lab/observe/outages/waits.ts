@@ -1,5 +1,5 @@
-// Lists all that a service is waiting for at one moment, from what its components say (cluster/waits.ts). phases.ts
-// decides which of those waits have counted.
+// Lists everything that a service is waiting for at one moment, as its components report it (cluster/waits.ts).
+// phases.ts then decides which of those waits determined the length of an outage.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
@@ -42,7 +42,7 @@ export const shortRun: Wait = { kind: 'short run', slot: '', id: '' };
 type Step = Omit<Wait, 'slot' | 'id'> & { readonly id?: string };
 
 interface Scope extends ServiceScope {
-  /** Set while the managers can decide nothing. */
+  /** The wait for a quorum or an election. Set only while the managers cannot commit anything. */
   readonly quorum: Step | undefined;
   readonly about: Question['about'];
 }
@@ -56,7 +56,7 @@ export function waitsOf(swarm: SwarmState, question: Question): readonly Wait[] 
   const scope = { swarm, state, service, quorum, about: question.about };
   if (scope.about === 'surplus') return ofService(surplusStep(scope, question));
   const slots = wantedSlots(scope, slotsOf(scope)).map((slot) => ({ slot, ...slotWaits(scope, slot) }));
-  // A container that the managers have given up for good still counts while it runs, so the other slots decide.
+  // A container that the managers have given up still counts while it runs, so prefer the waits of the other slots.
   const isHeld = ({ slot }: { readonly slot: Slot }) =>
     scope.about === undefined && !slot.some(shouldRun) && runs(scope, slot[0]);
   const deciding = slots.some((each) => !each.serves && !isHeld(each))
@@ -66,7 +66,7 @@ export function waitsOf(swarm: SwarmState, question: Question): readonly Wait[] 
   const hasHostPort = service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   if (scope.about === 'serving' && slots.some(({ serves }) => serves)) return [...waits, shortRun];
   if (scope.about === 'requests' && slots.some(({ serves }) => serves))
-    // While a task serves, requests fail only at tasks that get them too early or too long.
+    // While a task serves, requests fail only at tasks that receive them before they are ready or after they are lost.
     return waits.some(({ kind }) => kind === 'program start' || kind === 'dependency' || kind === 'hang')
       ? waits
       : [
@@ -97,7 +97,7 @@ function settingOf(setting: PhaseSetting, microseconds: number): Pick<Step, 'set
   return { setting, value: microseconds / second };
 }
 
-/** What a service waits for while none of its tasks does. */
+/** What a service waits for when none of its tasks is waiting. */
 function serviceStep(scope: Scope, question: Question): Step | undefined {
   const cause = serviceCause(scope, question);
   if (cause.kind === 'too few wanted') return tooFewWantedWait(scope.service, cause.outages);
@@ -113,7 +113,7 @@ function serviceStep(scope: Scope, question: Question): Step | undefined {
   return { kind: `update ${pause.kind}`, ...settingOf(flag, pause.setting) };
 }
 
-/** What keeps a container running that the service has too many. */
+/** The wait that keeps a surplus container of the service running. */
 function surplusStep(scope: Scope, question: Question): Step | undefined {
   const cause = serviceCause(scope, question);
   if (cause.kind !== 'surplus') return undefined;
@@ -174,11 +174,11 @@ function stepsOf(scope: Scope, task: Task, obstacle: Obstacle | undefined): read
   ];
   const own = ownStep(scope, task, obstacle);
   const isPrepared = task.desiredState === TaskState.Ready && containerOf(scope, task) !== undefined;
-  // The program starts beside the wait for its first probe.
+  // The program starts up concurrently with the wait for its first probe.
   if (own?.kind === 'health check') return [own, programStep(scope, task) ?? []].flat();
   if (own !== undefined) return [...parked, own];
   const link = scope.quorum ?? linkStep(scope, task);
-  // A task that is prepared needs nothing else from the managers. One that is lost is replaced only after its start.
+  // A prepared task needs nothing else from the managers, and a lost task is replaced only after its delayed start.
   const isLost = obstacle.kind === 'undecided' || (obstacle.kind === 'not noticed' && link === undefined);
   return parked.length > 0 && (isPrepared || isLost) ? parked : [...parked, link ?? { kind: 'scheduling' }];
 }
@@ -198,7 +198,7 @@ function requestSteps(scope: Scope, task: Task): readonly Step[] {
   ];
 }
 
-/** Undefined if the next step of the task is that of the managers. */
+/** The task's own wait. Undefined if the next step is up to the managers. */
 function ownStep(scope: Scope, task: Task, obstacle: Obstacle): Step | undefined {
   const agent = agentWaitOf(scope.swarm, machineOf(scope, task), task.id);
   switch (obstacle.kind) {
@@ -223,7 +223,7 @@ function ownStep(scope: Scope, task: Task, obstacle: Obstacle): Step | undefined
         id: String(agent.number),
         ...settingOf(flag, agent.interval),
       } as const;
-      // Probes that fail before the program listens are no matter of their interval.
+      // If probes fail because the program is not listening yet, blame its startup and not the probe interval.
       return (agent.number > 0 && !agent.wasPaused && programStep(scope, task)) || probe;
     }
     case 'starting':
@@ -261,7 +261,7 @@ function stopStep(scope: Scope, task: Task): Step | undefined {
   };
 }
 
-/** Undefined if the managers are in touch with the agent of the task, or have given the task up. */
+/** The wait for a task's unreachable agent. Undefined if the agent is connected, or the task was given up. */
 function linkStep(scope: Scope, task: Task): Step | undefined {
   const { swarm, service } = scope;
   const awaited = machineOf(scope, task);

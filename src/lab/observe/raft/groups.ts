@@ -1,5 +1,5 @@
-// Which managers form one swarm. A world can hold several: after `docker swarm leave` and `init`, or when
-// `--force-new-cluster` splits one.
+// Groups the managers by the swarm that they belong to. A world can hold several swarms: after `docker swarm leave` and
+// `init`, or when `--force-new-cluster` splits one.
 
 import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -21,7 +21,7 @@ export interface RaftGroup {
 
 type HostedManager = readonly [host: string, manager: ManagerState];
 
-/** @param stopped managers as they are on the disks of machines without power */
+/** @param stopped the managers of powered-off machines, as read from their disks */
 export function raftGroups(swarm: Swarm, stopped: readonly HostedManager[] = []): readonly RaftGroup[] {
   const groups: (RaftGroup & { readonly managers: Map<string, ManagerState> })[] = [];
   for (const [host, manager] of [
@@ -32,7 +32,7 @@ export function raftGroups(swarm: Swarm, stopped: readonly HostedManager[] = [])
     const leads =
       manager.leadership !== undefined && manager.raft.role === 'leader' && swarm.world.isUp(host);
     const { raftId, nodeId } = manager.self;
-    // A manager that was removed and does not know it yet is no swarm of its own, unless it leads one.
+    // A manager that was removed and does not know it yet stays in its old group, unless it is a leader.
     const group =
       groups.find(({ source }) => source.members.get(raftId)?.nodeId === nodeId) ??
       groups.find(
@@ -75,7 +75,7 @@ export function reachableHosts(swarm: Swarm, host: string, { members }: ManagerS
     member.nodeId === ownId ? { ...member, host } : member,
   );
   const able = placed.filter(({ host: other, nodeId }) => {
-    // A new member counts a moment before its manager starts.
+    // A new member counts as running while it joins, shortly before its manager starts.
     const runs =
       swarm.managerOf(other)?.self.nodeId === nodeId ||
       swarm.memoryOf(other)?.joining?.certificate?.nodeId === nodeId;

@@ -1,4 +1,4 @@
-// The simplifications that let a running container do better than a real one would (docs/reference/caveats.md).
+// Detects simplifications that let a simulated container work where a real one may not (docs/reference/caveats.md).
 
 import { type Container, ownerOf } from '../../../simulation/agent/container.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
@@ -18,9 +18,9 @@ export interface Site {
 
 type Check = (site: Site) => Simplification | undefined;
 
-/** For a container that has just started. */
+/** The checks for a container that has just started. */
 export const startChecks: readonly Check[] = [foreignPlatform, remoteLogs, missingSubpath, scriptFolderMount];
-/** For such a container too, and for every container after a change of the network. */
+/** The checks for a container that has just started, and for every container after a network change. */
 export const networkChecks: readonly Check[] = [unreachableShare, movedMachine];
 
 function imageOf({ config }: Container): string {
@@ -78,7 +78,7 @@ function missingSubpath({ swarm, memory, container }: Site): Simplification | un
   return undefined;
 }
 
-/** The condition on which a bind mount works on several machines. Projects state it too. */
+/** The assumption under which a bind mount works on several machines. Project reports use the same text. */
 export const pathOnEachMachine = {
   id: 'path-on-each-machine',
   text: (service: string, path: string): string => `every machine that runs ${service} has its own ${path}`,

@@ -79,7 +79,7 @@ export class Story implements Watcher<SwarmTypes> {
   readonly #lastUnreachable = new Map<string, number>();
   /** The term in which each manager was last elected. */
   readonly #terms = new Map<string, number>();
-  /** What has been reported as not simulated, so that it is said once for all tasks of a service. */
+  /** The limitations that have been reported, so that each is reported once for all tasks of a service. */
   readonly #unsimulated = new Set<string>();
   readonly #containers = new PlainContainerChanges();
   readonly #splitVotes = new SplitVotes();
@@ -90,7 +90,7 @@ export class Story implements Watcher<SwarmTypes> {
     this.#onLine = onLine;
   }
 
-  /** Sets the world that it watches. */
+  /** Sets the world to watch. */
   follow(world: SwarmWorld): void {
     this.#world = world;
     this.#feed = new ChangeFeed(world, {
@@ -168,7 +168,7 @@ export class Story implements Watcher<SwarmTypes> {
     if (split) this.#line('raft', 'election', `of term ${split.term} is a split vote: ${votesText(split)}`);
   }
 
-  /** Adds a line about a limit of the simulation, unless it has been said. */
+  /** Adds a line about a limitation of the simulation, unless it has been reported before. */
   #limitation(host: string, text: string): void {
     if (!this.#unsimulated.has(text)) this.#line('node', host, text);
     this.#unsimulated.add(text);

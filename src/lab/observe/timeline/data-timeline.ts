@@ -1,4 +1,4 @@
-// The part of a timeline that says when a slot begins to run without its data, and when it has the data again.
+// Adds timeline entries when a slot begins to run without its data, and when it has the data again.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -13,7 +13,7 @@ export class DataTimeline<Extra extends ExtraEvent> {
   readonly #world: SwarmWorld;
   readonly #observer: DataObserver;
   readonly #log: TimelineLog<Extra>;
-  /** By slot, the machine on which it has last run without its data. A crash loop there gets no further entries. */
+  /** By slot, the machine on which it last ran without its data, so that a crash loop there adds only one entry. */
   readonly #lacking: Map<string, string>;
   /** The version of the observer at the last check of all slots. */
   #version: number;

@@ -17,7 +17,7 @@ export interface SwarmMarks<Extra> {
   readonly busy: readonly Span[];
   /** Periods in which fewer tasks run than desired. */
   readonly missing: readonly Span[];
-  /** Those that have ended, oldest first. Default: none. */
+  /** The downtimes that have ended, oldest first. Default: none. */
   readonly downtimes?: readonly Downtime[];
 }
 
@@ -72,7 +72,7 @@ export type SwarmEvent = { readonly at: number } & (
   | ({ readonly what: 'without-data' } & DataLackView)
   | ({ readonly what: 'data-back' } & Omit<DataLackView, 'data'>)
   | { readonly what: 'initialized' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
-  /** `discarded`: the entries of its log that were not committed. */
+  /** `docker swarm init --force-new-cluster`. `discarded`: the uncommitted entries of the manager's log. */
   | { readonly what: 'forced'; readonly machine: string; readonly discarded?: DiscardedEntries }
   | {
       readonly what: 'availability';
@@ -136,7 +136,7 @@ export type SwarmEvent = { readonly at: number } & (
   | { readonly what: 'no-leader' }
   /** A leader has learned of `higherTerm`, or else has noticed that it reaches no majority. */
   | { readonly what: 'steps-down'; readonly machine: string; readonly higherTerm?: number }
-  /** By `lab timeout`. */
+  /** `lab timeout` has made a manager's election timeout expire. */
   | { readonly what: 'timed-out'; readonly machine: string }
   | {
       readonly what: 'refused';

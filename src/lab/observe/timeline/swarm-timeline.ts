@@ -1,5 +1,5 @@
-// Records the events of a run for chapters, and for the page's timeline and story: commands, faults, elections,
-// and changes of services, their data and nodes. The entries are data, which a catalogue turns into text.
+// Records the events of a run for chapters (the narrated parts of a run), and for the web page's timeline and story:
+// commands, faults, elections, and changes of services, data and nodes. A catalogue turns the entries into text.
 // `#swarm` is the whole simulation. Its managers can form several swarms (`raftGroups`), each with a store.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -27,7 +27,7 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
   readonly #services: ServiceTimeline<Extra>;
   readonly #data: DataTimeline<Extra>;
   readonly #containers = new PlainContainerChanges();
-  /** What each `docker swarm init` will have done, by the ID of the command. */
+  /** The entry to record when a `docker swarm init` succeeds, by command ID. */
   readonly #inits = new Map<number, UntimedEvent>();
   /** How often a node was marked down. */
   losses = 0;
@@ -128,7 +128,7 @@ export class SwarmTimeline<Extra extends ExtraEvent = never> implements Watcher<
 
   #fault(body: Fault): void {
     const { world } = this.#swarm;
-    // A repair of a machine that needs none changes nothing.
+    // Skip a restart of a running machine, or a resume of one that is not frozen, because it changes nothing.
     if (
       body.kind === 'restart' ? world.isUp(body.host) : body.kind === 'resume' && !world.isPaused(body.host)
     )

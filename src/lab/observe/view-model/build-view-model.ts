@@ -1,7 +1,7 @@
-// Builds the view model of a world. Building changes nothing and takes no virtual time. A machine that has not
-// changed since the last view model is the same object in the next one, so that a renderer can skip it.
-// The parameter `swarm` is the whole simulation. It can hold several Docker swarms, each with its own Raft
-// "group", and the field `swarm` of a machine is its group's index. A "side" is a part of a split network.
+// Builds the view model (the data that the web page draws) of a world, without changing the world. An unchanged machine
+// is the same object in the next view model, so that a renderer can skip it.
+// The parameter `swarm` is the whole simulation. It can hold several Docker swarms, each with its own Raft "group", and
+// the field `swarm` of a machine is its group's index. A "side" is a part of a split network.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';

@@ -1,5 +1,5 @@
 // The view model of data: which tasks run without their data, and whose data each volume has.
-// All facts come from the observer of data, which `lab explain` and `keeps its data` read too.
+// All facts come from the `DataObserver`, which `lab explain` and the condition `keeps its data` read too.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -20,7 +20,7 @@ export function lackOf({ homes }: DataObserver, task: Task): DataLack | undefine
 /** One lack for each slot that runs without its data, oldest first. */
 export function currentLacks(world: SwarmWorld, observer: DataObserver): readonly DataLack[] {
   const { homes } = observer;
-  // A task has no loss if its volume was emptied after its start.
+  // Add the tasks whose volume was emptied after they started, because no loss is recorded for them.
   const emptied = homes.emptied.flatMap(({ slot }) => homes.lastOf(slot) ?? []);
   const lacks = [...homes.history.losses, ...emptied]
     .filter(({ task, machine }) => runsOn(world, machine, task.id))
@@ -37,13 +37,13 @@ export function lackView(observer: DataObserver, { home, task, machine }: DataLa
 export interface DataStore extends VolumeRole {
   /** The name of the volume, or the path of the folder. */
   readonly name: string;
-  /** It counts as filled even without files, because a database has used it or a task has started without it. */
+  /** Whether to show it as filled even without files, because a database has used it or a task has lacked its data. */
   readonly standsForData: boolean;
 }
 
 type CopyRole = Omit<DataStore, 'name'>;
 
-/** After these fates a copy is no longer there, although a new volume may have its name. */
+/** The fates after which a copy no longer exists, although a new volume may have its name. */
 const removals: readonly DataFate[] = ['ends with its container', 'volume removed', 'disk erased'];
 
 /** By machine. */

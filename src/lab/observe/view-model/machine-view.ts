@@ -26,7 +26,7 @@ export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 
   readonly dataStores: readonly DataStore[];
 }
 
-/** Values that are all the same as long as `machineView` gives the same result. */
+/** The cache key for `machineView`: while all of these values are unchanged, so is its result. */
 export function machineKey(
   { swarm, leads, truth, node, stored, memory, running, waits, details, dataStores }: MachineFacts,
   world: SwarmWorld,
@@ -84,7 +84,7 @@ function roleOf(node: Node | undefined, memory: NodeMemory | undefined): Machine
   return node?.role ?? memory?.identity?.role ?? (memory?.locked === undefined ? 'none' : 'manager');
 }
 
-/** An agent that has been told can take a moment until it signals the container. */
+/** Whether the agent has been told to stop a task, even if it has not signalled the container yet. */
 function isToldToStop(memory: MachineFacts['memory'], taskId: string): boolean {
   const local = memory?.agent?.tasks.get(taskId);
   return (
@@ -99,12 +99,12 @@ function tasksOn(
 ): readonly TaskViewModel[] {
   const isDown = truth === 'off' || truth === 'stopped';
   const local = isDown ? undefined : memory?.agent?.tasks;
-  // The agent knows a status before the managers do, and for as long as they have no quorum.
+  // Prefer the agent's status. It is newer than the managers' record, which cannot change without a quorum.
   const known = stored.map((task) => {
     const status = local?.get(task.id)?.task.status;
     return status !== undefined && status.state > task.status.state ? { ...task, status } : task;
   });
-  // Containers outlive the records of their tasks if the agent is not told.
+  // A container outlives the record of its task if the agent has not learned of the removal.
   const ids = new Set(stored.map(({ id }) => id));
   const containers = new Map(running.map((each) => [each.task.id, each]));
   const unknown = running
@@ -126,7 +126,7 @@ function tasksOn(
     });
 }
 
-/** As the scheduler counts: a task holds its reservation until it has ended. */
+/** The resources reserved on a node. As in the scheduler, a task holds its reservation until it has ended. */
 function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachineViewModel['reserved'] {
   const total = node?.description?.resources;
   const active = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec.reservations);

@@ -88,7 +88,7 @@ export function storedService(state: Reader, service: Service): StoredService {
 }
 
 function upToDate(state: Reader, service: Service, tasks: readonly Task[]): ReadonlySet<string> {
-  // Comparing specs is slow, so one task stands for all of its version.
+  // Comparing specs is slow, so check only one task of each spec version.
   const samples = new Map(tasks.map((task) => [task.specVersion, task]));
   const versions = [...samples]
     .filter(([, task]) => !isDirty(state, service, task))

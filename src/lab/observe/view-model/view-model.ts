@@ -156,13 +156,13 @@ export interface ManagerViewModel {
   readonly clock?: { readonly left: number; readonly of: number };
   /** A candidate's granted and rejected votes, and how many it needs. */
   readonly votes?: { readonly got: number; readonly refused: number; readonly needed: number };
-  /** Whom it has voted for in its term. */
+  /** The candidate that this manager has voted for in its term. */
   readonly votedFor?: string;
   /** When it lost power. */
   readonly since?: number;
   /** Its last and its commit index; absent if its log cannot be read. */
   readonly indexes?: { readonly last: number; readonly commit: number };
-  /** The last index that the leader knows it to have, and the next that the leader sends it. */
+  /** The leader's view of this manager: the last index known to match, and the next index to send. */
   readonly progress?: { readonly match: number; readonly next: number };
   /** The manager's entry at each index of `SwarmView.log`, read from its log or else from its disk. */
   readonly copies: readonly LogCopy[];
@@ -238,7 +238,7 @@ export interface MachineViewModel extends MachineDetails {
   readonly swarm: number | undefined;
   /** `none`: it is in no swarm. */
   readonly role: 'manager' | 'worker' | 'none';
-  /** Whether it acts as a leader. A leader that is cut off does so until it steps down, so two machines can. */
+  /** Whether it acts as a leader. A cut-off leader does so until it steps down, so two machines can lead at once. */
   readonly leads: boolean;
   /**
    * Its real state. `stopped`: it has power, but its Docker daemon is stopped. `locked`: it waits for the unlock key.
@@ -308,9 +308,9 @@ export function outagesOf(machines: readonly MachineViewModel[]): readonly Outag
 /** A part of a total, such as 2 of 3 replicas. */
 export type Share = readonly [used: number, total: number];
 
-/** What a volume is to the data of a service. */
+/** The role of a volume for the data of a service. */
 export interface VolumeRole {
-  /** `home`: it has the data. `new`: a task has got it in place of the data. `emptied`: it has lost the data. */
+  /** `home`: the volume has the data. `new`: a task got it instead of the data. `emptied`: it has lost the data. */
   readonly is: 'home' | 'new' | 'emptied';
   /** The slot whose data it is, or the service if several of its slots share the volume. */
   readonly owner: string;
@@ -341,9 +341,9 @@ export interface TaskViewModel {
   /** Its desired state. */
   readonly wanted: 'run' | 'stop';
   /**
-   * The task's real state, in Docker's terms. `running` or `stopping`: exactly when properties count its
-   * container as running and healthy, and `stopping` once its machine has been told to stop it. `silent`: the task was
-   * last reported as running but does not run, or it has not ended and its daemon is down.
+   * The task's real state, in Docker's terms. It is `running` or `stopping` exactly when properties count its container
+   * as running and healthy, and `stopping` once its machine has been told to stop it. `silent`: the task was last
+   * reported as running but does not run, or it has not ended and its daemon is down.
    */
   readonly state: TaskStateWord;
   /** When its status last changed. */
@@ -388,7 +388,7 @@ export interface ServiceViewModel {
   /** The stack that it was deployed with. */
   readonly stack?: string;
   readonly mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
-  /** Its tasks that run, as properties count them: also those that are told to stop, or have been given up. */
+  /** The number of running tasks, as properties count them. It includes tasks that are stopping or were given up. */
   readonly running: number;
   readonly wanted: number;
   /** The replica counts that `docker service ls` prints; absent if they equal `running` and `wanted`. */

@@ -1,4 +1,4 @@
-// Whether the service or node that a condition names exists, so that a misspelled name cannot pass.
+// Checks that the service or node that a condition names exists, so that a condition with a typo cannot pass.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
@@ -21,7 +21,7 @@ export interface SubjectsState {
   readonly removed: Set<string>;
   /** The last spec of each service, which is still known when it is removed or no manager runs. */
   readonly specs: Map<string, ServiceSpec>;
-  /** The services of a project, which has inferred their needs and data. */
+  /** The services whose dependencies and data a project has inferred. */
   readonly described: Set<string>;
   /** The services to which an assertion or a wait has sent requests. */
   readonly requested: Set<string>;
@@ -47,7 +47,7 @@ export class Subjects {
     watchCommits(swarm.world, (commit) => this.#onCommit(commit));
   }
 
-  /** A world that was loaded has services that no commit has shown. If its managers were off, it reveals them later. */
+  /** Records the stored services, because no commit reports those of a loaded world. It needs a running manager. */
   #noteStored(): void {
     for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.specs.set(spec.name, spec);
   }
@@ -62,7 +62,7 @@ export class Subjects {
     }
   }
 
-  /** Those of the current services, and of the removed ones. */
+  /** The specs of the current and the removed services. */
   get specs(): readonly ServiceSpec[] {
     this.#noteStored();
     return [...this.state.specs.values()];
@@ -93,7 +93,7 @@ export class Subjects {
   /** Says which name of a condition has never existed, and suggests the nearest one. */
   unknownIn(condition: Condition): string | undefined {
     const address = addressIn(condition);
-    // The route may have gone with a service, or be unknown while no manager runs.
+    // A missing route may not be a typo: its service may have been removed, or no manager may be running.
     const isCertain = this.state.removed.size === 0 && this.#swarm.state() !== undefined;
     if (address !== undefined && isCertain && entranceOf({ service: address }, this.#swarm) === undefined)
       return unknownAddressText(this.#swarm, address);

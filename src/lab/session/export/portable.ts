@@ -1,6 +1,6 @@
-// Decides whether a typed command does the same in a script as at a terminal. It does not if it reads the
-// keyboard, ends or reconfigures the shell, replaces the world, or is incomplete. The check is an allowlist:
-// whatever it does not know is not portable.
+// Decides whether a typed command is "portable": it does the same in a script as at a terminal. It is not if it reads
+// the keyboard, ends or reconfigures the shell, replaces the world, or is incomplete. The check is an allowlist, so
+// anything unknown is not portable.
 
 import { isUnfinished } from '../../bash/interact.ts';
 import {
@@ -20,11 +20,11 @@ export type Words = readonly (string | undefined)[];
 
 /** What a portable command does. */
 export interface Effects {
-  /** Every simple command in it, also those that `ssh`, `sudo` and the like run. */
+  /** All simple commands, including those that `ssh`, `sudo` and the like run. */
   readonly calls: Words[];
-  /** It sets variables or the working directory, which a background job could not pass on. */
+  /** Whether the command sets variables or the working directory, which a background job could not pass on. */
   changesShell: boolean;
-  /** It starts background jobs or waits for them. */
+  /** Whether the command starts background jobs or waits for them. */
   usesJobs: boolean;
 }
 
@@ -53,12 +53,12 @@ const neverReadInput =
   setOf(`: true false echo printf test [ pwd ls mkdir touch mv rm chmod date hostname uname whoami id nproc ip getent
   seq basename dirname sleep ping systemctl service help clear`);
 const shellChangers = setOf('cd export unset');
-/** They read standard input unless they are given a file. */
+/** Programs that read standard input unless they are given a file. */
 const filters = setOf('cat head tail wc sort uniq base64 md5sum sha256sum');
-/** The same, after a pattern or program. */
+/** Like `filters`, but their first operand is a pattern or a program. */
 const programmedFilters = setOf('grep sed awk jq');
 const alwaysReadInput = setOf('tee tr cut column envsubst');
-/** They run the command that follows their options. */
+/** Programs that run the command that follows their options. */
 const wrappers = setOf('sudo timeout watch xargs ssh');
 const worldChangers = setOf('cluster seed load-world');
 const slowPrograms = setOf('docker curl wget sleep ping watch wait systemctl service');
@@ -111,7 +111,7 @@ function visitCommand(command: CommandNode, inherited: boolean, effects: Effects
       break;
     case 'While':
     case 'Until': {
-      // A busy loop ends one line at a terminal, but the whole run in a script.
+      // Require a `sleep`, because a busy loop fails only one line at a terminal, but the whole run in a script.
       const before = effects.calls.length;
       visit([...command.condition, ...command.body]);
       check(effects.calls.slice(before).some(([name]) => name === 'sleep'));
@@ -133,7 +133,7 @@ function namesInput(word: string): boolean {
   return /(?:^|[=@]|^-c)-$|\/dev\/(?:stdin|fd)|-stdin$/.test(word);
 }
 
-/** Their values differ between a terminal and a script. */
+/** Variables whose values differ between a terminal and a script. */
 const shellVariables = /^(?:[-?!$_0]|SECONDS|LINENO|PIPESTATUS|SHELLOPTS|SHLVL|TERM|OLDPWD|BASH\w*)(?:\[|$)/;
 
 function visitParts(parts: readonly Part[], onKeyboard: boolean, effects: Effects): void {

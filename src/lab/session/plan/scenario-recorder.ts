@@ -1,4 +1,4 @@
-// Records a scenario as plan lines: its docker commands, and its changes to machines, links and images.
+// Records a scenario as replayable plan lines: its docker commands, and its changes to machines, links and images.
 
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse } from '../../../simulation/faults/records.ts';
@@ -19,16 +19,16 @@ interface PendingCommand {
   readonly at: number;
   readonly host: string;
   readonly line: string;
-  /** The files that it has read, by path. */
+  /** The files that the command has read, by path. */
   readonly files: Map<string, string>;
-  /** Changes its line. Set once it is recorded. */
+  /** Edits the command's recorded line. Set once the command is recorded. */
   edit?: ReturnType<CommandHistory['editorOfLast']> | undefined;
 }
 
 export interface RecorderOptions {
   /** False while changes to the world are not the scenario's own. */
   readonly isActive: () => boolean;
-  /** The plan also has the waits for convergence. Default: false. */
+  /** Whether to record the waits for convergence too. Default: false. */
   readonly recordsWaits?: boolean | undefined;
 }
 
@@ -65,18 +65,18 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     if (isLogin(command)) this.#session.history?.add(this.#world.now, host, line);
   }
 
-  /** The login that `withRegistryAuth` implies. It takes no time, so a replay runs it in the background. */
+  /** Records the login that `withRegistryAuth` implies. It takes no time, so a replay runs it in the background. */
   implicitLogin(host: string, registry: string): void {
     const line = `docker login -u operator -p x ${quoted(registry)} >/dev/null 2>&1 &`;
     this.#session.history?.add(this.#world.now, host, line);
   }
 
-  /** The latest docker command has read a file, which the plan has to write first. */
+  /** Notes that the latest docker command has read a file, which the plan has to write first. */
   file(path: string, text: string): void {
     this.#pending?.files.set(path, text);
   }
 
-  /** The latest docker command has ended. */
+  /** Call it when the latest docker command has ended. It adds the lines that write the command's files. */
   endDocker(): void {
     const pending = this.#pending;
     if (pending?.edit === undefined || pending.files.size === 0) return;
@@ -85,8 +85,8 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   /**
-   * Calls an action. Unless it is refused, it is recorded as the `lab` command with these arguments, not by
-   * its effects.
+   * Runs an action, and records it as the `lab` command with these arguments instead of recording its effects. An
+   * action that is rejected with a ScenarioFailure is not recorded.
    */
   command<R>(words: readonly string[], action: () => R): R {
     const { now } = this.#world;
@@ -95,7 +95,7 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     try {
       return action();
     } catch (error) {
-      // Any other error has ended the run in the middle of the action, which may be the cause.
+      // Record the action after any other error, because it may have caused the error that ends the run.
       isRefused = error instanceof ScenarioFailure;
       throw error;
     } finally {

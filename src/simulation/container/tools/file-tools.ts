@@ -55,7 +55,7 @@ export const rm: InstantTool = (system, args) => {
   );
 };
 
-/** `rm -r /data/*` also removes the files of a program that is not simulated, although the pattern matches none. */
+/** Reports a folder as emptied by `rm -r /data/*` even if nothing matches: unsimulated programs have no files. */
 function noteEmptiedFolders(system: System, operands: readonly string[], action: FileAction): void {
   const { files, proc } = system;
   const paths = new Set(operands.map((name) => system.path(name)));
@@ -118,12 +118,12 @@ function copy(system: System, from: string, to: string, keepsAttributes: boolean
   for (const name of names) copy(system, absolute(name, from), absolute(name, to), keepsAttributes);
 }
 
-type Listed = readonly [name: string, entry: Entry];
+type NamedEntry = readonly [name: string, entry: Entry];
 
 export const ls: InstantTool = (system, args) => {
   const options = optionsOf(args, '1 a A l d h n p');
   const names = options.operands.length > 0 ? options.operands.toSorted((a, b) => (a < b ? -1 : 1)) : ['.'];
-  const plain: Listed[] = [];
+  const plain: NamedEntry[] = [];
   const folders: string[] = [];
   const exitCode = forEachFile(
     system,
@@ -146,7 +146,7 @@ export const ls: InstantTool = (system, args) => {
 function listFolder(system: System, options: Options, path: string): string {
   const { files } = system;
   const names = [...(options.has('a') ? ['.', '..'] : []), ...files.list(path)];
-  const entries = names.flatMap((name): Listed[] => {
+  const entries = names.flatMap((name): NamedEntry[] => {
     const entry = files.findKnown(system.path(`${path}/${name}`));
     return entry !== undefined && (options.has('a', 'A') || !name.startsWith('.')) ? [[name, entry]] : [];
   });
@@ -167,9 +167,9 @@ function sizeOf(entry: Entry): number {
   return entry.kind === 'file' ? toBytes(entry.content).length : 4_096;
 }
 
-function format(system: System, options: Options, listed: readonly Listed[]): string {
+function format(system: System, options: Options, listed: readonly NamedEntry[]): string {
   const entries = listed.map(
-    ([name, entry]): Listed => [options.has('p') && entry.kind === 'folder' ? `${name}/` : name, entry],
+    ([name, entry]): NamedEntry => [options.has('p') && entry.kind === 'folder' ? `${name}/` : name, entry],
   );
   const { stdin, stdout } = system.proc.streams;
   if (!options.has('l', 'n')) {

@@ -1,5 +1,5 @@
-// Says why a well-known image exits or refuses a connection, and what to change. The container's log, `lab explain` and
-// the stack check use the same English words.
+// English messages that say why a well-known image exits or refuses a connection, and what to change. The container's
+// log, `lab explain` and the stack check all use them.
 
 import type { ClosedPort, StartRefusal } from './refusals.ts';
 

@@ -1,4 +1,4 @@
-// Where the data of a service is, in English. Explanations, the Story and the headline share these words.
+// English text that says where a service's data is. Explanations, the story (the event log) and the headline use it.
 
 import type { Whereabouts } from '../../data/incidents.ts';
 

@@ -1,4 +1,4 @@
-// The events of a timeline in English.
+// The English sentence for each event on the timeline (timeline/swarm-event.ts).
 
 import type { CountedFailure } from '../../../../simulation/cluster/waits.ts';
 import { b, type Sentence, say } from '../../../base/sentence.ts';

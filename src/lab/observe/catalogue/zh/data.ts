@@ -1,4 +1,4 @@
-// Where the data of a service is, in Chinese.
+// Chinese text that says where a service's data is.
 
 import type { Whereabouts } from '../../data/incidents.ts';
 

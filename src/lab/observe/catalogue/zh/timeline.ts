@@ -1,4 +1,4 @@
-// The events of a timeline in Chinese.
+// The Chinese sentence for each event on the timeline (timeline/swarm-event.ts).
 
 import type { CountedFailure } from '../../../../simulation/cluster/waits.ts';
 import { b, type Sentence, say } from '../../../base/sentence.ts';

@@ -34,7 +34,7 @@ const helpTasks: Readonly<Record<(typeof helpExamples)[number][1], string>> = {
   'lab load-world mine.json': '重新载入它',
 };
 
-/** As in the English help. */
+/** The line width, as in the English help. */
 const columns = 80;
 
 function table(rows: readonly (readonly [string, string])[]): string {
