@@ -1,4 +1,5 @@
-// `--strict` and `--fail-on caveat`, with the entries of the `swarmlab.yml` that belongs to a command's file.
+// Combines the flags `--strict` and `--fail-on caveat` with the caveats that `swarmlab.yml` accepts. A caveat says
+// what limits a verdict, such as a guess or a feature that is not simulated.
 
 import { printError } from '../../tools/io/output.ts';
 import type { StackOptions } from '../../tools/project/load/files.ts';
@@ -18,12 +19,12 @@ export async function caveatOptionsOf(file: string | undefined, flags: Flags): P
   if (isPart && flags.failOn !== undefined)
     printError('warning: a shard does not know all caveats: give --fail-on to `merge`');
   const failOn = isPart ? undefined : flags.failOn;
-  // A scenario that has no caveat runs without the parser of YAML, which is slow to load.
+  // Import on demand, so that a scenario without caveats does not load the YAML parser, which is slow to load.
   const { acceptedCaveats } = await import('../../tools/project/load/accepted-caveats.ts');
   return { strict, failOn, accept: acceptedCaveats(project ?? file ?? swarm, failOn !== undefined) };
 }
 
-/** The caveats that a command lists and counts. With `--fail-on caveat`, the user must read them all. */
+/** The caveats that a command lists and counts: the notable ones, or all with `--verbose` or `--fail-on caveat`. */
 export function shownCaveats(
   caveats: readonly Caveat[],
   { verbose, failOn }: Pick<CaveatOptions, 'failOn'> & { readonly verbose?: boolean | undefined },

@@ -1,4 +1,4 @@
-// The file of `--csv`.
+// Writes the file of `--csv`, which has the figures of each run.
 
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
@@ -7,7 +7,7 @@ import type { CsvRow } from '../../tools/report/figures.ts';
 export type CsvWriter = (rows: readonly CsvRow[]) => Promise<void>;
 
 /**
- * Checks the file at once, and changes it only when the figures are known.
+ * Checks the file at once, and returns a function that writes it once the figures are known.
  * @returns undefined without the flag
  * @throws ScenarioFailure as `OutputFile` does
  */

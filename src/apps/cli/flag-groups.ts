@@ -4,7 +4,7 @@ import { type Command, Help, type Option } from 'commander';
 
 const commonHeading = 'Options:';
 
-/** By the name of the command, in the order of its help. */
+/** The common flags of each command, in the order in which its help lists them. */
 const commonFlags: Readonly<Record<string, readonly string[]>> = {
   run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet', '--help-all'],
   check: ['--diff', '--show', '--env-file', '--swarm', '--verbose', '--html'],
@@ -75,11 +75,11 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** A flag that already has a group keeps it, and such groups come last. */
+/** Groups the flags in a command's help. A flag that already has a group keeps it, and such groups come last. */
 export function groupFlags(command: Command): void {
   const common = commonFlags[command.name()];
   if (common === undefined) return;
-  // A command that has `--help-all` shows only its common flags without it.
+  // If a command has the flag `--help-all`, its `--help` shows only the common flags.
   let isBrief = common.includes('--help-all');
   if (isBrief)
     command

@@ -1,4 +1,4 @@
-// The settings `faults` and `engine`, which stand for the flags of those names.
+// Treats `--set faults=…` and `--set engine=…` as the flags `--faults` and `--engine`.
 
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
@@ -12,7 +12,7 @@ interface SettingFlags {
 }
 
 /**
- * Turns those settings into their flags, and leaves the other settings in `set`.
+ * Turns the settings `faults` and `engine` into their flags, and leaves the other settings in `set`.
  * @throws UsageError for a wrong value, and if the command has no such flag
  */
 export function flagsOfSettings(command: string, all: readonly string[]): SettingFlags {

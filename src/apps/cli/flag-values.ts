@@ -40,7 +40,7 @@ export function speed(text: string): Speed {
   throw new InvalidArgumentError('Give a number such as 1, 10 or 60, or max.');
 }
 
-/** A server also has manual time, at speed 0. */
+/** Like `speed`, but also accepts 0, which is manual time for a server. */
 export function serverSpeed(text: string): Speed {
   return text === '0' ? 0 : speed(text);
 }

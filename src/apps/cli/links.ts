@@ -23,10 +23,10 @@ import { stepErrorText } from '../../tools/run/optional-step.ts';
 import { planToCause, replay, type VerdictOptions } from '../../tools/run/plan.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 
-/** Each link costs five more runs. */
+/** The number of links is limited, because each costs five more runs. */
 const maxLinks = 24;
 
-/** Gives each failed run of a report its link. A page without links says how to get them. */
+/** Adds a link to each failed run of a report. Without `--playground`, an HTML report gets a hint about that flag. */
 export async function withLinks(report: Report, flags: LinkFlags): Promise<Report> {
   const { playground, json, html } = flags;
   if (playground === undefined || (json && html === undefined)) return withLinkHint(report, flags);
@@ -64,7 +64,7 @@ interface LinkOptions
   readonly original?: Original;
   /** The link opens at a moment at which this cause is true. */
   readonly cause?: Cause | undefined;
-  /** For a finding of the stack check, which opens at the violation of its replay. */
+  /** What the page highlights for a finding of the stack check. Its link opens at the violation in the replay. */
   readonly watched?: Watched;
 }
 
@@ -96,7 +96,7 @@ export async function linkToPlan(
       return { missing: 'no moment of its replay shows this failure' };
     const opening = watched ? maskedTexts(watched, 'replay') : moment;
     const url = `${address}#${await linkText({ plan, digest, release, watched: opening })}`;
-    // A plan that is cut off within its last command ends in another state, although it leads to the same cause.
+    // Do not warn if the link shows the cause: a plan that is cut off within its last command ends in another state.
     const showsCause = cause !== undefined && moment !== undefined;
     if (original === undefined || whole.difference === undefined || showsCause) return { url };
     return { url, warning: differenceWarning('the link', whole.difference, original.command) };

@@ -143,7 +143,7 @@ export function addStackOptions(command: Command): Command {
     .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
 }
 
-/** The flags that `--vary` refuses: they need a single test, or would give the variants different runs. */
+/** The flags that conflict with `--vary`: they need a single test, or would give the variants different runs. */
 const notWithVary = [
   'shard',
   'for',
@@ -169,7 +169,7 @@ export function varyOption(): Option {
     .conflicts(notWithVary);
 }
 
-/** The flags of `swarmlab run` that decide what happens in the run, besides its seed and those of `addStackOptions`. */
+/** Adds the flags of `swarmlab run` that decide what happens in the run, except `--seed` and `addStackOptions`. */
 export function addReplayOptions(command: Command): Command {
   return command
     .option(

@@ -63,7 +63,7 @@ export async function writePlayground(
       ? undefined
       : { lessons, scenarios: withDistinctTitles(scenarios) };
   const html = await oneFileHtml(await archiveOf(readPageFile), start, own);
-  // As bytes, because a mask could match a part of the compressed page.
+  // Write bytes, because text would have its passwords masked, and a mask could match a part of the compressed page.
   const content = Buffer.from(withStart(html, { present }));
   output.write(content);
   if (output.isStream) return;
@@ -73,7 +73,7 @@ export async function writePlayground(
   );
 }
 
-/** A file opens on its only lesson or scenario, or on the list if it has several. */
+/** The HTML file opens on its only lesson or scenario, or on the list if it has several. */
 function startOf(lessons: readonly OwnLesson[], scenarios: readonly Recorded[]): FileStart | undefined {
   if (lessons.length + scenarios.length > 1) return { lesson: '#lesson=' };
   const [[lesson], [scenario]] = [lessons, scenarios];
@@ -82,7 +82,7 @@ function startOf(lessons: readonly OwnLesson[], scenarios: readonly Recorded[]):
   return { lesson: `#${new URLSearchParams({ lesson: name, ...(seed !== undefined && { seed }) })}` };
 }
 
-/** A script alone is shown up to its failure. Among other files, its mistake would be handed out unnoticed. */
+/** Rejects a script with a syntax error, which would go unnoticed in a page with several files. */
 function checkSyntax({ path, isLesson }: PlaySource): void {
   if (isLesson || fileKindOf(path) !== 'script') return;
   const { error } = parseScript(fileText(readBytes(path, path)));
@@ -91,7 +91,7 @@ function checkSyntax({ path, isLesson }: PlaySource): void {
 
 /** @param file absent for the services of `--swarm` */
 async function scenarioOf(file: string | undefined, name: string, flags: RunFlags): Promise<Recorded> {
-  // The passwords of one file do not change what is hidden in the next.
+  // Forget the passwords of the previous file, so that they do not change what is hidden in this one.
   startNextFile();
   const recorded = await recordFile(file, flags);
   if (recorded.hasMistake)
@@ -106,11 +106,11 @@ async function scenarioOf(file: string | undefined, name: string, flags: RunFlag
       `warning: with its passwords hidden, the page does not replay the run of ${name}: ${difference}. To see the run with them, remove --html`,
     );
   const { title = name, zh } = (isPlan(text) ? readPlan(text) : readPlanList(text)?.[0])?.narration ?? {};
-  // A script has the name of its file as its title.
+  // A script's title is the name of its file, so replace it with the given name, which may include a folder.
   return { name, title: title === basename(name) ? name : title, zh, text, hasFailed: recorded.hasFailed };
 }
 
-/** A lesson is written to be handed out, and its checks depend on its values, so nothing in it is hidden. */
+/** Reads the lessons. Their passwords are not hidden: a lesson is meant to be handed out, and its checks need them. */
 function lessonsOf(sources: readonly PlaySource[], { seed, ...others }: RunFlags): readonly OwnLesson[] {
   const files = sources.filter(({ isLesson }) => isLesson);
   if (files[0] !== undefined && files.length === sources.length && Object.keys(others).length > 0)
@@ -139,7 +139,7 @@ function checkedLesson(path: string): Lesson {
   }
 }
 
-/** Without a seed, the page gives each student any of the causes of an exercise. */
+/** Plays a lesson's setup. Without a seed, it tries each cause of an exercise, because a student may get any. */
 async function checkSetup(path: string, seed: string | undefined): Promise<void> {
   const lesson = checkedLesson(path);
   const variants = Array.from({ length: Math.max(1, causesOf(lesson).length) }, (_, i) => String(i + 1));
@@ -156,7 +156,7 @@ async function checkSetup(path: string, seed: string | undefined): Promise<void>
   }
 }
 
-/** The page changes the language within a step, so both files must have the same steps. */
+/** Reads a translation. It must have the same steps as the original, because the language can change within a step. */
 function translationOf(path: string, original: Lesson, originalPath: string): OwnLesson['zh'] {
   const lesson = checkedLesson(path);
   const problem = translationProblem(lesson, original, originalPath);

@@ -78,8 +78,8 @@ export function playCommand(
 }
 
 /**
- * Removes the passwords from a recording, unless that changes its run. Slides hide them anyway, but a speaker also
- * shows the terminal, the story and the explanations of the sandbox.
+ * Removes the passwords from a recording, unless that changes its run. The slides of a presentation hide them anyway,
+ * but a speaker may also show the terminal, the event log and the explanations.
  */
 export async function forAudience(recording: string, path: string): Promise<string> {
   const { hiddenRecording } = await import('../../tools/run/hidden-recording.ts');

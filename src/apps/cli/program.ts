@@ -67,7 +67,7 @@ const program = new Command('swarmlab')
 let args: readonly string[] = [];
 let exitCode: number = exitCodes.passed;
 
-/** `--seeds 100` is a list of one seed, but reads like a count. */
+/** Prints a note for `--seeds 100`, which is a list of one seed, but reads like a count. */
 function noteSingleSeed(command: Command): void {
   const [seed = '', ...others]: readonly string[] = command.getOptionValue('seeds') ?? [];
   // A range such as `2..2` is no count.
@@ -80,7 +80,7 @@ function noteSingleSeed(command: Command): void {
     );
 }
 
-/** A comparison does this for each of its variants. */
+/** Turns `--set faults=…` and `--set engine=…` into their flags. With `--vary`, each variant does that itself. */
 async function moveSettingsToFlags(command: Command): Promise<void> {
   const { set, vary } = command.opts<RunFlags>();
   if (set === undefined || vary !== undefined) return;
@@ -535,7 +535,7 @@ async function runCommandLine(): Promise<number> {
   } catch (error) {
     if (error instanceof OutputRefused) return error.exitCode;
     if (error instanceof CommanderError) {
-      // It has printed the help or the version, or else an error.
+      // Commander has already printed the help, the version or an error.
       allowClosedOutput();
       return error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
     }

@@ -1,4 +1,4 @@
-// Turns an error in what the user gave into one line and an exit code.
+// Reports an error in the user's input as one line and an exit code.
 
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';

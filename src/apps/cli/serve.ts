@@ -84,7 +84,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   const failure = await Promise.race([server.failure, untilStopped()]);
   await server.close();
   if (failure !== undefined) printBug(failure.error, session);
-  // The verdicts let time pass and repair faults, so the session is saved before them.
+  // Save the session first, because computing the verdicts advances time and repairs faults.
   if (flags.save !== undefined && !json) print('');
   const isSaved = save === undefined || saveSession(session, save, 'serve', json ? printError : print);
   const isPassed = failure === undefined && reportVerdicts(served, json);

@@ -90,7 +90,7 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const failures = await printer.diagnose(isDiagnosed ? prepared : [], options);
     const subjects = prepared.map(({ runner }) => runner.subject);
     await printer.end({ failures, subjects }, html, shard && shardJson(shard, id, searches));
-    // The answer of a shard is never complete, so it is `merge` that passes or fails.
+    // A shard's answer is incomplete, so it fails only if it had a problem or bailed. `merge` gives the verdict.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems, hasBailed }) => problems.length === 0 && !hasBailed)
       ? exitCodes.passed
@@ -141,7 +141,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
 
 type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan' | 'spec' | 'options'>;
 
-/** The least time between two lines of progress in a log, in milliseconds. */
+/** The minimum time between two lines of progress in a log, in milliseconds. */
 const progressInterval = 60_000;
 
 export async function runSearch(
@@ -172,7 +172,7 @@ function skipsFixes({ json, html }: ToleranceFlags): boolean {
   return json === true && html === undefined;
 }
 
-/** Prints a report up to the outage of its first cause as soon as that is known, and the rest at the end. */
+/** Prints the start of a report, up to the first cause's outage, as soon as that is known, and the rest at the end. */
 class ReportPrinter {
   readonly #text = new GrowingText(print);
   readonly #report: ToleranceReport;

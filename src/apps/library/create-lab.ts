@@ -1,4 +1,4 @@
-// `createLab`: a scenario whose script is the caller's own code. The runner pauses until the caller finishes the lab.
+// `createLab`: runs a scenario whose script is the caller's own code. The run ends when the caller calls `finish`.
 
 import { Lab } from '../../lab/api/lab.ts';
 import type { Outcome, Scenario } from '../../lab/api/scenario.ts';
@@ -119,7 +119,7 @@ export function startLab(
   given: LabOptions,
   entry: () => CreatedLab,
   readProject?: ProjectReader,
-  original?: Original,
+  original?: OriginalLab,
 ): CreatedLab {
   const verdict = new OwedVerdict(
     entry,
@@ -137,7 +137,7 @@ export function startLab(
   return created;
 }
 
-/** During another call, the world may be in the middle of an event. */
+/** Rejects `clone` during another call of the lab, because the world may then be in the middle of an event. */
 function onInnerCall(method: PropertyKey): void {
   if (method === 'clone')
     throw new ScenarioFailure(
@@ -148,7 +148,7 @@ function onInnerCall(method: PropertyKey): void {
 type ProjectReader = (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject;
 
 /** The lab of which a new lab is a clone. */
-interface Original {
+interface OriginalLab {
   readonly errors: LabErrors;
   readonly copyInto: (session: Session, lab: Lab) => void;
 }
@@ -162,7 +162,7 @@ interface AssembledLab extends Pick<CallHooks, 'onError'> {
 function assembleLab(
   given: LabOptions,
   readProject: ProjectReader | undefined,
-  original: Original | undefined,
+  original: OriginalLab | undefined,
 ): AssembledLab {
   const { seed = 1, invariants = false, limits, onLine, accept, cluster: whole, ...parts } = given;
   const twice = Object.entries(parts).find(([key, value]) => value !== undefined && key in (whole ?? {}));
@@ -216,7 +216,7 @@ function assembleLab(
       },
     },
   );
-  // After `openLab`, so that the watchers of the world have the same order as in the original.
+  // Copy after `openLab`, so that the watchers of the world have the same order as in the original.
   original?.copyInto(session, lab);
   const finish: CreatedLab['finish'] = () => {
     if (ending === 'was discarded') requireRunning();
@@ -239,7 +239,7 @@ function assembleLab(
     const isOpen = results.slice(inherited).some(({ isJudged }) => !isJudged || cannotPass);
     return isOpen && ending === undefined && !errors.hasThrown;
   };
-  // The first world of the clone is replaced at once, so it is as small as possible.
+  // The clone's initial world has only one machine, because the copy replaces it at once.
   const settings = { managers: 1, invariants, accept, ...(limits && { limits }) };
   const sameProject = project && (() => ({ ...project, enter: () => guesses ?? [] }));
   const clone: AssembledLab['clone'] = (cloneOptions, entry) => {

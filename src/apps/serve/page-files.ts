@@ -17,7 +17,7 @@ const contentTypes: ReadonlyMap<string, string> = new Map([
   ['md', 'text/plain; charset=utf-8'],
 ]);
 
-/** Beside the folder of the bundled chunks, or in the `dist` folder of a checkout. */
+/** The folder of the built page: beside the folder of the bundled chunks, or in `dist` of a checkout. */
 const folder = ['../web/', '../../../dist/web/']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(`${path}index.html`));

@@ -20,7 +20,7 @@ import {
 
 const maxMachines = sizeLimits.managers + sizeLimits.workers;
 
-/** Rounds for any swarm of up to this many machines, so that the swarm and its faults shrink independently. */
+/** Generates rounds for any swarm of up to `machines` machines, so that swarm and faults shrink independently. */
 export function roundsOf(machines: number, options: FaultOptions): Arbitrary<readonly Round[]> {
   const swarmSize = Math.min(machines, maxMachines);
   const fault = fc.record<FaultPick>({

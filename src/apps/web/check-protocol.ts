@@ -66,7 +66,7 @@ export interface CheckReport {
   readonly fix?: FileFix;
 }
 
-/** What the user can tell the check. */
+/** The form in which the user corrects what the check has assumed. */
 export interface CheckForm {
   readonly managers: number;
   readonly workers: number;
@@ -94,6 +94,6 @@ export interface FileFix {
   readonly diff: string;
   /** The commands that a swarm needs before the files are deployed. */
   readonly commands: readonly string[];
-  /** The labels that those commands add, each on the simulated machine that has the data. A stored fix may lack them. */
+  /** The labels that those commands add, each on the simulated machine with the data. A stored fix may lack them. */
   readonly labels?: readonly NodeLabel[];
 }

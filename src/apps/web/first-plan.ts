@@ -16,8 +16,8 @@ export const emptyPlan: Plan = {
 export const zoneNames = 'abcde';
 
 /**
- * Machines that are in no swarm yet. Those of each role are dealt to the zones a, b, c ... in turn. A zone is an
- * engine label, because only a member of a swarm can have node labels.
+ * A plan with machines that are in no swarm yet. The machines of each role are assigned to the zones a, b, c ... in
+ * turn. A zone is an engine label, because only a member of a swarm can have node labels.
  */
 export function barePlan(managers: number, workers: number, zones: number): Plan {
   const inZones = (role: string, count: number) =>
@@ -36,7 +36,7 @@ const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.2
 const { name, replicas, port, image } = firstService;
 export const firstCommand = `docker service create -d --name ${name} --replicas ${replicas} -p ${port}:80 ${image}`;
 
-/** Clients, so that the first screen shows the swarm at work. They have a terminal of their own. */
+/** Sends requests, so that the first screen shows the swarm at work. It runs in a terminal of its own. */
 export const firstLoad = { on: 'worker3', type: `lab load --rate 1 --for 1h worker1:${port}` } as const;
 
 /** The virtual time at which the page opens. All tasks of `firstService` are running by then. */

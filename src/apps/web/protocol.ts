@@ -1,4 +1,5 @@
-// The messages between the page and its worker. The worker runs the world; the page draws it.
+// The messages between the playground's page and its web worker. The worker runs the world; the page draws it.
+// A "branch" is one of several alternative runs. The page shows one of them, at its present or at a past moment.
 
 import type { Language } from '../../lab/base/language.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
@@ -45,7 +46,7 @@ export type ToWorker =
       readonly clicked: boolean;
       /** Fallback machines, in case a command is running at `machine` at the moment that is shown. */
       readonly others?: readonly string[];
-      /** The branch beside the shown one, if the line is for that. */
+      /** The comparison branch, if the line is typed there. */
       readonly beside?: number;
     }
   | { readonly kind: 'interrupt'; readonly machine: string }
@@ -54,7 +55,7 @@ export type ToWorker =
   | { readonly kind: 'seek'; readonly to: number }
   /** Simulates up to this moment, because a restored world may have been stored a little earlier. */
   | { readonly kind: 'catch-up'; readonly to: number }
-  /** Plays a chapter of the shown scenario, and pauses at its end. `back` and `skipsWaits` go there at once. */
+  /** Plays a chapter of the shown scenario, and pauses at its end. With `back` or `skipsWaits`, it jumps to the end. */
   | { readonly kind: 'chapter'; readonly to: number | 'next' | 'back'; readonly skipsWaits: boolean }
   /** Plays the past from one step to another, and pauses there. */
   | ({ readonly kind: 'play' } & Playback)
@@ -63,7 +64,7 @@ export type ToWorker =
    * sent or arrives.
    */
   | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
-  /** Shows a branch, at its end. The branch beside the shown one changes places with it, at the same moment. */
+  /** Shows a branch at its end. The comparison branch instead swaps places with the shown one, at the same moment. */
   | { readonly kind: 'branch'; readonly branch: number }
   | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
   /** Shows another branch beside this one, at the same moment; undefined ends the comparison. */
@@ -78,7 +79,7 @@ export type ToWorker =
   | { readonly kind: 'language'; readonly language: Language }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
-  /** Shows the start of a trial of the stack check, on a branch that replaces that of an earlier trial. */
+  /** Shows the start of a trial (one failure test of the stack check). Its branch replaces that of an earlier trial. */
   | {
       readonly kind: 'show-trial';
       readonly name: string;
@@ -110,7 +111,7 @@ export type LessonMessage =
       readonly skipsWaits: boolean;
       /** The seed of the final test that the lesson is an item of. */
       readonly test?: string | undefined;
-      /** Repeated after the lesson has opened, such as after a reload. */
+      /** The learner's earlier work, which is replayed once the lesson has opened, for example after a reload. */
       readonly work?: LessonWork | undefined;
     }
   /** Plays the open lesson again in another language, with the learner's work. */
@@ -159,7 +160,7 @@ export interface LessonView {
   readonly isTest: boolean;
   /** The step is the repair of an exercise. */
   readonly isRepair: boolean;
-  /** Nothing may show the cause of the exercise yet. */
+  /** Whether the page must still hide the cause of the exercise. */
   readonly isCauseHidden: boolean;
   readonly state: PlayerState;
   /** The machine at which the lesson types. */
@@ -170,7 +171,7 @@ export interface LessonView {
   readonly isBusy: boolean;
   /** The output of the step's command blocks, by index. */
   readonly outputs: readonly (string | undefined)[];
-  /** Whether a choice is accepted. */
+  /** Whether the learner can choose an answer now. */
   readonly isQuestionOpen: boolean;
   /** The learner has run commands that the lesson did not suggest, so the swarm may differ from the text. */
   readonly hasDetour: boolean;
@@ -204,7 +205,7 @@ export type BeginOutcome = 'opened' | 'has work' | 'failed';
 
 export type Question =
   | { readonly about: 'completion'; readonly machine: string; readonly line: string }
-  /** A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. */
+  /** The subject is anything that `lab explain` accepts, such as a task's ID, a service, a machine or `leader`. */
   | { readonly about: 'why'; readonly subject: string; readonly branch: number; readonly at: number }
   /** The steps of the shown branch. With `entrySince`, only those of the first command's log entry from then on. */
   | { readonly about: 'steps'; readonly entrySince?: number }
@@ -250,7 +251,7 @@ export interface Answers {
 export type ToPage =
   | { readonly kind: 'frame'; readonly frame: Frame }
   | { readonly kind: 'begun'; readonly outcome: BeginOutcome }
-  /** A typed command starts another world in place of the user's work. The worker stands still until `discard`. */
+  /** A typed command would replace the user's work with another world. The worker pauses until it gets `discard`. */
   | { readonly kind: 'may-discard' }
   /**
    * Terminal output of the shown branch. With `all` it replaces the earlier output. It includes submitted lines
@@ -281,10 +282,10 @@ export interface UserFile {
   readonly text: string;
 }
 
-/** Characters. Larger files are not offered for editing. */
+/** The maximum length of a file that can be edited, in characters. */
 export const maxFileLength = 256_000;
 
-/** An escape sequence that terminals do not display. */
+/** Marks a line that a click has typed. It is an escape sequence that terminals do not display. */
 export const clickMark = '\u001b]7700;click\u0007';
 
 /** What the page draws. Sent about 30 times per second while something changes. */
@@ -305,7 +306,7 @@ export interface Frame {
   readonly flights: readonly Flight[];
   /** Request legs since the last frame; absent if there were none. */
   readonly requests?: readonly RequestLeg[];
-  /** Absent unless the page watches it, and it has changed. */
+  /** The network view. Present only after `watch-network`, and only if it has changed. */
   readonly network?: NetworkViewModel;
   /** Links that are cut or slow. */
   readonly links?: readonly LinkViewModel[];
@@ -355,7 +356,7 @@ export interface Branch {
 export interface Comparison {
   /** The time of the first line that was typed in only one of them. It can be later than the moment that is shown. */
   readonly parted: number;
-  /** For each branch, the first line of its own, preferably one that changes the swarm. None if their starts differ. */
+  /** The first line that only this branch has, preferably one that changes the swarm. None if their starts differ. */
   readonly lines: readonly [a: OwnLine | undefined, b: OwnLine | undefined];
   readonly rows: readonly ComparisonRow[];
   /** The subject to explain in each branch, so that the causes show why they differ. */
@@ -420,10 +421,10 @@ export type Notice =
   /** A bug in swarmlab. */
   | { readonly what: 'broken'; readonly text: string };
 
-/** The worker renders every language, so that the page needs no catalogue of explanations. */
+/** An explanation in every language. The worker renders them, so that the page needs no catalogue of their texts. */
 export type PageExplanation = Readonly<Record<Language, Explanation>>;
 
-/** A question that the worker does not answer. A string is an error of the lab, which is not translated. */
+/** The worker's reason for not answering a question. A string is an error of the lab, which is not translated. */
 export interface Refusal {
   readonly refused: string | { readonly id: 'branch gone' | 'begun elsewhere' };
 }

@@ -1,4 +1,4 @@
-// Turns a failed run of a campaign into a counterexample of its report: it shrinks the run, and diagnoses it.
+// Turns a failed run of a campaign into a counterexample for the report, by shrinking and diagnosing the run.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { eventBudget, type MayContinue } from '../../../tools/campaign/counterexample.ts';
@@ -22,7 +22,7 @@ export interface Replayer {
   readonly run: (found: SeedFailure) => Run | undefined;
   /** Returns the failure with its log, and with the smallest schedule or plan in its outcome. */
   readonly shrink: (found: SeedFailure, steps: ShrinkSteps) => Promise<SeedFailure>;
-  /** Returns the failure with its outage and odds, under all its faults. Absent if runs have no fault schedule. */
+  /** Adds the outage and the odds to a failure without shrinking it. Absent if runs have no fault schedule. */
   readonly examine?: (found: SeedFailure, mayContinue: MayContinue) => Promise<SeedFailure>;
 }
 
@@ -40,7 +40,7 @@ interface Options {
 }
 
 /**
- * A signal ends the shrinking, and the counterexample is reported as it is by then.
+ * Shrinks and diagnoses a failed run. A signal stops the shrinking, and the smallest run so far is returned.
  * @returns undefined for a run that has passed
  */
 export async function investigate(

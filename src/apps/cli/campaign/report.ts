@@ -34,7 +34,7 @@ interface ReportOptions extends ReportFlags {
   readonly html: HtmlFile | undefined;
   readonly junitFile: OutputFile | undefined;
   readonly replayer: Replayer;
-  /** It may have begun the report during the runs. */
+  /** The printer that has already printed the start of the report during the runs, if any. */
   readonly printer?: ReportPrinter;
   /** The file in which new counterexamples are saved, and their workload if it is available. */
   readonly saving?:
@@ -65,9 +65,9 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
   const { wall } = result;
   const summary = reviewed(result.summary, result.summary.caveats, options);
   const { verdict, problems, warnings, notes } = summary;
-  // A shard leaves the outage and the odds of a failure to the merge.
+  // A shard does not compute the outage and the odds of a failure, because `merge` does.
   const isShard = summary.run !== undefined && 'shard' in summary.run && summary.run.shard.of > 1;
-  // Shrinking takes a while, and the process may be killed meanwhile.
+  // Write a draft now, because shrinking takes a while, and the process may be killed meanwhile.
   junitFile?.writeDraft(junitText(summary, replayer.command));
   const start = performance.now();
   deferSignals();
@@ -79,7 +79,7 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
   const outcomes = summary.outcomes.toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
   const failures: SeedFailure[] = [];
   for (const outcome of firstOfEachCause(outcomes)) {
-    // A case may since have taken the place, and so the name, of its seed.
+    // Use the run's current name: a case of the fault search may have replaced its seed's run since it was printed.
     const found =
       first && isFirst(outcome)
         ? { ...first, outcome: { ...first.outcome, run: outcome.run } }

@@ -92,7 +92,7 @@ export function scheduleReplayer(
     examine: async (original, mayContinue) => {
       const [subject, failed] = [subjectOf(original.outcome), failedRunOf(original.outcome)];
       if (subject === undefined || failed === undefined) return original;
-      // The violation may depend on the other properties.
+      // Check only the failed property first, and then all properties, because the violation may depend on the others.
       for (const each of [{ ...subject, focus: failed.failure.property }, subject]) {
         const found = await confirm(each, failed);
         if (found !== undefined)

@@ -1,4 +1,4 @@
-// The findings of a stack check in the playground: `--play` and `--playground`.
+// Opens the findings of a stack check in the playground (`--play`), or links to them there (`--playground`).
 
 import { planText } from '../../../lab/session/plan/read.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';

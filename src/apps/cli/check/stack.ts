@@ -90,7 +90,7 @@ export interface StackFlags extends HtmlFlags, CiFlags, PageFlags {
   readonly swarm?: string;
 }
 
-interface Original {
+interface OriginalFile {
   readonly path: string;
   readonly bytes: Uint8Array;
 }
@@ -98,10 +98,10 @@ interface Original {
 /** The name of standard input in reports. */
 const standardInput = 'stdin';
 
-/** What is checked: stacks, or without any, the services of the real swarm in `settings.cluster`. */
+/** The stacks to check. If there are none, the services of the real swarm in `settings.cluster` are checked. */
 interface CheckInput {
   /** The bytes of the stack files, from which `--fixed` and `--diff` start. */
-  readonly originals: readonly Original[];
+  readonly originals: readonly OriginalFile[];
   readonly stacks: readonly StackFile[];
   readonly settings: Pick<CheckSettings, 'cluster' | 'skipped' | 'proxyFiles'>;
 }
@@ -139,7 +139,7 @@ export async function stackCommand(
   return await runCheck(first === '-' ? standardInput : first, files, flags, async (progress) => {
     if (files.filter((file) => file === '-').length > 1)
       throw new ScenarioFailure('standard input can be read only once: give - once');
-    const read = new Map<string, Original>();
+    const read = new Map<string, OriginalFile>();
     const sourceOf = (file: string) => {
       const original = readOriginal(file);
       read.set(original.path, original);
@@ -158,7 +158,7 @@ export async function stackCommand(
   });
 }
 
-function readOriginal(file: string): Original {
+function readOriginal(file: string): OriginalFile {
   if (file === '-') return { path: standardInput, bytes: readBytes(0, 'standard input') };
   try {
     return { path: file, bytes: readBytes(file, 'the stack file') };
@@ -218,7 +218,7 @@ async function runCheck(
           limits,
         ).finally(() => {
           progress.end();
-          // A fix that has passed only a part of the trials is not tested.
+          // Discard the result of an abandoned search, because its fixes have passed only some of the trials.
           throwIfAbandoned();
         });
       } catch (error) {
@@ -270,7 +270,7 @@ async function runCheck(
   } catch (thrown) {
     progress.end();
     if (!(thrown instanceof ScenarioFailure)) throw thrown;
-    const error = thrown instanceof UnfitSetting ? attributed(thrown, path, flags) : thrown;
+    const error = thrown instanceof UnfitSetting ? settingError(thrown, path, flags) : thrown;
     const hasFilePosition = error instanceof StackRejection;
     const message = hasFilePosition || files.length === 0 ? error.message : `${path}: ${error.message}`;
     printError(message.split('\n').map(printable).join('\n'));
@@ -302,7 +302,7 @@ function warnAboutUnusedFlags(flags: StackFlags): void {
 }
 
 /** Returns a usage error for a setting from a flag, or else an error with its place in `swarmlab.yml`. */
-function attributed(error: UnfitSetting, file: string, flags: StackFlags): ScenarioFailure {
+function settingError(error: UnfitSetting, file: string, flags: StackFlags): ScenarioFailure {
   const { property = [], survive = [] } = flags;
   if ([...property, ...survive].includes(error.line)) return new UsageError(error.message);
   const [text, path] = settingsBeside(file);
@@ -313,14 +313,14 @@ function attributed(error: UnfitSetting, file: string, flags: StackFlags): Scena
   return found === undefined ? error : new StackRejection(found.place, error.message);
 }
 
-/** Prints the steps of the fixes that are not edits. They precede the diff, where `patch` and `git apply` skip them. */
+/** Prints the fix steps that are not file edits. They precede the diff, where `patch` and `git apply` skip them. */
 function printSteps(result: ResultWithFixes, isMarkdown: boolean): void {
   const text = stepsBesideEdits(result).map(printable).join('\n');
   if (text !== '') print(`\n${isMarkdown ? fenced('sh', text) : text}`);
 }
 
 /** `patch` needs the exact bytes, so control characters are escaped only on a terminal. */
-function printDiff({ path, bytes }: Original, edited: Uint8Array, isMarkdown: boolean): void {
+function printDiff({ path, bytes }: OriginalFile, edited: Uint8Array, isMarkdown: boolean): void {
   const diff = unifiedDiff(path, textOfBytes(bytes), textOfBytes(edited)).replace(/\n$/, '');
   if (diff === '') return;
   const text = process.stdout.isTTY ? diff.split(/\r?\n/).map(printable).join('\n') : diff;
@@ -378,7 +378,7 @@ function settingsFor(
   };
 }
 
-/** Several stack files can share a swarmlab.yml, so a setting that matches nothing is not an error. */
+/** Only warns about a setting that matches nothing, because several stack files can share a swarmlab.yml. */
 function warnAboutUnusedSettings({ images, roles, zeroDowntime = [] }: Settings, result: StackResult): void {
   const { services } = result;
   for (const entry of result.unusedAcceptances)

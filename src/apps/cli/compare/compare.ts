@@ -56,7 +56,7 @@ export function compareCommand(
     });
     const writeCsv = openCsv(test.command === 'run' ? test.flags.csv : undefined);
     const results = await runAll(variants, test.command === 'run' ? {} : test.flags);
-    requireEffects(variants, results);
+    checkResults(variants, results);
     const interruption = interruptionText(`${results.filter(Boolean).length} of ${variants.length} variants`);
     const rows = variants.map(({ file, varied }, i): Row => {
       const result = results[i] ?? { verdict: 'not tested', figures: [], problems: [] };
@@ -90,8 +90,8 @@ export function compareCommand(
 }
 
 /**
- * Each process takes one whole variant at a time, because much of a search cannot be split. With `--queue`, this
- * process runs the variants one after the other.
+ * Runs the variants. Each process takes one whole variant at a time, because much of a search cannot be split.
+ * With `--queue`, this process runs the variants one after the other.
  * @returns undefined for a variant that an interruption has left out
  */
 async function runAll(
@@ -145,7 +145,7 @@ async function runAll(
 }
 
 /** @throws ScenarioFailure if a flag is wrong, no variant can run, or no variant reads a variable */
-function requireEffects(variants: readonly Variant[], results: readonly (VariantResult | undefined)[]): void {
+function checkResults(variants: readonly Variant[], results: readonly (VariantResult | undefined)[]): void {
   const wrong = results.find((each) => each?.error === 'usage');
   if (wrong !== undefined) throw new UsageError(wrong.problems.join('\n'));
   const errors = new Set(results.map((each) => each?.error && each.problems.join('\n')));
@@ -225,7 +225,7 @@ async function report(
     import('../../../tools/report/html/page.ts'),
     import('../../../tools/report/html/comparison.ts'),
   ]);
-  // A comparison in which some designs fail and others pass has done its job.
+  // A comparison in which some variants fail and others pass is a useful result, so it is not tagged as a failure.
   const isMixed = failed.length > 0 && failed.length < rows.length;
   const tag = isUnjudged || isMixed ? { ...verdictTags.held, text: 'RESULT' } : verdictTags[verdict];
   html.file.write(
@@ -242,7 +242,7 @@ async function report(
   );
 }
 
-/** The keys of a variant in JSON. */
+/** The JSON object that `--json` prints for a variant. */
 function recordOf(row: Row): object {
   const { values, verdict, failedProperties, data, notes = [], problems, caveats = [], command } = row;
   return {

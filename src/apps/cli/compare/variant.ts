@@ -34,16 +34,16 @@ export type ComparedTest =
   | { readonly command: 'campaign'; readonly flags: CampaignFlags }
   | { readonly command: 'tolerance'; readonly flags: ToleranceFlags };
 
-/** Plain data, which a child process can run. */
+/** One variant of a comparison. It is plain data, so that it can be sent to a child process. */
 export type Variant = ComparedTest & {
   /** Absent for the services of `--swarm`. */
   readonly file: string | undefined;
-  /** The settings of this variant, after those of `--set`. */
+  /** The settings of this variant, which are applied after the settings of `--set`. */
   readonly varied: readonly string[];
 };
 
 export interface VariantResult extends Omit<ComparisonRow, 'values'> {
-  /** The figures as members of JSON. */
+  /** The figures, as keys to add to the variant's JSON. */
   readonly data?: object;
   /** Only with `--csv`: a row for each run. */
   readonly csv?: readonly CsvRow[];
@@ -53,7 +53,7 @@ export interface VariantResult extends Omit<ComparisonRow, 'values'> {
   /** Set if the variant could not be run. `usage`: a flag is wrong, which ends the comparison. */
   readonly error?: 'usage' | 'test';
   readonly notes?: readonly string[];
-  /** The settings in `varied` whose values the test has already. */
+  /** The settings in `varied` that change nothing, because the test already has those values. */
   readonly unchanged?: readonly string[];
   /** The variables that this variant does not read. */
   readonly unread?: readonly string[];
@@ -73,10 +73,10 @@ export async function runVariant(
     const others = variant.command === 'run' && otherRunsOf({ ...variant.flags, ...own });
     check = await checkSettingsOf(file, { ...flags, ...own }, { ...others, varied });
     const { outcomes, ...result } = await (variant.command === 'run'
-      ? ofRun(file, { ...variant.flags, ...own })
+      ? testRunVariant(file, { ...variant.flags, ...own })
       : variant.command === 'campaign'
-        ? ofCampaign(file, { ...variant.flags, ...own })
-        : ofTolerance(file, { ...variant.flags, ...own }));
+        ? testCampaignVariant(file, { ...variant.flags, ...own })
+        : testToleranceVariant(file, { ...variant.flags, ...own }));
     return { ...check, ...result, notes: [...(check.notes ?? []), ...failedCommandNotes(varied, outcomes)] };
   } catch (thrown) {
     const error = inFile(file ?? flags.swarm ?? '', thrown);
@@ -88,7 +88,7 @@ export async function runVariant(
   }
 }
 
-/** A value can make Docker reject a command, and that variant would then look like the fastest or the safest. */
+/** Warns if Docker has rejected a command, because the variant could then look like the fastest or the safest. */
 function failedCommandNotes(varied: readonly string[], outcomes: readonly RunOutcome[]): readonly string[] {
   const commands = [...new Set(outcomes.flatMap(({ failedCommands = [] }) => failedCommands))];
   if (commands.length === 0) return [];
@@ -102,8 +102,8 @@ function seedsFigure(failed: number, seeds: number): Figure {
   return { heading: 'failed seeds', text: `${failed} of ${seeds}`, value: failed };
 }
 
-async function ofRun(given: string | undefined, own: RunFlags): Promise<JudgedVariant> {
-  // A run that ended at its violation would lack the outages and records after it.
+async function testRunVariant(given: string | undefined, own: RunFlags): Promise<JudgedVariant> {
+  // Continue after a violation, so that the figures include the later outages and records.
   const flags = { ...own, keepGoing: true };
   checkFlags(flags);
   const file = given ?? flags.swarm ?? '';
@@ -161,7 +161,7 @@ async function ofRun(given: string | undefined, own: RunFlags): Promise<JudgedVa
   };
 }
 
-async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promise<JudgedVariant> {
+async function testCampaignVariant(file: string | undefined, flags: CampaignFlags): Promise<JudgedVariant> {
   const campaign = await prepareCampaign(file, campaignOptionsOf(flags), flags);
   const runner = runnerOf(campaign.subject, campaign.spec.faults);
   const { summary } = await runSeeds({ ...campaign, runner }, { ...flags, json: false, verbose: false });
@@ -182,7 +182,7 @@ async function ofCampaign(file: string | undefined, flags: CampaignFlags): Promi
   };
 }
 
-async function ofTolerance(file: string | undefined, flags: ToleranceFlags): Promise<JudgedVariant> {
+async function testToleranceVariant(file: string | undefined, flags: ToleranceFlags): Promise<JudgedVariant> {
   const search = await prepareSearch(file, searchOptionsOf(flags), /* watchdog */ true);
   const runs = await runSearch(search, new EverySet(search), { ...flags, bails: () => false });
   const answer = answerOf(search.plan, runs.outcomes, runs.problems);

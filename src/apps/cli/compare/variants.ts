@@ -34,19 +34,19 @@ export function combinationsOf(
   for (const text of [...set, ...varied])
     asUsageError(() => readSettings(flagsOfSettings(command, [text]).set ?? []));
   const all = files.length > 0 ? [['file', files] as const, ...lists] : lists;
-  requireFew(all.reduce((size, [, values]) => size * values.length, 1));
+  checkVariantCount(all.reduce((size, [, values]) => size * values.length, 1));
   return all.reduce<readonly Values[]>(
     (rows, [name, values]) => rows.flatMap((row) => values.map((value): Values => [...row, [name, value]])),
     [[]],
   );
 }
 
-/** An empty value leaves the test as it is written. */
+/** Formats the values as `name=value` settings. It omits empty values, which leave the test as it is written. */
 export function settingsIn(values: Values): readonly string[] {
   return values.flatMap(([name, value]) => (value === '' ? [] : `${name}=${value}`));
 }
 
-/** The list is CSV, as in Docker's flags, so double quotes protect the commas of a value. */
+/** Parses the values of one `--vary`. The list is CSV, as in Docker's flags, so a value with commas needs quotes. */
 function valuesOf(text: string): readonly string[] {
   const name = settingName(text);
   const items = attempt(ParseFailure, () => readCsvRecord(text.slice(name.length + 1))) ?? [];
@@ -56,7 +56,7 @@ function valuesOf(text: string): readonly string[] {
     );
   if (name === 'faults') return [...new Set(schedulesIn(items))];
   const given = items.filter((item) => item !== '');
-  // Only the first part of `HOSTS=a,b` has a key. The message omits the rest, which may be part of a password.
+  // Reject an unquoted `HOSTS=a,b`, which was split at its comma. The message omits the value: it may be a password.
   if (!isVariableName(name) && given[0]?.includes('=') && given.some((item) => !item.includes('=')))
     throw new UsageError(
       `--vary ${name} has a value with a comma: put double quotes around it, as in '${name}="KEY=a,b",KEY=c'`,
@@ -73,13 +73,13 @@ function valuesOf(text: string): readonly string[] {
     const length = Number(to) - Number(from) + 1;
     if (length < 1)
       throw new UsageError(`--vary ${name}=${item} ends before it begins: write ${to}..${from}`);
-    requireFew(length);
+    checkVariantCount(length);
     return Array.from({ length }, (_, i) => String(Number(from) + i));
   });
   return [...new Set(values)];
 }
 
-/** A comma also separates the machines of one fault, as in `crash worker1,worker2`, so a list needs no quotes for it. */
+/** Rejoins a schedule that was split between the machines of a fault, so `crash worker1,worker2` needs no quotes. */
 function schedulesIn(items: readonly string[]): readonly string[] {
   const schedules: string[] = [];
   for (const item of items.map((each) => each.trim())) {
@@ -94,7 +94,7 @@ function isSchedule(text: string): boolean {
   return attempt(ScenarioFailure, () => parseSchedule('faults', text)) !== undefined;
 }
 
-function requireFew(variants: number): void {
+function checkVariantCount(variants: number): void {
   if (variants > maxVariants)
     throw new UsageError(
       `--vary gives ${variants} variants, and the limit is ${maxVariants}: give fewer values`,

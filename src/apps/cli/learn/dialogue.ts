@@ -44,7 +44,7 @@ export class LessonDialogue {
   readonly #print: LessonPrinter;
   readonly #result: StepResult;
   #shell: LessonShell;
-  /** Which lines of a task's goal held when it was last shown. */
+  /** Which conditions of a task's goal held when the goal was last shown. */
   #checklist: readonly boolean[] = [];
   /** The learner has been told that the goal can no longer become true, and has run no command since. */
   #offersRestart = false;

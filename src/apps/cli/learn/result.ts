@@ -1,5 +1,5 @@
-// The end of a step in `swarmlab learn`: the output of its commands, the verdict and the reason. The events that
-// `lab explain` lists are kept until the learner asks for them.
+// Prints the end of a step in `swarmlab learn`: the output of its commands, the verdict and the reason. The events
+// that `lab explain` lists (the "evidence") are printed only when the learner asks for them.
 
 import type { Messages } from '../../../tools/lessons/catalogue/en/terminal.ts';
 import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
@@ -35,7 +35,7 @@ export class StepResult {
     this.#evidence = [];
   }
 
-  /** Runs and prints what follows `until`. The picture and the verdict stand right above the first text. */
+  /** Runs and prints the blocks after the step's goal. The picture and the verdict precede the first prose block. */
   async show(shell: LessonShell): Promise<void> {
     const { player } = shell;
     const { after } = player.section;
@@ -92,7 +92,7 @@ export class StepResult {
       this.#print.message(isCorrect ? words.correct : words.incorrect, isCorrect ? 'green' : 'red', content);
   }
 
-  /** A learner who has asked for the solution has just seen it. */
+  /** Prints the solution, unless the learner has already asked for it and so has just seen it. */
   #showSolution({ section, state }: LessonPlayer): void {
     const solution = solutionOf(section).flatMap(({ commands }) => commands);
     if (solution.length === 0 || state.showsSolution) return;

@@ -17,7 +17,7 @@ import { fittedTable } from '../../../tools/lessons/table.ts';
 
 /** Virtual microseconds per wall-clock millisecond: a minute per second, as in `swarmlab shell`. */
 const rate = 60_000;
-/** Milliseconds of work after which the console gets a turn. */
+/** The wall-clock milliseconds for which the simulation runs before the console can handle input. */
 const slice = 20;
 
 export class LessonShell {
@@ -65,7 +65,7 @@ export class LessonShell {
     RequestTraces.of(this.#host.session.swarm);
   }
 
-  /** The rows of the step's subject, if it can be drawn in text. */
+  /** A text drawing of the step's subject, as rows. Empty if the subject cannot be drawn in text. */
   get picture(): readonly string[] {
     return pictureRows(this.player, this.#host.session.swarm);
   }
@@ -190,7 +190,7 @@ export class LessonShell {
       if (hasReachedDue && due === limit) return true;
       // The simulation is ahead of the wall clock, and waits for the rest of the slice.
       while (hasReachedDue && isInSlice()) await realWallClock.pause();
-      // Even if it is behind, the console needs a turn to notice Ctrl-C.
+      // Pause even if the simulation is behind, so that the console can notice Ctrl-C.
       if (isPaced) await realWallClock.pause();
     }
     return false;

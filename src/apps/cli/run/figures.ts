@@ -1,4 +1,4 @@
-// The figures of the runs of `swarmlab run`. One seed, many seeds and the variants of a comparison all get them here.
+// Computes the figures (measurements and records) of `swarmlab run`, for one seed, many seeds or a comparison.
 
 import { distinctBy, groupsOf } from '../../../lab/base/groups.ts';
 import {
@@ -22,7 +22,7 @@ export function distinctRuns<O extends ProgramOutcome>(outcomes: readonly O[]): 
   return distinctBy(outcomes, ({ scenario, result }) => [scenario, result.seed]);
 }
 
-/** If the runs together lack evidence, none of them has passed. */
+/** The failed runs. If the sweep as a whole has a problem, such as a lack of evidence, all runs count as failed. */
 export function failedRuns<O extends ProgramOutcome>(judgement: Judgement<O>): readonly O[] {
   return distinctRuns(judgement.problems.length > 0 ? judgement.outcomes : judgement.failed);
 }

@@ -1,5 +1,5 @@
-// The page of `swarmlab run --html`. It renders the report of the failures as every other command does. Below that, one
-// seed adds its figures and chapters, and many seeds add their measurements.
+// Builds the page of `swarmlab run --html`. It starts with the same report of failures as in other commands. Below
+// that come the figures and chapters of a single seed, or the measurements of many seeds.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
@@ -61,7 +61,7 @@ function namedEntries({ request, report }: ShownRun, flags: RunFlags): readonly 
   return (report?.entries ?? []).map((entry) => ({ ...entry, rows: [...scenario, ...entry.rows] }));
 }
 
-/** A failure has its timeline in its entry, so only a run without a failure gets one here. */
+/** A run's figures, chapters and caveats. Only a run without a failure gets a timeline: a failure's entry has one. */
 async function storyOf(run: ShownRun, isAlone: boolean, flags: RunFlags): Promise<Content> {
   const { request, report, figures, chapters, caveats } = run;
   const t = textsFor(flags);
@@ -81,7 +81,7 @@ async function storyOf(run: ShownRun, isAlone: boolean, flags: RunFlags): Promis
   ];
 }
 
-/** The page of many seeds. @param figures those of each scenario */
+/** The page of many seeds. @param figures the figures of each scenario */
 export function seedsPage(
   request: RunRequest,
   flags: RunFlags,

@@ -1,4 +1,4 @@
-// One run of `swarmlab run`, with everything that its flags say about the run itself.
+// Runs, judges and diagnoses one program (a script, plan, stack or scenario) as the flags of `swarmlab run` say.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { Records } from '../../../lab/operations/record.ts';
@@ -41,9 +41,9 @@ import type { RunFlags } from './flags.ts';
 import { isScenario, type Runnable } from './programs.ts';
 
 export interface ProgramOutcome extends RunOutcome {
-  /** As it is printed. */
+  /** The outcome in the form in which it is printed. */
   readonly result: ScriptOutcome;
-  /** Why it failed, unless the workload has said so itself. */
+  /** The reasons for a failure that the workload has not printed itself. */
   readonly problems: readonly string[];
   readonly readings: readonly Reading[];
   readonly records: RecordingRun['records'];
@@ -59,7 +59,7 @@ export interface RunRequest {
   readonly file: string;
   readonly program: Runnable;
   readonly seed: string;
-  /** Of the run, within its sweep. */
+  /** The name of the run within its sweep (the set of all runs of the command). */
   readonly name: string;
 }
 
@@ -71,7 +71,7 @@ export async function checkProgram(
   const schedule = scheduleOf(flags);
   return await checkTest(
     { ...program.test(), seed, faults: schedule && fromSchedule(schedule) },
-    { ...options, ...settingsOf(flags) },
+    { ...options, ...checkOptionsOf(flags) },
   );
 }
 
@@ -79,7 +79,7 @@ function scheduleOf({ faults }: RunFlags): FaultSchedule | undefined {
   return faults === undefined ? undefined : parseSchedule('--faults', faults);
 }
 
-function settingsOf({
+function checkOptionsOf({
   invariants = false,
   strict = false,
   keepGoing = false,
@@ -110,7 +110,7 @@ export function followOutage(
   return withOutage(subjectOf(program, flags), found);
 }
 
-/** Equal for the runs that have failed with the same cause. */
+/** Returns a key that is equal for runs that have failed with the same cause. */
 export async function causeKeyOfRun(
   { program }: RunRequest,
   flags: RunFlags,
@@ -123,7 +123,7 @@ export async function causeKeyOfRun(
 }
 
 function subjectOf(program: Runnable, flags: RunFlags): TestDefinition {
-  return { ...program.test(), ...settingsOf(flags), ...stepOptionsOf(flags) };
+  return { ...program.test(), ...checkOptionsOf(flags), ...stepOptionsOf(flags) };
 }
 
 /** The command that repeats a run exactly. */
@@ -131,7 +131,7 @@ export function replayOf({ file, seed }: RunRequest, flags: RunFlags): string {
   return runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed });
 }
 
-/** Why a run has failed, also if its workload has said so itself. Empty for a pass. */
+/** The reasons why a run has failed, including one that its workload has printed itself. Empty for a pass. */
 export function failureLines({ problems, result: { failure } }: ProgramOutcome): readonly string[] {
   return problems.length > 0 || failure === undefined ? problems : [failure];
 }
@@ -149,10 +149,10 @@ export async function runProgram(
   } catch (error) {
     const isExpected = [ScenarioFailure, BrokenInvariant, WorldError].some((type) => error instanceof type);
     if (!isScenario(program) || !isExpected) throw error;
-    return { outcome: withoutSwarm(request, failureText(error, undefined)) };
+    return { outcome: outcomeWithoutSwarm(request, failureText(error, undefined)) };
   }
   const [problems, result] = [problemLines(checked.run), scriptOutcome(checked.run)];
-  // A scenario has no exit code to show.
+  // A scenario has no exit code to show, so its failure is the error that stopped it, or else its first violation.
   const [violation = problems[0]] = checked.run.session.properties.failures.map(propertyFailureText);
   const failure = isScenario(program) ? (stopText(checked.run) ?? violation) : result.failure;
   const { session } = checked.run;
@@ -169,7 +169,7 @@ export async function runProgram(
   };
 }
 
-function withoutSwarm({ file, program, seed, name }: RunRequest, failure: string): ProgramOutcome {
+function outcomeWithoutSwarm({ file, program, seed, name }: RunRequest, failure: string): ProgramOutcome {
   return {
     run: name,
     scenario: program.name,
@@ -210,7 +210,7 @@ export async function judgeRuns<O extends ProgramOutcome>(
   const review = reviewed(judgement, caveats, { ...options, strict: false });
   const unmeasured = unmeasuredIn(outcomes.map(measuredRun));
   if (unmeasured.length === 0) return review;
-  // A run that has failed may have ended before it created the service of a measurement.
+  // Only warn if a run has failed, because it may have ended before it created the service to measure.
   if (review.verdict !== 'held')
     return { ...review, warnings: [...review.warnings, ...unmeasured.map(({ message }) => message)] };
   return { ...review, verdict: 'not tested', problems: unmeasured };
@@ -220,12 +220,12 @@ export function measuredRun({ result: { seed }, readings }: ProgramOutcome): Mea
   return { seed, readings };
 }
 
-/** Why runs that have passed are not enough. */
-export function remarksOn({ problems, warnings }: Review): readonly string[] {
+/** The warnings of a review, and its reasons for failing runs that have passed. */
+export function reviewMessages({ problems, warnings }: Review): readonly string[] {
   return [...warnings, ...problems.map(({ message }) => message)];
 }
 
-/** What the faults of `--faults` have cost the properties that held. */
+/** A note on the longest outage of each property that held despite the faults of `--faults`. */
 export function outageNotes({ properties }: RunOutcome): readonly string[] {
   return properties.flatMap((each) =>
     each.verdict === 'held' && each.recovery > 0
@@ -234,7 +234,7 @@ export function outageNotes({ properties }: RunOutcome): readonly string[] {
   );
 }
 
-/** The keys of a run in the JSON. */
+/** The keys that `--json` prints for a run. */
 export function resultJson(
   file: string,
   { title }: Runnable,

@@ -1,4 +1,4 @@
-// Reads the file of `swarmlab run` as "programs": here, the scripts, plans, stacks or scenarios to run.
+// Reads the file of `swarmlab run` as a list of "programs": the scripts, plans, stacks or scenarios to run.
 
 import { basename } from 'node:path';
 import { asUsageError, inFile, UsageError } from '../../../lab/base/failure.ts';
@@ -42,7 +42,7 @@ export interface Runnable {
   test(): Pick<Test, 'workload' | 'properties'>;
   /** Set if `--export` can write it. */
   readonly source?: Exportable;
-  /** Only with a project. */
+  /** What was assumed about the project's stack files. Absent without a project. */
   readonly guesses?: readonly Assumption[] | undefined;
   /** Adapts the record of a run for `--plan`. */
   readonly recorded?: (plan: Plan) => Plan;
@@ -108,7 +108,7 @@ export async function checkSettingsOf(
   }
 }
 
-/** For `run` and `play`, which make no search. */
+/** Says whether the command's runs are like the run that checks `--set`. Only for `run` and `play`. */
 export function otherRunsOf({ faults, seeds }: RunFlags): OtherRuns {
   return { areAlike: faults === undefined && seeds === undefined };
 }

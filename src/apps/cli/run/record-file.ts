@@ -1,5 +1,5 @@
-// Turns any runnable file into a recording. Without flags, a plan or saved session is read as it is. Anything else
-// is run once, as `swarmlab run` would, and its failures are printed to stderr.
+// Turns any runnable file into a recording that the playground can replay. Without flags, a plan or saved session is
+// read as it is. Anything else is run once, as `swarmlab run` would, and its failures are printed to stderr.
 
 import { existsSync } from 'node:fs';
 import {
@@ -35,7 +35,7 @@ export interface RecordedFile {
   readonly text: string;
   /** Whether the run failed. The reason has been printed. */
   readonly hasFailed: boolean;
-  /** Whether a mistake in a scenario's code has ended it, such as a TypeError. That is no result of the swarm. */
+  /** Whether a scenario was ended by a mistake in its code, such as a TypeError, and not by the swarm's behaviour. */
   readonly hasMistake?: boolean;
   /** For a single run with a violation: the moment that shows its cause. */
   readonly moment?: OpeningMoment | undefined;
@@ -100,17 +100,17 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   const recorded = plan() ?? session.plan;
   const chapters = recorder?.chapters(failureLines(outcome)) ?? [];
   const settings = { skipsRepair: flags.repair === false, keepsGoing: flags.keepGoing === true };
-  // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
+  // Narrate the run in chapters. A project is only a starting point, and a violation opens at its moment instead.
   const [failure] = session.properties.failures;
   const isStory = failure === undefined && program.guesses === undefined;
   const shown = isStory
     ? narratedPlan(recorded, { title: program.title ?? program.name, zh: program.zh }, chapters)
     : recorded;
   const cause = failure && titleCause(await followOutage(program, flags, { checked, failure }));
-  // A replay is no scenario, and may take its time.
+  // Stop the watchdog, because the replay runs none of the user's code, and may take long.
   stopWatching();
   const replayed = await replay(shown, checked, settings);
-  // A story narrates failed checks and waits in its last chapter, so compare only the state of its replay.
+  // A narrated run reports failed checks and waits in its last chapter, so compare only the final states.
   const difference =
     isStory && replayed.broken === undefined ? stateDifference(checked, replayed) : replayed.difference;
   if (difference !== undefined)

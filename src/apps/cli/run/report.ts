@@ -72,14 +72,14 @@ export async function withRunLinks(report: Report, flags: RunFlags): Promise<Rep
   return await (await import('../links.ts')).withLinks(report, flags);
 }
 
-/** Returns undefined if there is nothing to add to what the run has printed. */
+/** The report as text. Undefined if it adds nothing to what the run has printed. */
 export function failureText(report: Report, { verbose }: RunFlags): string | undefined {
   const hasNews = entriesAt(verbose ? 'full' : 'short', report.entries).length > 0;
   const text = hasNews ? reportText(report, textOptionsOf(process.stderr, { verbose })) : '';
   return [text, ...linkParagraphs(report)].join('\n').trim() || undefined;
 }
 
-/** Adds the ways to see a failure to its entry, as `withWatchableRun` does. */
+/** Adds the command that shows a failure in the playground to its entry, and the run for its timeline and link. */
 export function watchableEntry(entry: Entry, found: RunFailure, request: RunRequest, flags: RunFlags): Entry {
   return withWatchableRun(entry, {
     run: (options) =>
@@ -93,8 +93,8 @@ export function watchableEntry(entry: Entry, found: RunFailure, request: RunRequ
 }
 
 /**
- * Returns an entry for each cause. The short level omits what each property observed, which the run has printed, and
- * the command line, which the user has. It also omits an entry that would add nothing to the run's own error.
+ * Returns an entry for each cause. The short report (without `--verbose`) omits what the user has already seen: the
+ * properties' observations, the command line, and any entry that would add nothing to the run's own error.
  */
 async function entriesOf(
   request: RunRequest,

@@ -45,15 +45,15 @@ import {
   outageNotes,
   type ProgramOutcome,
   type RunRequest,
-  remarksOn,
   replayOf,
   resultJson,
+  reviewMessages,
   runProgram,
 } from './program.ts';
 import { isScenario, type Runnable } from './programs.ts';
 import { failureReport, failureText } from './report.ts';
 
-/** A run that has ended, with all that is printed about it. */
+/** A run that has ended, with everything that is printed about it. */
 interface FinishedRun {
   readonly request: RunRequest;
   readonly outcome: ProgramOutcome;
@@ -103,7 +103,7 @@ export async function runOnce(
     },
   });
 
-  // A signal must not end the process between a violation and its report. With `--step`, Ctrl-C is the way out.
+  // Defer signals, so that a violation always gets its report. With `--step`, the user needs Ctrl-C to quit.
   if (!outcome.result.passed && !flags.step) deferSignals();
   const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
   onJudged(review);
@@ -138,13 +138,13 @@ export async function runOnce(
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
 }
 
-/** A run that has passed still fails if it has not tested what it should, as when no fault exposed its property. */
+/** Fails a run that has passed without testing what it should, for example because no fault exposed its property. */
 function reviewedResult(result: ScriptOutcome, { problems: [problem] }: Review): ScriptOutcome {
   if (!result.passed || problem === undefined) return result;
   return { ...result, exitCode: exitCodes.failed, passed: false, failure: problem.message };
 }
 
-/** The errors of a script continue its own output, so they come before its verdict. */
+/** Prints the verdict and the remarks. A script's errors continue its own output, so they come before its verdict. */
 function printOutcome(run: FinishedRun, flags: RunFlags): void {
   if (isScenario(run.request.program)) {
     printVerdict(run, flags);
@@ -156,7 +156,7 @@ function printOutcome(run: FinishedRun, flags: RunFlags): void {
 }
 
 function summaryText({ request, result, wallMilliseconds, metWaits }: FinishedRun, paint: Paint): string {
-  // A reader copies the seed from the last line, so it has the suffix `@1.1`, which JSON leaves out.
+  // Users copy the seed from this line, so it includes any suffix such as `@1.1`, which the JSON leaves out.
   const seed = chosenSeed(result.seed, request.seed);
   const text = outcomeText(request.program.name, { ...result, seed }, wallMilliseconds, paint, metWaits);
   const { handledFailures } = result;
@@ -197,7 +197,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   const listed = report === undefined || flags.verbose ? shown : review.caveats.filter(mayCauseFailure);
   const caveats = caveatLines(listed);
   const lines = outcome.result.passed
-    ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...remarksOn(review)]
+    ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...reviewMessages(review)]
     : [...caveats, ...review.warnings];
   for (const line of lines) printError(inert(line));
   if (caveatLines(shown.filter((each) => !listed.includes(each))).length > 0)
@@ -207,7 +207,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
 }
 
-/** A plan gets no note: its lines were typed, and their errors are part of its transcript. */
+/** A note on failed commands. A plan gets none: its lines were typed, so their errors are part of its transcript. */
 function failedCommandNote({ recorded }: Runnable, { failedCommands }: ProgramOutcome): readonly string[] {
   if (failedCommands === undefined || recorded !== undefined) return [];
   return [
@@ -233,7 +233,7 @@ async function savePlan(
   const { writePlan } = await import('../../../tools/run/write-plan.ts');
   // A run that began with a saved world has no plan from the start, only the lines of its session.
   const plan = withRefusal(run.plan() ?? run.session.plan, run);
-  // The recording of a plan has the same lines, so it needs no comparison.
+  // Running a plan records the same lines again, so the new plan need not be compared with the original run.
   if (recorded !== undefined) return await writePlan(path, recorded(plan));
   const original = { checked, command: replayOf(request, flags) };
   await writePlan(
@@ -243,10 +243,10 @@ async function savePlan(
   );
 }
 
-/** The docker client prints 25 of these for each service, if its output is no terminal. */
+/** The docker client prints 25 of these lines for each service if its output is not a terminal. */
 const countdownLines = /^verify: Waiting \d+ seconds to verify that tasks are stable\.\.\.\n/gm;
 
-/** What is printed during the run. */
+/** The options that decide what is printed during the run. */
 function outputOf(
   program: Runnable,
   { json, quiet, chapters, verbose, faults }: RunFlags,
@@ -258,7 +258,7 @@ function outputOf(
     const onSession = (session: Session): void => {
       session.faults.onLine = (line) => out(`${formatTime(session.swarm.world.now)}  fault: ${line}\n`);
     };
-    // Under `--faults`, the reader looks for the fault among the lines, as when repeating a counterexample.
+    // Under `--faults`, drop the countdown, because the reader looks for the faults among the lines.
     const withoutCountdown = (text: string): void => out(text.replace(countdownLines, ''));
     return { out: faults === undefined || verbose ? out : withoutCountdown, err, onSession };
   }
@@ -268,7 +268,7 @@ function outputOf(
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
   const printLine = (line: StoryLine): void => {
-    // A violation has no actor, unlike a failed command or task.
+    // Defer signals after a violation. Its line has no actor, unlike the line of a failed command or task.
     if (line.kind === 'trouble' && line.who === '') deferSignals();
     print(
       json
@@ -277,7 +277,7 @@ function outputOf(
     );
   };
   if (json || verbose) return { onLine: printLine };
-  // The lab forms the swarm before it hands over the session. One line stands for the events until then.
+  // `onSession` is called once the swarm has formed. Print one summary line in place of the events before that.
   let isFormed = false;
   return {
     onLine: (line) => {

@@ -62,7 +62,7 @@ export function checkFlags({
   if (allowUnsafe && exportPath === undefined) throw new UsageError('--allow-unsafe needs --export');
 }
 
-/** @returns the exit code of the first that fails */
+/** @returns the exit code of the first program that fails */
 async function runEach(
   file: string,
   programs: readonly Runnable[],

@@ -42,9 +42,9 @@ import {
   judgeRuns,
   type ProgramOutcome,
   type RunRequest,
-  remarksOn,
   replayOf,
   resultJson,
+  reviewMessages,
   runProgram,
 } from './program.ts';
 import type { Runnable } from './programs.ts';
@@ -62,7 +62,7 @@ interface SeedsOutcome extends ProgramOutcome {
   readonly request: RunRequest;
   /** What a script that failed has written: the end of stdout, then stderr. */
   readonly output: string;
-  /** Equal for runs that failed with one cause. */
+  /** A key that is equal for runs that failed with the same cause. */
   readonly cause: string | undefined;
   /** Only for `--json`. */
   readonly outages: Outages | undefined;
@@ -118,7 +118,7 @@ export async function runSeeds(
     );
   }
   for (const line of failedCommandLines(outcomes)) printError(line);
-  const remarks = [...remarksOn(judgement), ...problems];
+  const remarks = [...reviewMessages(judgement), ...problems];
   for (const line of [...caveatLines(shownCaveats(caveats, flags)), ...remarks]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
   const outages = distinctRuns(outcomes).flatMap((run) =>
@@ -269,7 +269,7 @@ async function entryOf(
   if (checked?.broken === undefined)
     return { title: `${program.name} fails.`, rows: [...observed, ...errors, ...repeatRow(replay)] };
   const found = await diagnoseRun(request, flags, seeds, { checked, failure: checked.broken });
-  // The log of the full level has the error of each seed.
+  // Only the short report gets the errors as rows, because the full report's log has the error of each seed.
   const rows = [...onlyAt('full', propertyRows(found)), ...observed, ...onlyAt('short', errors)];
   return watchableEntry(failureEntry(found, replay, rows), found, request, flags);
 }

@@ -44,9 +44,9 @@ async function smallestPlan(
   { outcome, failure }: SeedFailure,
   mayContinue: MayContinue,
 ): Promise<Plan> {
-  // Two kinds of plan stay whole. If a property was not tested, the reader looks for a misspelled name in the
-  // setup, which shrinking would remove. A step of a round trip also fails without the steps before it, but
-  // then shows no bug.
+  // Two kinds of plan are not shrunk. If a property was not tested, the reader looks for a misspelled name in the
+  // setup, which shrinking would remove. A "round trip" uses a feature and reads the result back, so its assertion
+  // would also fail without the earlier commands, but would then show no bug.
   if (failure.verdict === 'not tested') return plan;
   if (failure.property === 'lab expect' && selfTestName(plan) !== undefined) return plan;
   let events = 0;

@@ -30,7 +30,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '?': showKeys,
 };
 
-/** Only in a scenario or a lesson. A presenter's remote control sends the last two. */
+/** These keys work only in a scenario or a lesson. A presenter's remote control sends the last two. */
 const chapterKeys: Readonly<Record<string, 'next' | 'back'>> = {
   ArrowRight: 'next',
   ArrowLeft: 'back',
@@ -38,7 +38,7 @@ const chapterKeys: Readonly<Record<string, 'next' | 'back'>> = {
   PageUp: 'back',
 };
 
-/** The buttons of the lesson panel name their keys. A key that is held down must not skip steps. */
+/** Finds the lesson button with this key in `aria-keyshortcuts`. A held key is ignored, because it would skip steps. */
 function lessonAction({ key, repeat, shiftKey }: KeyboardEvent): (() => void) | undefined {
   const button = document.querySelector<HTMLElement>(`.lesson [aria-keyshortcuts="${key}"]`);
   return button === null || repeat || shiftKey ? undefined : () => button.click();

@@ -61,7 +61,7 @@ function formOf(result: StackResult, { project, isOneFile, t }: ReportContext): 
 
 export function reportWithFixes(result: ResultWithFixes, context: ReportContext): CheckReport {
   const { project } = context;
-  // The page has a field for the name, where the command has a flag.
+  // Replace the advice about `--name`, because the page has a field for the name.
   const t = { ...context.t, ifOtherName: context.t.assumedName };
   const fixField = (fixes: readonly StackRemedy[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);

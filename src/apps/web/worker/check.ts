@@ -51,7 +51,7 @@ async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
   const tree = treeOf(order);
   const onChoice = (lines: readonly string[]): void => post({ kind: 'choice', lines });
   const isOneFile = !isWholeProjectIn(tree, path);
-  // The page has no files beside a single stack file, and only some files of a folder.
+  // Says which files the page would have if they existed: none beside a single stack file, and only some of a folder.
   const wouldHave = (file: string): boolean => !isOneFile && mayBeRead(file);
   const project = await withoutRejected(loadProject(tree, [path], { name }, { onChoice, wouldHave }));
   const stacks = stackFilesOf(project).map((stack) => ({
@@ -74,7 +74,7 @@ async function checkFiles(order: CheckOrder, post: Post): Promise<void> {
   post({ kind: 'done', report: reportWithFixes(fixed, context) });
 }
 
-/** The page has fields for unset variables, where the command has advice. */
+/** Converts an error to a message for the page. Unset variables become fields there, in place of the CLI's advice. */
 function failureOf(failure: ScenarioFailure): CheckProgress {
   if (!(failure instanceof StackRejection)) return { kind: 'failed', reason: failure.message };
   const { place, error, unset } = failure;

@@ -1,4 +1,4 @@
-// What differs between two branches at the same moment, and why.
+// Computes what differs between two branches (alternative runs) at the same moment, and which subjects explain why.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { compareNames } from '../../../lab/base/name-order.ts';
@@ -27,16 +27,16 @@ interface BranchAtMoment {
 }
 
 /** The machine of each running task. */
-type Places = ReadonlyMap<string, string>;
+type TaskPlacements = ReadonlyMap<string, string>;
 
 interface Side extends BranchAtMoment {
-  /** The places just before the branches diverge. */
-  readonly before: Places;
+  /** The machine of each running task just before the branches diverge. */
+  readonly before: TaskPlacements;
 }
 
 /** The part of a comparison that is the same at every moment. */
 export interface Divergence extends Pick<Comparison, 'parted' | 'lines'> {
-  readonly before: readonly [a: Places, b: Places];
+  readonly before: readonly [a: TaskPlacements, b: TaskPlacements];
 }
 
 /** @param known an earlier result for these runs, which spares a replay if they still diverge at the same time */
@@ -48,7 +48,7 @@ export function divergenceOf(a: Run, b: Run, known: Divergence | undefined): Div
   const [ownA, ownB] = beganAlike ? [ownLines(a, b), ownLines(b, a)] : [[], []];
   const firsts = [ownA[0], ownB[0]].flatMap((line) => line?.at ?? []);
   const parted = firsts.length > 0 ? Math.min(...firsts) : Math.max(a.past.begins, b.past.begins);
-  const placesBefore = ({ past, swarm, now }: Run): Places => {
+  const placesBefore = ({ past, swarm, now }: Run): TaskPlacements => {
     const world = past.at(swarm.world, Math.max(0, Math.min(now, parted - 1)));
     return placesOf(new ViewModelBuilder().take(swarm.at(world)));
   };
@@ -86,7 +86,7 @@ function ownLines(run: Run, other: Run): readonly TypedLine[] {
   return run.lines.filter((line) => line.hidden === undefined && !others.has(keyOf(line)));
 }
 
-function placesOf({ machines }: ViewModel): Places {
+function placesOf({ machines }: ViewModel): TaskPlacements {
   const running = machines.flatMap(({ name, role, tasks }) =>
     // A global service has a task on each machine, and none of them moves.
     role === 'none'

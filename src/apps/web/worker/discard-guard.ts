@@ -28,13 +28,13 @@ export class DiscardGuard {
     this.#post = post;
   }
 
-  /** Asks the question if the shown branch has just discarded work. @returns whether a question is open */
+  /** Asks the user if the shown branch has just discarded their work. @returns whether a question is open */
   askIfDue(): boolean {
     if (this.#branches.all.length === 0) return false;
     const { branch } = this.#branches;
     const world = branch.run.discarded;
     branch.run.discarded = undefined;
-    // A lesson tells the learner to type such commands, and can restart its step.
+    // Do not ask in a lesson, which tells the learner to type such commands, and can restart its step.
     if (world !== undefined && this.#lessons.shown === undefined && hadWork(branch, world)) {
       this.#question = { world, held: [] };
       this.#post({ kind: 'may-discard' });

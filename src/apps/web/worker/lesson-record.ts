@@ -12,13 +12,13 @@ interface Host {
   readonly lesson: () => LessonRun | undefined;
   /** Whether time runs. */
   readonly isRunning: () => boolean;
-  /** Handles a move in the present of the lesson. */
+  /** Handles a move at the lesson's present, even if the past is shown. */
   readonly perform: (move: LessonMove) => Promise<void>;
   readonly onView: (view: LessonView) => void;
 }
 
 export class LessonRecorder {
-  /** While it is set, the page is sent nothing. */
+  /** True while recorded moves are replayed. The page is sent nothing during that time. */
   isRepeating = false;
   readonly #host: Host;
   /** The message that opens the lesson at the position where `#moves` begin. */
@@ -34,7 +34,7 @@ export class LessonRecorder {
     return this.#opened?.position === 'test';
   }
 
-  /** Starts a record, and repeats the work that the message has. @param show makes the new lesson the open one */
+  /** Starts a record, and replays the work in the message. @param show makes the new lesson the open one */
   async open(message: OpenLesson, show: () => void): Promise<void> {
     const { moves, end } = message.work ?? { moves: [], end: 0 };
     [this.#opened, this.#moves, this.isRepeating] = [message, [], true];
@@ -49,7 +49,7 @@ export class LessonRecorder {
       this.isRepeating = false;
     }
     const run = this.#host.lesson()?.run;
-    // The branch that `swarmlab run` has made is still there.
+    // Do not show a replayed `swarmlab run` again, because its branch still exists.
     if (run !== undefined) run.replay = undefined;
     this.#host.lesson()?.refreshView();
     this.#send();
@@ -59,20 +59,20 @@ export class LessonRecorder {
     [this.#opened, this.#view] = [undefined, undefined];
   }
 
-  /** Call it before the move is handled. */
+  /** Records a move. Call it before the move is handled. */
   add(move: LessonMove): void {
     if (this.#opened === undefined) return;
     this.#moves = [...this.#moves, { at: this.#now, move }];
     this.#send();
   }
 
-  /** The lesson starts again at a position, so the earlier moves have no effect. */
+  /** Drops the recorded moves, because the lesson starts again at `position`. */
   restart(position: Position): void {
     if (!this.isTest) this.#opened &&= { ...this.#opened, position };
     this.#moves = [];
   }
 
-  /** The step starts again, and is played with the learner's prediction. */
+  /** Records that the step starts again, and is solved automatically with the learner's prediction. */
   solve(): void {
     if (this.#view === undefined) return;
     const { position, answer } = this.#view.state;
@@ -83,7 +83,7 @@ export class LessonRecorder {
     this.#moves = moves.map((move) => ({ at: 0, move }));
   }
 
-  /** The message that plays the open lesson again from another text; undefined if `file` is no translation of it. */
+  /** The message that replays the open lesson from a translation. Undefined if `file` is not a translation of it. */
   translation(file: UserFile): OpenLesson | undefined {
     const opened = this.#opened;
     if (opened?.file.name !== file.name || opened.file.text === file.text) return undefined;

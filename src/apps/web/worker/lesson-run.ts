@@ -1,7 +1,7 @@
-// A lesson in the playground. Loaded on demand. A lesson has its own branch: a run with its own timeline.
+// Plays a lesson in the playground, on a branch (a run) of its own. This file is loaded on demand.
 //
-// The lesson controls the clock. Time stands still while the learner reads or types. It runs while a command of the
-// learner does, until that command has taken effect, and during a "drive":
+// The lesson controls the clock. Time stands still while the learner reads or types. It runs from the start of a
+// learner's command until that command has taken effect, and during a "drive":
 //
 //   1. The commands of a block (a group of suggested commands) run. For a solution, the later blocks run too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
@@ -45,7 +45,7 @@ export interface LessonControls extends NoticeControls {
 
 /** A wait gets faster the longer it lasts: each of these speeds applies for `speedUpInterval`. */
 const speeds = [2, 2, 5, 5, 10, 60, 60, 60];
-/** The speed after those. */
+/** The speed after the last of `speeds`. */
 const fullSpeed = 600;
 /** The speed at which a command of the learner takes effect. That lasts for at most a second. */
 const settleSpeed = 30;
@@ -153,7 +153,7 @@ export class LessonRun {
     return opened;
   }
 
-  /** Whether elections run in slow motion: only where they are the subject, because each takes 15 s. */
+  /** Whether elections run in slow motion. That takes up to 15 s, so it is done only where they are the subject. */
   get showsElections(): boolean {
     const { lesson, section } = this.#player;
     // Steps about votes or messages use the Raft view. A step without subjects shows any election.
@@ -262,7 +262,7 @@ export class LessonRun {
     }
   }
 
-  /** The learner has taken over the clock. */
+  /** Stops driving, because the learner has taken over the clock. */
   releaseClock(): void {
     this.#drive = undefined;
     this.#runsForCommand = false;
@@ -330,7 +330,7 @@ export class LessonRun {
     return phase === 'done' || phase === 'differs';
   }
 
-  /** The goal's conditions. Evaluating them copies the world, so it is done only at rest, after a change. */
+  /** The goal's conditions. Evaluating them copies the world, so it is done only at the prompt, after a change. */
   #checklist(): NonNullable<LessonView['checklist']> {
     const { lesson, seed } = this.#choice;
     const { state, isAtPrompt } = this.#player;
@@ -347,7 +347,7 @@ export class LessonRun {
   /** Evaluates the goal, and decides what the clock does next. */
   async #poll(): Promise<void> {
     const player = this.#player;
-    // The notice shows the error of a block. Below the block it would stay after the learner has corrected its cause.
+    // Clear a failed block's output. The notice also shows the error, and disappears once the learner has fixed it.
     if (player.commands.hasBlockFailed && this.#outputIndex !== undefined)
       this.#outputs[this.#outputIndex] = '';
     // While the result is shown, each poll runs one block.
@@ -370,7 +370,7 @@ export class LessonRun {
     else if (this.#drive !== undefined && !this.#drive.isWaiting) this.#afterCommands(this.#drive);
   }
 
-  /** Goes on with the next block, stops before it, or starts to wait for the goal. */
+  /** Runs the next block, stops before it, or starts to wait for the goal. */
   #afterCommands(drive: Drive): void {
     const { nextBlock, step } = this.#player;
     const { waitLimit } = this.#player.grader;

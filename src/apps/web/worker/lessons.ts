@@ -104,7 +104,7 @@ export class Lessons {
         lesson.act(message.action);
         return;
       case 'close-lesson':
-        // The swarm of a test item would give its answer away.
+        // Remove the branch of a test item, because its swarm would give the answer away.
         if (this.recorder.isTest) this.#host.replace(withoutLesson(this.#branches.all));
         else this.close();
     }
@@ -126,7 +126,7 @@ export class Lessons {
     lesson.sendView();
   }
 
-  /** The next lesson replaces this branch, unless the learner has work of their own in it, now or later. */
+  /** Marks the lesson's branch, so that the next lesson replaces it only if the learner has no work in it by then. */
   #releaseBranch({ hasFreePlay, hasOpenAttempt }: LessonRun): void {
     const release = hasFreePlay || hasOpenAttempt ? asOwn : asGiven;
     this.#branches.all = this.#branches.all.map((branch) => (branch.isLesson ? release(branch) : branch));

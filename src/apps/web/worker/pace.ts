@@ -50,7 +50,7 @@ export class Pace {
     return elapsed;
   }
 
-  /** No virtual time becomes due for the wall-clock time since the last turn. */
+  /** Discards the wall-clock time since the last turn, so that no virtual time becomes due for it. */
   skipElapsed(): void {
     this.#lastTurnAt = this.#clock();
   }

@@ -11,9 +11,9 @@ export class PastPlayer {
   readonly #branches: Branches;
   readonly #pace: Pace;
   readonly #terminals: TerminalFeed;
-  /** The end of the chapter that is being played, at which time pauses. */
+  /** The end of the chapter that is being played. Time pauses there. */
   #chapterEnd: number | undefined;
-  /** The elections of that chapter. */
+  /** The elections in that chapter, which are played in slow motion. */
   #slowPeriods: readonly Playback[] = [];
   /** The time of the step that is being played. Violations on the way do not pause time. */
   #stepAt: number | undefined;
@@ -90,7 +90,7 @@ export class PastPlayer {
     this.seek(first);
   }
 
-  /** The user takes over from a scenario, whose chapters have set the speed so far. */
+  /** Resets the speed when the user takes over from a scenario, whose chapters have set the speed so far. */
   handOver(): void {
     if (this.#chapterEnd !== undefined) this.#pace.speed = 1;
     this.#chapterEnd = undefined;

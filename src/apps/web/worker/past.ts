@@ -1,5 +1,5 @@
-// The past of a run: periodic snapshots of its world. Any moment is reached by replaying the run's journal from
-// the nearest earlier snapshot.
+// The past of a run: periodic snapshots of its world. Any moment is reached by replaying the run's journal (the list of
+// all its inputs) from the nearest earlier snapshot.
 
 import { type DataHistory, DataObserver } from '../../../lab/observe/data/observer.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -13,7 +13,7 @@ const maxSnapshots = 240;
 
 interface Snapshot {
   readonly world: SwarmWorld;
-  /** The world itself does not say where a service has had its data. */
+  /** Where each service has had its data, which the world itself does not record. */
   readonly data: DataHistory;
 }
 

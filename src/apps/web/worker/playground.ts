@@ -304,11 +304,11 @@ export class Playground {
       this.#pace.speed = 0;
       this.#pastPlayer.pauseAtFirstViolation();
     } else this.#pastPlayer.seek(startOf(replay));
-    // Opening the plan has taken wall-clock time, which must not count as watched.
+    // Skip the wall-clock time that opening the plan has taken, so that virtual time does not jump ahead.
     this.#pace.skipElapsed();
   }
 
-  /** If the user declines, the lines that have followed the command are dropped, because they meant the new world. */
+  /** Applies the user's answer. If they decline, lines typed since are dropped: they were meant for the new world. */
   async #answerDiscard(discards: boolean): Promise<void> {
     const question = this.#discardGuard.close();
     if (question === undefined) return;
@@ -316,7 +316,7 @@ export class Playground {
       const { all, shown, branch } = this.#branches;
       all[shown] = { ...branch, run: await restoreDiscarded(question.world) };
       this.#show(shown);
-      // The replay has taken wall-clock time, which must not count as watched.
+      // Skip the wall-clock time that the replay has taken, so that virtual time does not jump ahead.
       this.#pace.skipElapsed();
     }
     for (const message of question.held) if (discards || message.kind !== 'line') await this.take(message);

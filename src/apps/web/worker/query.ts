@@ -21,7 +21,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { copyPlain } from '../../../simulation/sim/copy.ts';
 import type { Run } from './run.ts';
 
-/** Commands that leave the shell unchanged. Changes to the swarm, to files or to docker's settings are detected while they run. */
+/** Commands that leave the shell unchanged. Changes to the swarm, files or docker's settings are detected later. */
 const readers = new Set(
   'docker lab help clear cat ls pwd echo date hostname whoami grep egrep fgrep head tail wc sort uniq cut tr column sed awk jq diff'.split(
     ' ',
@@ -46,7 +46,7 @@ export function query(run: Run, machine: string, line: string): string | undefin
   const programs = files.find('/usr/bin');
   for (const [name, node] of userFiles(run.terminals.filesOf(host)))
     files.root.entries.set(name, clone(node));
-  // The original lacks the interactive programs until its first terminal has been opened.
+  // Keep the copy's own programs, because the original has no interactive ones until its first terminal opens.
   if (programs !== undefined) files.put('/usr/bin', programs);
   const before = fingerprint(files, session);
 
@@ -88,8 +88,8 @@ export function query(run: Run, machine: string, line: string): string | undefin
 }
 
 /**
- * The copy lacks what the session has observed, such as measurements and waiting commands. The questions of `lab`
- * change nothing and take no time, so they read the original.
+ * Runs the read-only subcommands of `lab` on the original session, because the copy lacks what that has observed, such
+ * as measurements and waiting commands. They change nothing and take no time.
  */
 function labProgramFor(original: Session, context: ProgramContext): ShellProgram {
   const [onOriginal, onCopy] = [plainLabProgram({ ...context, session: original }), plainLabProgram(context)];
@@ -101,7 +101,7 @@ function labProgramFor(original: Session, context: ProgramContext): ShellProgram
   };
 }
 
-/** Whether a line consists only of simple commands that are readers or do not exist. */
+/** Whether a line consists only of simple commands that only read, or that do not exist. */
 function looksReadOnly(line: string, shell: Shell | undefined, files: FileTree): boolean {
   // `^C` and `^D` are keys. `$?` would miss the exit codes of earlier queries, so it is left to the real shell.
   if (isUnfinished(line) || /^\^[CD]$|\$\?|\$\(\(|\$\{[^}]*=/.test(line)) return false;
@@ -111,7 +111,7 @@ function looksReadOnly(line: string, shell: Shell | undefined, files: FileTree):
     if (name === undefined || shell?.functions.has(name) || shell?.aliases.has(name)) return false;
     const args = command.args.map((arg) => literalOf(arg) ?? '');
     if (name === 'docker') return args.length === 0 || args.some((arg) => dockerReads.test(arg));
-    // An assertion belongs in the plan.
+    // `lab expect` is not a query, because an assertion must be recorded in the plan.
     if (name === 'lab') return args[0] !== 'expect';
     if (readers.has(name)) return true;
     const folders = (shell?.variables.text('PATH') ?? '/usr/bin').split(':');
@@ -161,7 +161,7 @@ function clone(node: Node): Node {
   return folder;
 }
 
-/** What a line can change besides the swarm: the files, and the contexts and logins of the docker client. */
+/** Serializes what a line can change besides the swarm: the files, and the docker client's contexts and logins. */
 function fingerprint(files: FileTree, { docker }: Session): string {
   const contentOf = (node: Node): unknown => {
     if (node.kind === 'folder') return [...node.entries].map(([name, entry]) => [name, contentOf(entry)]);

@@ -47,7 +47,7 @@ export class RequestCounter implements Watcher<SwarmTypes> {
 
   /** The requests between two times, in at most `maxSamples` periods. */
   samples(from: number, to: number): readonly RequestSample[] {
-    // It grows in steps, so that the samples of a running update stand still.
+    // The length of a sample grows in steps, so that the samples of a running update do not shift.
     const length = minSampleLength * Math.max(1, Math.ceil((to - from) / maxSamples / minSampleLength));
     const samples = new Map<number, boolean>();
     const first = this.#counts.findLastIndex(({ at }) => at < from) + 1;

@@ -1,4 +1,4 @@
-// One branch: a session, its terminals, the lines typed there, and its past.
+// The run behind one branch of the playground: a session, its terminals, the lines typed there, and its past.
 
 import type { Language } from '../../../lab/base/language.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
@@ -34,7 +34,7 @@ import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 import { restoreSession } from './workspace.ts';
 
-/** A single `lab` command without files or variables does the same at every terminal. */
+/** Matches a single `lab` command without files or variables, which does the same at every terminal. */
 export const runsAnywhere = /^\s*lab [\w ,:=%-]+$/;
 
 /** The starting point of a run. */
@@ -49,11 +49,11 @@ export interface TypedLine {
   readonly machine: string;
   readonly text: string;
   readonly clicked: boolean;
-  /** A `command` of a lesson is not shown, nor is its output. `end` is no command: it ends a hidden setup. */
+  /** `command`: a lesson's command that is not shown, nor is its output. `end`: marks the end of a hidden setup. */
   readonly hidden?: 'command' | 'end';
 }
 
-/** What repeats a world that a command has replaced, up to that moment. */
+/** The data that replays a world up to the moment at which a command replaced it. */
 export interface DiscardedWorld {
   readonly base: Base;
   readonly lines: readonly TypedLine[];
@@ -69,7 +69,7 @@ const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 /** The translation of the page, which all runs of a worker share. Undefined for English. */
 let translation: Translation | undefined;
 
-/** Sets the language of what commands print from now on. If its texts cannot be downloaded, that is English. */
+/** Sets the language of what commands print from now on. It falls back to English if the texts cannot be downloaded. */
 export async function printIn(language: Language): Promise<void> {
   const loaded =
     language === 'zh'
@@ -100,9 +100,9 @@ export class Run {
   readonly transcripts = new Map<string, Transcript>();
   readonly flights = new Flights();
   readonly properties: PropertyHistory;
-  /** What `swarmlab run` has just made here. Showing it is up to the caller. */
+  /** The run that `swarmlab run` has just produced in a terminal. The caller has to show it. */
   replay: Replay | undefined;
-  /** Independent of the page's width, so that a run has the same output everywhere. */
+  /** Its width is independent of the page's width, so that a run has the same output everywhere. */
   readonly screen: Screen = {
     columns: () => this.columns,
     rows: () => 24,
@@ -111,14 +111,14 @@ export class Run {
   };
   /** The width to which commands wrap their output. */
   columns = 120;
-  /** An English lesson expects English output, also on the Chinese page. */
+  /** Forces English output, which an English lesson expects even on the Chinese page. */
   isEnglish = false;
   /** Formats the time before a prompt. */
   formatTime = formatTime;
   /** Adapts the output of a command to the terminal. */
   formatOutput = (text: string): string => text;
   base: Base;
-  /** What the playground has added to the session of `base`. */
+  /** The playground's own state in the saved session of `base`. */
   saved: PlaygroundState | undefined;
   lines: TypedLine[] = [];
   /** The plan lines that have led to the session of `base`, if the playground has saved them all. */
@@ -209,7 +209,7 @@ export class Run {
     return line === undefined || !rest ? [] : [{ ...line, at: now, text: rest }];
   }
 
-  /** Files outlive their world, so a replay of the new world has to write them first. */
+  /** Lines that write the current files. Files outlive their world, so a replay of the new world needs them first. */
   #linesThatWriteFiles(): TypedLine[] {
     return this.files.map(({ name, text }) => ({
       at: this.now,
@@ -248,7 +248,7 @@ export class Run {
     return promptAt(this.terminals.shellAt(machine) ?? { host: machine, cwd: scriptFolder });
   }
 
-  /** A password that was typed before its prompt is known as one only when the program reads it. */
+  /** Masks a password that was typed before its prompt. It is known to be a password only when the program reads it. */
   #maskTypedAhead(machine: string, password: string): void {
     const index = this.lines.findLastIndex(
       (line) => line.machine === machine && line.text.split(/\r?\n/).includes(password),
@@ -290,7 +290,7 @@ export class Run {
     }
   }
 
-  /** The story, the timeline and the past start here. */
+  /** Hides everything that has happened so far: the story, the timeline and the past start at this moment. */
   #concealPast(): void {
     this.session.concealPast();
     this.timeline = new Timeline(this.swarm);

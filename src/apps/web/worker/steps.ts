@@ -1,4 +1,4 @@
-// Finds the steps of a branch, by replaying it with further watchers. Loaded on demand.
+// Finds the steps in which a presentation shows a branch, by replaying its run with more watchers. Loaded on demand.
 
 import { collectTasks, versionsOf } from '../../../lab/observe/view-model/task-versions.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
@@ -23,7 +23,7 @@ import { type PageBranch, runOf } from './worlds.ts';
 /** Is called before the replay, and may add watchers. */
 type OnReplay = (swarm: Run['swarm']) => void;
 
-/** The chart of an update has about two pixels for each of this many slots. */
+/** The maximum number of slots in the chart of an update. Each then gets about two pixels. */
 const maxLanes = 200;
 
 /** The steps, with what their pictures need to know in advance. */
@@ -80,7 +80,7 @@ export function stepsOfBranch(
   });
 }
 
-/** A saved session has no past. Its commands give one, if they lead to the same world. */
+/** Replays the commands of a saved session, which has no past. Undefined unless they lead to the same world. */
 async function withPast({ base, session, served, swarm }: Run): Promise<Run | undefined> {
   if (base.kind !== 'session' || session.history === undefined || served !== undefined) return undefined;
   const run = await runOf(session.plan);

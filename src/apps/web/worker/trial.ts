@@ -1,4 +1,4 @@
-// What to watch in the replay of a trial of the stack check, and from when.
+// Decides what the page highlights in the replay of a trial (one failure test of the stack check), and from when.
 
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { OpeningMoment } from '../../../tools/run/plan.ts';
@@ -11,7 +11,7 @@ import type { Run } from './run.ts';
 /** For how long the swarm is shown before a trial starts, in microseconds. */
 const leadIn = 5_000_000;
 
-/** Where its playback starts. The data of a service is written just before the trial. */
+/** The time at which playback starts. It has no lead-in for data, which is written just before the trial. */
 export function startOf({ from, about }: Replay): number {
   return from - (about === 'data' ? 1 : leadIn);
 }
@@ -28,7 +28,7 @@ export function watchedOf(trial: TrialFocus | undefined, { lines }: Run): Watche
   return { service, route, about, sources: loss?.sources };
 }
 
-/** Validates what a link tells the page to watch. Returns undefined if that is malformed, because the link opens without it. */
+/** Validates what a link tells the page to watch. A malformed value gives undefined, so the link opens without it. */
 export function readWatched(value: unknown): Watched | OpeningMoment | undefined {
   if (!isRecord(value)) return undefined;
   if (typeof value.at === 'number') return { at: value.at };
@@ -42,7 +42,7 @@ function isNames(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((each) => typeof each === 'string');
 }
 
-/** Data that ends with its container is lost at once. A client sees the loss only when the next container serves. */
+/** Dates a loss when clients see it: data may vanish with its container, but that shows only when the next serves. */
 function lossIn({ swarm, timeline, now }: Run, service: string, written: readonly string[]): DataLoss {
   const { properties, downtimes = [] } = timeline.marks;
   const [{ at } = { at: now }] = violationsIn(properties);

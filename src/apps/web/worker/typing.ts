@@ -30,7 +30,7 @@ export class Typing {
     this.#host = host;
   }
 
-  /** Whether the terminals stay in the present while a lesson shows the past, to prove an answer or to follow an entry. */
+  /** Whether the terminals stay in the present while a lesson shows the past, to prove an answer or play a step. */
   get staysInPresent(): boolean {
     const { past, now } = this.#branches;
     const { lessons, pastPlayer } = this.#host;
@@ -67,9 +67,9 @@ export class Typing {
       // A program that runs its own simulations continues in later turns, so the page can show and stop it.
       const mayContinue = (): boolean => !run.terminals.isComputing;
       if (lesson !== undefined) await lesson.advance(now, mayContinue);
-      // The time of a new world starts again, so it must not advance to the time of the old one.
+      // Stop if the line starts a new world: its time starts again, and must not advance to the old world's time.
       else await run.advance(now, () => mayContinue() && run.swarm === swarm);
-      // The parent of a new branch keeps its world.
+      // Nothing is discarded on a new branch, because its parent keeps the old world.
       if (!isPresent) run.discarded = undefined;
       return;
     }

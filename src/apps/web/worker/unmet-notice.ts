@@ -6,7 +6,7 @@ import type { Feedback } from '../../../tools/lessons/grader.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { type FeedbackText, feedbackText } from '../../../tools/lessons/unmet-text.ts';
 
-/** The least wall-clock milliseconds between two evaluations. */
+/** The minimum time between two evaluations, in wall-clock milliseconds. */
 const refreshInterval = 500;
 
 export interface NoticeControls {

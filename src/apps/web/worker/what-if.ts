@@ -7,7 +7,7 @@ import { type Base, type DiscardedWorld, Run, type TypedLine } from './run.ts';
 
 /** Replays a run up to a moment. */
 export async function sameUntil(run: Run, at: number): Promise<Run> {
-  const same = beginSame(run, at);
+  const same = unplayedCopy(run, at);
   await same.repeat(run.lines, at);
   return same;
 }
@@ -29,8 +29,8 @@ export async function restoreDiscarded({ base, lines, carriedCount, end }: Disca
   }
 }
 
-/** The copy of a served run starts from its state at `at`, because other clients' commands cannot be typed again. */
-function beginSame(run: Run, at: number): Run {
+/** Creates an unplayed copy of a run. A served run is copied at `at`, as its clients' commands cannot be retyped. */
+function unplayedCopy(run: Run, at: number): Run {
   const { served, session, swarm, past } = run;
   const base: Base =
     served === undefined
@@ -59,7 +59,7 @@ export function prepareVariation(run: Run, now: number, variation: Variation): P
     const { machine, text } = variation;
     const lines = run.lines.filter(({ at }) => at <= now);
     const own = { at: now, machine, text, clicked: true };
-    return { run: beginSame(run, now), lines: [...lines, own], at: now, line: text };
+    return { run: unplayedCopy(run, now), lines: [...lines, own], at: now, line: text };
   }
   if (variation.kind === 'managers') {
     return { run: new Run(withManagers(run.base, variation.managers)), lines: [...run.lines], at: 0 };
@@ -84,7 +84,7 @@ function withManagers(base: Base, managers: number): Base {
   };
 }
 
-/** The past of a run that has begun on a server cannot change, nor can the managers of a saved world. */
+/** Whether a variation is possible. Neither the past of a server's run nor the managers of a saved world can change. */
 export function canVary({ served, base }: Run, { kind }: Variation): boolean {
   if (kind === 'line') return true;
   return served === undefined && (kind !== 'managers' || base.kind !== 'session');

@@ -5,8 +5,8 @@ import type { DiscardedWorld, Run } from './run.ts';
 import type { PageBranch } from './worlds.ts';
 
 /**
- * Changes with every command, also with one that starts a new world, such as `lab cluster`. The page itself types
- * Ctrl-C, so that does not count.
+ * A key that changes with every command, also with one that starts a new world, such as `lab cluster`. Ctrl-C does not
+ * count, because the page itself types it.
  */
 function versionOf({ base, lines }: Run | DiscardedWorld): string {
   const last = lines.findLastIndex(({ text }) => text !== interruptLine);
@@ -31,7 +31,7 @@ export function hasWork(branches: readonly PageBranch[]): boolean {
   return branches.some((branch) => branch.parted !== undefined || branch.isLesson || hasOwnCommands(branch));
 }
 
-/** The first row of a line with which the editor saves a file. Files outlive their world. */
+/** Matches a line with which the editor saves a file. That work is not lost, because files outlive their world. */
 const onlyWritesFile = /^cat > [^;&|\n]*(?:\n|$)/;
 
 /** Whether the user had work in a world before the command that has discarded it. */

@@ -72,13 +72,13 @@ export interface OpenedWorld {
   readonly branches?: readonly PageBranch[];
   readonly shown?: number;
   readonly notice?: Notice;
-  /** It is a stored page or a session, and continues after its violations. */
+  /** Set for a stored page or a session, which does not pause at its earlier violations. */
   readonly isRestored?: true;
   /** The moment at which it opens paused. */
   readonly pausedAt?: number | undefined;
 }
 
-/** The most events that are replayed to give a session its past. They take about two seconds. */
+/** The maximum number of events that are replayed to give a session its past. They take about two seconds. */
 const maxReplayedEvents = 300_000;
 
 export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<OpenedWorld> {
@@ -126,7 +126,7 @@ async function openFile(text: string): Promise<OpenedWorld> {
   return await openSession(text);
 }
 
-/** A replay of its commands also has the past, the shells and the running commands, so it is preferred. */
+/** Opens a saved session, preferably by replaying its commands, which also restores its past and its shells. */
 async function openSession(text: string): Promise<OpenedWorld> {
   const loaded = new Run({ kind: 'session', text, isFile: true });
   const { isPaused = false, narration: told } = loaded.saved ?? {};
@@ -138,7 +138,7 @@ async function openSession(text: string): Promise<OpenedWorld> {
   return { branches: [asGiven(branch)], isRestored: true, pausedAt };
 }
 
-/** Undefined unless the commands of a loaded session lead to the same world, files and logins. */
+/** Replays the commands of a loaded session. Undefined unless they lead to the same world, files and logins. */
 async function replayOf(
   { session, swarm, saved }: Run,
   narration: Narration | undefined,
@@ -154,7 +154,7 @@ async function replayOf(
   }
 }
 
-/** A property may be violated only after the end of a recording. The plan then goes on to that moment. */
+/** Opens a plan. If a property is violated only after the end of the recording, the plan is extended to that moment. */
 async function openToVerdict(plan: Plan): Promise<OpenedWorld> {
   const run = await runOf(plan);
   const { isEmpty, hasFailed } = run.session.properties;
@@ -197,7 +197,7 @@ export async function runOf(plan: Plan, files: readonly UserFile[] = []): Promis
   return run;
 }
 
-/** Repeats the lines of a plan. The commands that only read are not among them, and are printed as they were recorded. */
+/** Replays the lines of a plan. The plan lacks read-only commands, so they are printed from the narration. */
 async function repeatNarrated(
   run: Run,
   lines: readonly TypedLine[],
@@ -218,7 +218,7 @@ async function repeatNarrated(
     if (entry.at > end) break;
     if (entry.what === 'command' && entry.isRead) {
       reads.add(entry.line);
-      // A fault of the same microsecond came before the command.
+      // Print a microsecond later, because a fault in the same microsecond came before the command.
       await print(Math.min(entry.at + 1, end), `${run.formatTime(entry.at)} $ ${printable(entry.line)}`);
     } else if (entry.what === 'result' && reads.delete(entry.line))
       await print(
@@ -266,13 +266,13 @@ export async function saveWorld(
 ): Promise<Answers['file']> {
   const { all, branch, now } = branches;
   if (as === 'page') {
-    // A new tab would show the answer to an item of the final test. A reload restores the item from its record.
+    // Omit the branch of a final test's item, whose answer a new tab would show. A reload restores it from its record.
     const kept = all.some(({ isTest }) => isTest) ? withoutLesson(all) : all;
     const index = kept.findIndex(({ run }) => run === branch.run);
     const text = JSON.stringify(savedPage(kept, Math.max(0, index)));
     return { text, digest: branch.run.swarm.world.digest, hasWork: hasWork(all) };
   }
-  // A scenario is a recording, so its plan keeps the later chapters, and names the moment.
+  // Export the whole run of a scenario, with its later chapters. Its narration says at which moment to open.
   const isWhole = as !== 'session' && branch.narration !== undefined;
   const run = isWhole || branches.past === undefined ? branch.run : await branches.replayToNow();
   const { digest } = run.swarm.world;
@@ -345,7 +345,7 @@ function whyNoPlan({ base, saved, served, session }: Run): string | undefined {
 }
 
 /**
- * Unlike the session's own plan, it also has the lines that a terminal has not read yet, as in a pause.
+ * The plan of a run. Unlike the session's own plan, it also has lines that a terminal has not read yet, as in a pause.
  * @throws ScenarioFailure if its commands are hidden or not known
  */
 function planOf(run: Run): Plan {

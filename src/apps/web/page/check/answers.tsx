@@ -7,10 +7,10 @@ import type { CheckForm } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
 import { type Check, checkAgain, fillIn } from './run.ts';
 
-/** More variables than this are folded. */
+/** The list of variables starts collapsed if it is longer than this. */
 const maxOpenVariables = 6;
 
-/** A check that has failed may still lack variables. */
+/** The form of a check. It also appears after a failed check, if there are variables to set. */
 export function Answers({ check }: { readonly check: Check }): JSX.Element | null {
   const t = texts.value.check;
   const { request, report, form } = check;
@@ -69,7 +69,7 @@ export function Answers({ check }: { readonly check: Check }): JSX.Element | nul
 }
 
 interface Control {
-  /** Absent if the report does not ask it. */
+  /** The number of the question in the report. Absent if the report does not ask it. */
   readonly number?: number;
   readonly text: string;
   readonly answers: readonly CheckForm['questions'][number]['answers'][number][];
@@ -82,7 +82,7 @@ function keyOf({ initial }: Control): string {
   return JSON.stringify(initial.map(({ at, adds, value }) => (adds ? [at, value] : at)));
 }
 
-/** The number of machines can be changed even if no verdict depends on it. */
+/** A control for each question. There is always one for the number of machines, even if no verdict depends on it. */
 function controlsOf({ managers, workers, questions }: CheckForm): readonly Control[] {
   const size = Object.entries({ managers, workers }).map(([key, value]) => ({ at: [key], value }));
   const asked = questions.map(({ topic, text, answers }, i) => ({
@@ -142,7 +142,7 @@ interface AmountProps {
   readonly onChange: (value: string | number) => void;
 }
 
-/** The field for a number, a size or a duration. Other values have none. */
+/** The input field for a number, a size or a duration. It renders nothing for other values. */
 function Amount({ change: { at, value }, initial, onChange }: AmountProps): JSX.Element | null {
   const names = new Map(Object.entries(texts.value.check.amounts));
   const isNumber = typeof initial?.value === 'number';
@@ -168,7 +168,7 @@ interface VariablesProps {
   readonly onChange: (values: Readonly<Record<string, string>>) => void;
 }
 
-/** An empty field leaves its variable unset, and shows the stand-in. */
+/** The fields of the variables. An empty field leaves its variable unset, and shows the value that is used instead. */
 function Variables({ open, values, onChange }: VariablesProps): JSX.Element {
   return (
     <details open={open.length <= maxOpenVariables}>

@@ -1,4 +1,4 @@
-// The stack check: its verdict, the grid with its questions and caveats, and the findings.
+// The dialog of the stack check: the verdict, the grid of results with its questions and caveats, and the findings.
 
 import '../styles/check.css';
 import type { JSX } from 'preact';
@@ -20,10 +20,10 @@ import { type Check, cancelCheck, checkAgain, check as current, isRunning } from
 export function CheckDialog(): JSX.Element | null {
   const t = texts.value.check;
   const check = current.value;
-  // The swarm behind the dialog would take processor time from the check.
+  // Pause the swarm behind the dialog, because it would take processor time from the check.
   const [speedBefore] = useState(speed.peek());
   useEffect(() => tell({ kind: 'speed', speed: 0 }), []);
-  // The language can change only while the dialog is closed. After a reload, the check has no findings yet.
+  // Check again if the language has changed while the dialog was closed, or if a reload has dropped the findings.
   useEffect(() => {
     if (check !== undefined && check.language !== language.value) checkAgain(check);
   }, []);

@@ -91,11 +91,11 @@ function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   );
 }
 
-/** The commands of the applied fixes. Without them, a pinned service finds no node. */
+/** Shows the commands that the applied fixes need. Without them, a pinned service would find no node. */
 export function FixCommands({ check }: { readonly check: Check }): JSX.Element | null {
   const commands = check.applied.flatMap(({ fix }) => fix.commands);
   const block = useRef<HTMLDivElement>(null);
-  // On a phone, the button of a fix is far below this block.
+  // Scroll to the commands, because on a phone the button of a fix is far below them.
   useEffect(() => {
     block.current?.scrollIntoView({ block: 'nearest' });
   }, [commands.length]);

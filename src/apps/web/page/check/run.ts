@@ -1,4 +1,4 @@
-// The stack check of the page: its files, its worker, and the findings so far.
+// The state of the page's stack check: its files, its worker, and the findings so far.
 
 import { signal } from '@preact/signals';
 import type { Language } from '../../../../lab/base/language.ts';
@@ -43,12 +43,12 @@ export interface FormInput {
   readonly variables?: Readonly<Record<string, string>>;
 }
 
-/** What the user has given a check. A reload keeps it. */
+/** The user's input to a check. It survives a reload. */
 interface CheckInput {
   readonly request: CheckRequest;
-  /** The fixes that have led to its files. */
+  /** The fixes that have been applied to the files of `request`. */
   readonly applied: readonly AppliedFix[];
-  /** The answers that are not in the settings among its files yet. */
+  /** The answers that have not been written to the `swarmlab.yml` of `request` yet. */
   readonly answers: readonly Change[];
   /** The files that the user has changed since the check started. */
   readonly edited: readonly UserFile[];
@@ -183,7 +183,7 @@ export function applyFix({ request, applied, form }: Check, fix: FileFix): void 
   });
 }
 
-/** Later answers and edits stay. A fix replaces whole files, so the edits of those files are lost with it. */
+/** Undoes the last fix. Later answers and edits stay, except edits of the files that the fix has replaced. */
 export function undoFix({ request, applied, form }: Check): void {
   const last = applied.at(-1);
   if (last === undefined) return;
@@ -205,7 +205,7 @@ export function undoFix({ request, applied, form }: Check): void {
   void replace(() => ({ loss: names.length === 0 ? undefined : { what: 'edits', names }, apply }));
 }
 
-/** @param name the name of the branch on which it is played */
+/** Closes the dialog, and replays a trial. @param name the name of the branch on which it is played */
 export function play(replay: Replay, name: string): void {
   checkDialog.value = 'closed';
   forget();

@@ -19,7 +19,7 @@ import { servicesAbout, withTasksOf } from './subject/focus.ts';
 const calmKinds: readonly Headline['what'][] = ['well', 'data back', 'jobs', 'outside', 'empty'];
 
 /**
- * What the user's last action has led to, for the headline of a sandbox in which nothing is wrong. Undefined if the
+ * The result of the user's last action. It is the headline if nothing is wrong and no lesson is open. Undefined if the
  * number of running tasks is the result, as after scaling.
  */
 const resultOfLastAction = computed((): string | undefined => {

@@ -25,7 +25,7 @@ import { second } from '../timeline/format-time.ts';
 /** A manager has discarded Raft log entries that conflict with the leader's log. */
 export type Discard = Extract<TimelineEvent, { readonly what: 'discarded' }>;
 
-/** How long discarded entries make the headline. */
+/** How long the headline reports discarded log entries. */
 const discardShown = 15 * second;
 
 interface Count {
@@ -64,7 +64,7 @@ export type Headline =
   | Discard
   /** The machine has won the election, and leads once an entry of its term is committed. */
   | { readonly what: 'elected'; readonly machine: string }
-  /** A new leader is elected, and the `old` one, which is cut off, has not noticed. */
+  /** A new leader is elected, and the `old` leader, which is cut off, has not noticed. */
   | { readonly what: 'two leaders'; readonly machine: string; readonly old: string }
   /** The leader cannot act, and the other managers have not replaced it yet. */
   | { readonly what: 'leader lost'; readonly outage: OutageView }
@@ -111,7 +111,7 @@ export function headlineOf(
   return back === undefined ? rest : { ...rest, what: 'data back', slot: back.slot, machine: back.machine };
 }
 
-/** The last return of a slot to its data, unless something else has changed since. The end of its update is no change. */
+/** The last return of a slot to its data, unless anything but the end of an update has happened since. */
 function recentReturn(
   events: readonly TimelineEvent[],
   now: number,
@@ -164,7 +164,7 @@ function swarmHeadline(
   return { what: 'empty', isIdle, ...nodes };
 }
 
-/** The last discarding of entries within `period` before `now`. */
+/** The last event in which a manager discarded log entries, if it is within `period` before `now`. */
 export function recentDiscard(
   events: readonly TimelineEvent[],
   now: number,
@@ -186,7 +186,7 @@ function membersOf({ oldNodes = [] }: SwarmView, machines: readonly MachineViewM
   };
 }
 
-/** For a swarm that has a quorum. @param silent how long there has been no leader */
+/** Reports a problem with the leader of a swarm that has a quorum. @param silent how long there has been no leader */
 function leaderHeadline(
   { leader, isLeaderStranded, managers, split }: SwarmView,
   machines: readonly MachineViewModel[],
@@ -255,7 +255,7 @@ function isStarting({ why }: Shortage): boolean {
   return why === 'starting' || why === 'checking';
 }
 
-/** The pending tasks of all services, or else the first shortage. */
+/** One shortage that sums up the pending tasks of all services, or else the first shortage. */
 function mainShortage(services: readonly ServiceViewModel[]): Shortage | undefined {
   const shortages = services.flatMap(({ shortage }) => shortage ?? []);
   const tasks = shortages.reduce((sum, each) => sum + (each.why === 'pending' ? each.tasks : 0), 0);

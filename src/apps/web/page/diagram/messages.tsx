@@ -87,7 +87,7 @@ function countAll(flights: readonly Dot['flight'][], before: Counts): Counts {
   return counts;
 }
 
-/** Adds the new flights. Thousands of machines have thousands of messages in flight, so it uses indexes. */
+/** Adds the new flights. It looks them up in maps, because a large swarm has thousands of messages in flight. */
 function withFlights(
   before: readonly ShownFlight[],
   flights: readonly Flight[],
@@ -225,7 +225,7 @@ export function Messages({ shape, swarm, isNumbered, symbolOf }: MessagesProps):
   const placeOf = (name: string) =>
     shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
-  // Beside the list of Raft messages, any other message would look like one that the list lacks.
+  // Draw only Raft messages beside their list, because any other message would seem to be missing from the list.
   const dots = dotsOf(flights, swarm).filter(
     ({ flight, number }) => !isNumbered || number !== undefined || isRaft(flight),
   );
@@ -342,7 +342,7 @@ export function MessagesInFlight(): JSX.Element | null {
     <div class="stack tight">
       <h3 class="label">{t.underWay}</h3>
       <ul class="stack tight">
-        {flights.slice(0, mostListed).map(({ flight }) => (
+        {flights.slice(0, maxListedFlights).map(({ flight }) => (
           <li key={flight.id}>
             <button type="button" class="go" onClick={() => explainFlight(flight)}>
               {flight.from} → {flight.to}: {t.messages[flight.kind]}
@@ -354,7 +354,7 @@ export function MessagesInFlight(): JSX.Element | null {
   );
 }
 
-const mostListed = 12;
+const maxListedFlights = 12;
 
 interface CountedProps {
   readonly placeOf: (name: string) => Place | undefined;

@@ -1,4 +1,4 @@
-// The foot of a machine's card: plain containers, reservations, volumes, networks and images.
+// The footer of a machine's card in the diagram: standalone containers, reservations, volumes, networks and images.
 
 import type { ComponentProps, JSX } from 'preact';
 import type {
@@ -81,7 +81,7 @@ export function FileServer({
   );
 }
 
-/** The disk is filled if it has data, and a dashed outline otherwise. */
+/** A volume, with a disk icon that is filled if the volume has data, and a dashed outline otherwise. */
 function Volume({ volume }: { readonly volume: VolumeViewModel }): JSX.Element {
   const t = texts.value;
   const { name, isAnonymous, hasData, share, files = [] } = volume;

@@ -1,5 +1,5 @@
-// The colour and letter of each service. They follow the order of creation, so they are stable while the
-// service exists.
+// The colour and letter (the "mark") of each service in the diagram. They follow the order of creation, so they are
+// stable while the service exists.
 
 import { computed } from '@preact/signals';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
@@ -16,7 +16,7 @@ export interface ServiceMark {
   readonly letter: string;
 }
 
-/** By the ID of the service. */
+/** Returns the mark of each service, by its ID. */
 export function marksOf(
   services: readonly ServiceViewModel[],
   timelineEvents: readonly TimelineEvent[],
@@ -56,7 +56,7 @@ function letterOf(name: string, taken: ReadonlySet<string>, two: boolean): strin
   return candidates.find((candidate) => !taken.has(candidate)) ?? first;
 }
 
-/** Only the names of the services, so that other changes do not recompute the marks. */
+/** Only the IDs and names of the services, so that other changes do not recompute the marks. */
 const named = computed(() =>
   JSON.stringify(
     [swarm.value, beside.value?.picture].map((each) => servicesOf(each).map(({ id, name }) => [id, name])),
@@ -77,12 +77,12 @@ export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
   return result;
 });
 
-/** The classes of a task's look. */
+/** The CSS classes that colour a task by its service and version. */
 export function lookOf(service: string, task: string): string {
   return versionLook(service, taskVersions.value.get(task)?.number);
 }
 
-/** The classes of a version's look. The first version has the colour of its service. */
+/** The CSS classes of a version of a service. The first version has the colour of its service. */
 export function versionLook(service: string, number = 0): string {
   const mark = serviceMarks.value.get(service);
   return `${colourOf(mark)} ${number > 0 ? laterLook(number, mark?.colour) : ''}`;
@@ -90,17 +90,17 @@ export function versionLook(service: string, number = 0): string {
 
 /** The services 1 to 4 have the hues 1 to 4, and the services 5 to 8 have their light shades. */
 const serviceHues = 4;
-/** In the order in which versions get them. */
+/** The hues, in the order in which versions get them. */
 const versionHues = [3, 4, 2, 1, 5, 6];
 const versionPatterns = 4;
 
-/** A later version skips the hue of its service. Hues and patterns repeat at different lengths, which gives 20 looks. */
+/** The CSS classes of a later version, which skips its service's hue. Five hues and four patterns give 20 looks. */
 export function laterLook(number: number, serviceColour = 1): string {
   const hues = versionHues.filter((hue) => hue !== ((serviceColour - 1) % serviceHues) + 1);
   return `later hue${hues[(number - 1) % hues.length]} v${((number - 1) % versionPatterns) + 1}`;
 }
 
-/** The classes of a service's colour. */
+/** The CSS classes of a service's colour. */
 export function colourOf(mark: ServiceMark | undefined): string {
   return mark === undefined ? '' : `s${mark.colour}${mark.isRound ? ' round' : ''}`;
 }

@@ -124,7 +124,7 @@ export function Editor({ file }: { readonly file: Draft }): JSX.Element {
   );
 }
 
-/** What to do with a scenario, which the page cannot run. */
+/** Tells the user how to play a scenario file, which the page cannot run. */
 function ScenarioNote({ name }: { readonly name: string }): JSX.Element | null {
   if (!isScenarioName(name)) return null;
   return (

@@ -1,5 +1,5 @@
-// The outcome of a step: its goal, what it still needs, the grade, the trade-off of a repair, and the end of
-// the lesson.
+// The components that show the outcome of a lesson's step: its goal, what the goal still needs, the grade, the
+// trade-offs of a repair, and the end of the lesson.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -49,7 +49,7 @@ export function TradeOffs({ view: { tradeOffs } }: StepProps): JSX.Element | nul
   );
 }
 
-/** A restart discards the learner's work, so it is a minor choice while commands can still finish the step. */
+/** A secondary button, because a restart discards the learner's work, and commands can still finish the step. */
 function RestartButton({
   label,
   position,
@@ -95,7 +95,7 @@ export function Missing({ view: { unmet, isDriving, isRepair, state } }: StepPro
   );
 }
 
-/** Why the prediction is not graded. */
+/** Explains why the prediction is not graded. */
 export function Differences({ view: { differences = [], state } }: StepProps): JSX.Element {
   const w = words.value;
   return (
@@ -114,7 +114,7 @@ export function Differences({ view: { differences = [], state } }: StepProps): J
   );
 }
 
-/** That the step is done, and how the prediction was graded. */
+/** Shows that the step is done, or how the prediction was graded. */
 export function Verdict({ view: { state, isRepair }, section }: StepProps): JSX.Element {
   const w = words.value;
   const { grade, answer } = state;

@@ -41,7 +41,7 @@ export function Step(step: StepProps): JSX.Element {
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
   const helpShown = hintsShown + (state.showsSolution ? 1 : 0);
-  // A phone mounts the step again after each visit to the terminal, so the help that it starts with is not new.
+  // Count the help that is shown on mounting as seen: a phone mounts the step again after each visit to the terminal.
   const seenHelp = useRef(helpShown);
   // Both effects scroll before the text is painted, so that no button moves away under a click.
   useLayoutEffect(
@@ -184,7 +184,7 @@ function leaveLabel(): string {
   return test !== undefined && nextItem(test) === undefined ? words.value.showScore : words.value.nextItem;
 }
 
-/** On a phone, the choices may be below the text that a step opens on. */
+/** Scrolls to a question's choices and focuses the first, because on a phone they may be below the visible text. */
 function showChoices(): void {
   document.querySelector('.choices')?.scrollIntoView({ block: 'nearest' });
   document.querySelector<HTMLElement>('.choices button')?.focus();
@@ -216,7 +216,7 @@ function Buttons(step: StepProps): JSX.Element {
   const { answer, result } = currentItem.value ?? {};
   const isAtStake = view.isTest && result === undefined;
   const lastHint = isAtStake ? w.lastHintInTest : w.lastHint;
-  // The commands of a question may run once it has its prediction.
+  // In the final test, these choices cost the point only if the learner has not made a prediction yet.
   const cost = isAtStake && answer === undefined ? { more: w.costsPoint } : {};
   const choices: readonly Choice[] = [
     ...(phase === 'working' && !awaitsPrediction.value
@@ -265,7 +265,7 @@ function Buttons(step: StepProps): JSX.Element {
         type="button"
         class={`button main ${action === undefined || isAsking(step) ? 'second' : ''}`}
         aria-disabled={action === undefined}
-        // A restart discards the learner's work, so it takes a click.
+        // A restart has no shortcut, because it discards the learner's work.
         aria-keyshortcuts={view.unmet?.deadEnd ? undefined : 'ArrowRight'}
         onClick={action}
       >

@@ -1,5 +1,5 @@
-// The final test that is being taken. Its answers are in the progress, so that its rules hold across restarts,
-// reloads and tabs.
+// The state of the course's final test while a learner takes it. The answers are stored with the learner's progress,
+// so that the test's rules hold across restarts, reloads and tabs.
 
 import { computed, effect } from '@preact/signals';
 import { equalData } from '../../../../simulation/model/equal.ts';
@@ -10,7 +10,7 @@ import { tell } from '../state/worker-link.ts';
 import type { CourseLesson } from './course.ts';
 import { currentProgress, progress, updateProgress } from './progress.ts';
 import { closeLesson, course, openAs, shownScore, takeReloaded } from './state.ts';
-import { keepWork, workIn } from './test-work.ts';
+import { savedTestWork, saveTestWork } from './test-work.ts';
 
 /** The test that the open lesson is an item of. */
 export const currentTest = computed(() => {
@@ -22,7 +22,7 @@ export const currentItem = computed(() =>
   currentTest.value?.items.find(({ name }) => name === lessonView.value?.name),
 );
 
-/** Whether the open item is a question that can still earn its point, and has no prediction. */
+/** Whether the open item is a question that can still earn its point, and has no prediction yet. */
 export const awaitsPrediction = computed(() => {
   const item = currentItem.value;
   const isOpen = item !== undefined && (item.answer ?? item.result) === undefined;
@@ -36,7 +36,7 @@ export const awaitsPrediction = computed(() => {
 export function continueTest(lessons: readonly CourseLesson[], seed?: string): void {
   const test = testFor(currentProgress(), lessons, seed);
   updateProgress((before) => withTest(before, test));
-  const [item, left, reloaded] = [nextItem(test), workIn(test.seed), takeReloaded()];
+  const [item, left, reloaded] = [nextItem(test), savedTestWork(test.seed), takeReloaded()];
   const record = reloaded?.test === test.seed ? reloaded : left?.name === item?.name ? left : undefined;
   const lesson = lessons.find(({ name }) => name === (record ?? item)?.name);
   if (lesson !== undefined)
@@ -58,13 +58,13 @@ effect(() => {
   const seed = view?.record?.test;
   if (view?.record === undefined || seed === undefined || course.value.length === 0) return;
   const { name, lesson, state, record } = view;
-  keepWork(seed, record);
+  saveTestWork(seed, record);
   const before = testFor(currentProgress(), course.value, seed);
   const after = withAttempt(before, name, lesson, state);
   if (!equalData(before, after)) updateProgress((stored) => withTest(stored, after));
 });
 
-// After a restart, and in another tab, a question has its first prediction.
+// Restores the learner's first prediction for a question after a restart, and in another tab.
 const missingAnswer = computed(() => {
   const [view, answer] = [lessonView.value, currentItem.value?.answer];
   return view?.isQuestionOpen && view.state.answer !== answer ? answer : undefined;

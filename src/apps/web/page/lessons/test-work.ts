@@ -7,16 +7,16 @@ import { load, store } from '../state/preferences.ts';
 
 const key = 'test-work';
 
-/** By the seed of the test. Storage holds only the record that has changed last. */
+/** The records by the seed of their test. localStorage holds only the record that has changed last. */
 const records = new Map<string, LessonRecord>();
 
-export function keepWork(seed: string, record: LessonRecord): void {
+export function saveTestWork(seed: string, record: LessonRecord): void {
   records.set(seed, record);
   store(key, JSON.stringify(record));
 }
 
 /** The last item that was open in a test, with the learner's work. */
-export function workIn(seed: string): LessonRecord | undefined {
+export function savedTestWork(seed: string): LessonRecord | undefined {
   const stored: LessonRecord | null | undefined = attempt(SyntaxError, () => JSON.parse(load(key) ?? ''));
   return stored?.test === seed ? stored : records.get(seed);
 }

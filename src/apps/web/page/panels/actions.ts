@@ -89,7 +89,7 @@ function commandsFor(machine: MachineViewModel, picture: ViewModel): readonly Ac
   ];
 }
 
-/** Experiments for a manager. A leader can be given a change, and a follower can start an election. */
+/** The Raft experiments for a manager: send a change to a leader, or make a follower start an election. */
 function raftActions({ managers, log }: SwarmView, name: string): readonly Action[] {
   const { actions } = texts.value;
   const state = managers.find((each) => each.name === name)?.state;
@@ -185,7 +185,7 @@ export function serviceActions(id: string): readonly (Action | Choice)[] {
         ]
       : []),
     { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` },
-    // An automatic rollback leaves no previous spec, and after a manual one it is the spec that was taken back.
+    // Offer no rollback after a rollback: an automatic one leaves no previous spec, and a manual one would be undone.
     ...(update === undefined || update.startsWith('rollback')
       ? []
       : [{ what: actions.rollback(name), line: `docker service rollback ${name}` }]),
@@ -227,7 +227,7 @@ export function failingUpdates({ name, image, mode }: ServiceViewModel): readonl
   ];
 }
 
-/** Requests from outside. Every node accepts them, which shows best on one that has no task of the service. */
+/** Sends requests from outside. It prefers a node without a task of the service, to show that any node accepts them. */
 export function loadActions(service: ServiceViewModel): readonly Action[] {
   const {
     id,

@@ -1,10 +1,10 @@
-// The sentences of a comparison: its headline, and the cause of a difference.
+// The sentences of a comparison of two branches: its headline, and the cause of a difference.
 
 import type { Explanation } from '../../../../lab/explain/explanation.ts';
 import type { ComparisonRow } from '../../protocol.ts';
 import type { compareTexts } from '../texts/en/compare.ts';
 
-/** Tasks that run without their data come first, and missing tasks second. */
+/** The headline reports tasks that run without their data, or else missing tasks. */
 export function comparisonHeadline(rows: readonly ComparisonRow[], t: typeof compareTexts): string {
   const data = rows.find((row) => row.what === 'data');
   if (data?.what === 'data') {
@@ -24,7 +24,7 @@ export function comparisonHeadline(rows: readonly ComparisonRow[], t: typeof com
   return missingInB === 0 ? t.oneWhole('B', 'A', missingInA) : t.neitherWhole;
 }
 
-/** The first command or fault of an explanation since two branches diverged. Its summary alone can be the same in both. */
+/** The first command or fault in an explanation since two branches diverged. The summary may be the same in both. */
 export function ownCause({ chain }: Explanation, parted: number): string | undefined {
   return chain.find(({ root, at }) => (root === 'command' || root === 'fault') && at >= parted)?.sentence;
 }

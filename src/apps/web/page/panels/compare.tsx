@@ -1,4 +1,4 @@
-// Two branches at the same moment, side by side. Machines that differ are highlighted.
+// Shows two branches (alternative runs) side by side, at the same moment. Machines that differ are highlighted.
 
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -57,7 +57,7 @@ export function ComparedBranches(): JSX.Element | null {
   const hasPaths = here.machines.length <= maxPlates;
   return (
     <div class="compare">
-      <Future
+      <BranchColumn
         letter="A"
         id={shown.value}
         picture={here}
@@ -67,7 +67,7 @@ export function ComparedBranches(): JSX.Element | null {
       />
       {hasPaths && <Requests picture='[data-future="A"]' />}
       <BranchBeside.Provider value={branch}>
-        <Future
+        <BranchColumn
           letter="B"
           id={branch}
           picture={picture}
@@ -81,7 +81,7 @@ export function ComparedBranches(): JSX.Element | null {
   );
 }
 
-interface FutureProps {
+interface BranchColumnProps {
   readonly letter: Letter;
   /** The ID of the branch. */
   readonly id: number;
@@ -91,14 +91,14 @@ interface FutureProps {
   readonly comparison: Comparison;
 }
 
-function Future({
+function BranchColumn({
   letter,
   id,
   picture,
   other,
   branchMarks: { timelineEvents },
   comparison,
-}: FutureProps): JSX.Element {
+}: BranchColumnProps): JSX.Element {
   const t = texts.value;
   // A branch without a command of its own has continued unchanged.
   const own = comparison.lines[letters.indexOf(letter)];
@@ -126,15 +126,15 @@ function Future({
   );
 }
 
-interface MachinesProps extends Pick<FutureProps, 'picture' | 'other'> {
+interface MachinesProps extends Pick<BranchColumnProps, 'picture' | 'other'> {
   /** The names of the tasks that have moved. */
   readonly moved: ReadonlySet<string>;
 }
 
 function Machines({ picture, other, moved }: MachinesProps): JSX.Element {
   const { machines } = picture;
-  const others = new Map(other.machines.map((machine) => [machine.name, essenceOf(machine)]));
-  const isSame = (machine: MachineViewModel): boolean => essenceOf(machine) === others.get(machine.name);
+  const others = new Map(other.machines.map((machine) => [machine.name, cardKey(machine)]));
+  const isSame = (machine: MachineViewModel): boolean => cardKey(machine) === others.get(machine.name);
   const count = Math.max(machines.length, other.machines.length);
   if (count > maxDetailedMachines) {
     const drawn = count > maxPlates ? machines.filter((each) => !isSame(each)).slice(0, maxPlates) : machines;
@@ -175,8 +175,8 @@ function withOtherImage(service: ServiceViewModel, other: ViewModel): ServiceVie
   return image === service.image ? service : { ...service, formerImage: image };
 }
 
-/** What a machine's card says, apart from IDs and times. */
-function essenceOf({
+/** A key for what a machine's card shows, apart from IDs and times. */
+function cardKey({
   truth,
   belief,
   role,

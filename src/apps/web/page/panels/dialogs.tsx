@@ -110,9 +110,9 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
   const box = useRef<HTMLDialogElement>(null);
   // The browser restores the focus only when a dialog is closed, not when it is removed.
   useLayoutEffect(() => () => box.current?.close(), []);
-  // The dialog that opens last is on top, so one that appears during the question waits for the answer.
+  // A dialog that appears during the discard question waits for the answer, because it would cover the question.
   const mayOpen = question.value === undefined || kind === 'question';
-  // A layout effect runs before the next key arrives.
+  // Open in a layout effect, which runs before the next key press arrives.
   useLayoutEffect(() => {
     if (mayOpen && box.current?.open === false) showFocused(box.current);
   }, [mayOpen]);
@@ -135,8 +135,8 @@ export function Modal({ title, class: kind = '', closeLabel, onClose, children }
 }
 
 /**
- * The focus goes to the element with `autofocus`, or else to the first field, whose text is selected. A dialog without
- * a field takes the focus itself, because a space would press its close button.
+ * Opens a dialog, and focuses the element with `autofocus`, or else the first field, whose text is selected. A dialog
+ * without a field takes the focus itself, because Space would otherwise press its close button.
  */
 function showFocused(box: HTMLDialogElement): void {
   box.showModal();
@@ -146,12 +146,12 @@ function showFocused(box: HTMLDialogElement): void {
   field?.select();
 }
 
-/** Keys then belong to the dialog, even if the element that had the focus has been removed. */
+/** While a dialog is open, key presses belong to it, even if the element that had the focus has been removed. */
 export function isDialogOpen(): boolean {
   return document.querySelector('dialog[open]') !== null;
 }
 
-/** The question opens above any other dialog, and also during a presentation. */
+/** Asks before the user's work is discarded. It opens above any other dialog, and also during a presentation. */
 export function DiscardQuestion(): JSX.Element | null {
   if (question.value === undefined) return null;
   const { loss, answer } = question.value;
@@ -194,7 +194,7 @@ function Link({ link, lesson }: Extract<Dialog, { readonly what: 'link' }>): JSX
   );
 }
 
-/** The served page has its licenses in a file beside it. */
+/** Shows the licenses that the one-file page embeds. The served page has them in a separate file. */
 function Licenses(): JSX.Element | null {
   const text = embedded('licenses');
   if (text === undefined) return null;

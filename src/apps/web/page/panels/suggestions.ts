@@ -1,4 +1,4 @@
-// What is worth trying now. The ways out of trouble come first.
+// The commands that the page suggests for the current state of the swarm. Commands that repair it come first.
 
 import { computed } from '@preact/signals';
 import {
@@ -27,7 +27,7 @@ const maxSuggestions = 5;
 
 let previous: readonly Action[] = [];
 
-/** The same object while the suggestions are the same. */
+/** The suggested actions. The array keeps its identity while they are unchanged. */
 export const suggestions = computed(() => {
   const all = isRepairing.value ? [] : candidates();
   const next = all
@@ -80,7 +80,7 @@ function candidates(): readonly Action[] {
   ];
 }
 
-/** Whether its tasks fail or wait for a reason that only the user can remove. `lab explain` knows the remedies. */
+/** Whether a service's tasks fail or wait for a reason that only the user can remove. `lab explain` has the fixes. */
 function isFailing({ shortage, pending }: ServiceViewModel): boolean {
   const reasons = ['unhealthy', 'rejected', 'restarting', 'not restarted', 'unallocated'];
   return pending !== undefined || reasons.includes(shortage?.why ?? '');
@@ -131,12 +131,12 @@ function experiments({ services: own, leader }: SwarmView, isPaused: boolean): r
   const { name, wanted, image } = service;
   const next = nextImage(image);
   const badUpdate = `lab image ${next} --exit 1 --after 2s && docker service update --image ${next} ${name}`;
-  // Who has seen a rollback can try when one happens by itself.
+  // After a completed rollback, suggest updates that show when Swarm rolls back by itself.
   const updates =
     service.update === 'rollback_completed'
       ? failingUpdates(service)
       : [{ what: actions.badImage, line: badUpdate }];
-  // Further replicas would start without the data, or write to the same volume.
+  // Do not suggest scaling a service with data: new replicas would start without it, or write to the same volume.
   const hasData = machines.value.some(({ volumes }) =>
     volumes?.some(({ role }) => role?.owner === name || role?.owner.startsWith(`${name}.`)),
   );

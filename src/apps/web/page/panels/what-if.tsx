@@ -1,4 +1,4 @@
-// What-if questions. Each is computed as a new branch and compared with the shown one.
+// What-if questions. Each is computed as a new branch (an alternative run), and compared with the shown branch.
 
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -43,7 +43,7 @@ async function compute({ name, variation }: WhatIf): Promise<void> {
     return;
   }
   compareWith(answer.branch);
-  // A command typed now has a visible effect only if time runs.
+  // Resume time, because a command that is typed now has no visible effect while time is paused.
   if (variation.kind === 'line' && speed.value === 0 && !prefersReducedMotion.value) {
     tell({ kind: 'speed', speed: pace.value });
   }
@@ -53,7 +53,7 @@ async function compute({ name, variation }: WhatIf): Promise<void> {
  * Variations that leave out or change the command that was typed just before a moment.
  * @param machine prefers the command that has changed this machine, and undoes only that change if it can
  */
-function otherLines(at: number, machine: string | undefined): readonly WhatIf[] {
+function lineVariations(at: number, machine: string | undefined): readonly WhatIf[] {
   const events = marks.value.timelineEvents;
   const isOfMachine = (effect: TimelineEvent): boolean => 'machine' in effect && effect.machine === machine;
   const lines = linesBefore(events, at);
@@ -63,7 +63,7 @@ function otherLines(at: number, machine: string | undefined): readonly WhatIf[] 
   const updated = effects.find((effect) => effect.what === 'updated');
   return [
     ...(updated?.what === 'updated' ? updateVariations(line, updated.service) : []),
-    ...undoings(line, effects, effects.find(isOfMachine)),
+    ...undoVariations(line, effects, effects.find(isOfMachine)),
   ];
 }
 
@@ -87,10 +87,10 @@ function updateVariations(typed: LineEvent, service: string): readonly WhatIf[] 
 }
 
 /**
- * A question names one effect only if its variation undoes no other.
+ * The what-if that undoes a typed line. Its question names one effect only if the variation undoes no other.
  * @param chosen the effect on the machine that the user asks about
  */
-function undoings(
+function undoVariations(
   typed: LineEvent,
   effects: readonly TimelineEvent[],
   chosen: TimelineEvent | undefined,
@@ -135,7 +135,7 @@ export function whatIfsOfMachine(name: string): readonly WhatIf[] {
   return [
     ...(truth === 'on' ? [typedNow(t.losesPower(name), terminal, `lab crash ${name}`)] : []),
     ...(truth === 'off' ? [typedNow(t.comesBack(name), terminal, `lab restart ${name}`)] : []),
-    ...(truth !== 'on' && lastFault !== undefined ? otherLines(lastFault.at, name) : []),
+    ...(truth !== 'on' && lastFault !== undefined ? lineVariations(lastFault.at, name) : []),
     ...(role === 'manager' ? moreManagers() : []),
   ];
 }
@@ -148,7 +148,7 @@ export function whatIfsOf({ subject, chain }: Explanation, task: string | undefi
   );
   const isOfManagers = /^(?:leader|election)/.test(subject);
   const all = [
-    ...roots.flatMap(({ at }) => otherLines(at, place?.name)),
+    ...roots.flatMap(({ at }) => lineVariations(at, place?.name)),
     ...(place === undefined ? [] : whatIfsOfMachine(place.name)),
     ...(isOfManagers ? moreManagers() : []),
   ];

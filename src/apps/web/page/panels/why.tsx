@@ -53,7 +53,7 @@ function Answer({ subject }: { readonly subject: NonNullable<typeof chosen.value
       </div>
     );
   }
-  // The chain must stay while the user goes through its causes.
+  // Pin the explanation to its time, so that the chain stays while the user goes through its causes.
   const goTo = (cause: number): void => {
     explain({ ...subject, at }, question);
     seek(cause);

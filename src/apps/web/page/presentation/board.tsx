@@ -1,5 +1,5 @@
-// All machines with all their tasks, below the services and the pending tasks. The grid depends only on the number of
-// machines, so a machine with many tasks draws them smaller and keeps its size.
+// The picture of a presentation step that shows the services, the pending tasks, and all machines with their tasks.
+// The grid depends only on the number of machines, so a machine with many tasks draws them smaller and keeps its size.
 
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -70,7 +70,7 @@ export function Board({ step, chapter, count }: BoardProps): JSX.Element {
   );
 }
 
-/** A service with several versions has a key to those that are on the machines. */
+/** The summary line of a service. With several versions, it has a legend of the versions on the machines. */
 function serviceLine(service: ServiceViewModel): JSX.Element {
   const versions = versionsOn(machines.value, service.id, taskVersions.value);
   return (
@@ -121,7 +121,7 @@ function Memory({ tasks, neededBytes, totalBytes }: MachineMemory): JSX.Element 
   );
 }
 
-/** Why a machine takes no task of the services that the step is about, or that wait. */
+/** Why a machine cannot take tasks of the services that the step is about, or that have pending tasks. */
 function refusalsOf(machine: string, { merged, waiting = [] }: Step): readonly JSX.Element[] {
   const [w, named] = [words.value, merged.filter((event) => event.what === 'excluded')];
   const refusals = new Map([...waiting, ...named].map(({ service, reasons }) => [service, reasons]));

@@ -1,5 +1,5 @@
-// Chooses the picture of a step. Machines, managers and updates have pictures that keep their layout from step to
-// step. Other subjects are drawn as in the sandbox.
+// Chooses the picture of a step in a presentation. Machines, managers and updates have pictures that keep their layout
+// from step to step. Other subjects are drawn as in the sandbox, the page's normal interactive view.
 
 import type { JSX } from 'preact';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
@@ -22,7 +22,7 @@ interface PictureProps {
   readonly updates: readonly UpdateViewModel[];
 }
 
-/** More machines or managers than these leave no room for their names. */
+/** With more machines or managers than this, there is no room for their names. */
 const maxMachines = 100;
 const maxManagers = 7;
 
@@ -31,7 +31,7 @@ export function Picture(props: PictureProps): JSX.Element {
   const printed = printedBy(event);
   // The last step prints something only if the run has failed.
   const look = `printed ${event.what === 'end' || (event.what === 'result' && event.hasFailed) ? 'failed' : ''}`;
-  // A table is set small enough that its rows do not wrap.
+  // Choose a font that is small enough that the rows of a table do not wrap.
   const widths = event.what === 'result' ? event.output.split('\n').map((row) => row.trimEnd().length) : [];
   const style = { '--letters': Math.max(100, ...widths) };
   if (printed !== undefined)
@@ -40,7 +40,7 @@ export function Picture(props: PictureProps): JSX.Element {
         {printed}
       </pre>
     );
-  // The menus and explanations that a click would open are in the sandbox. Only the buttons of a network map work here.
+  // Ignore clicks, except on a network map, because their menus and explanations exist only in the sandbox.
   const isInert = !(isCaptioned.value && networkStage.value);
   return (
     <div class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" inert={isInert}>
@@ -57,7 +57,7 @@ function steadyPicture({ step, chapter, updates }: PictureProps): JSX.Element | 
   if (kind === 'update' && update !== undefined)
     return <VersionChart update={{ ...update, to: Math.min(update.to, (chapter.at(-1) ?? step).at) }} />;
   const isOnMachines = ['service', 'stack', 'node', 'quorum', 'update'].includes(kind);
-  // A machine that is added later in the chapter already has its place.
+  // Reserve a place for each machine that is added later in the chapter.
   const { size } = new Set([...machines.value.map((each) => each.name), ...chapter.flatMap(machinesOf)]);
   return isOnMachines && size <= maxMachines ? (
     <Board step={step} chapter={chapter} count={size} />

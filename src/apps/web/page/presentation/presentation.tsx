@@ -26,7 +26,7 @@ import { useCondensed } from './condense.ts';
 import { Picture } from './picture.tsx';
 import { showStep, stepSentence, words } from './steps.ts';
 
-/** How far each key moves. A presenter's remote control sends the page keys. */
+/** How many steps each key moves. A presenter's remote control sends Page Up and Page Down. */
 const moves: Readonly<Record<string, number>> = {
   ArrowRight: 1,
   ArrowDown: 1,
@@ -51,7 +51,7 @@ const noSteps: Position = { steps: [], updates: [], index: 0 };
 /** Identifies the run that is shown. */
 const runKey = computed(() => `${openedWorlds.value} ${shown.value}`);
 
-/** The step at which the user has left for the sandbox. Its time cannot identify it, because steps share moments. */
+/** The step at which the user last left the presentation. It has an index, because several steps can have one time. */
 let leftStep: { readonly runKey: string; readonly at: number; readonly index: number } | undefined;
 
 export function Presentation({ children }: { readonly children: ComponentChildren }): JSX.Element {
@@ -94,7 +94,7 @@ export function Presentation({ children }: { readonly children: ComponentChildre
       <header aria-live="polite">
         <hgroup>
           {step?.event.what === 'opening' && <p class="coming">{w.coming(step.chapter + 1)}</p>}
-          <h1>{unbroken(sentence)}</h1>
+          <h1>{withUnbrokenNames(sentence)}</h1>
         </hgroup>
         {step?.event.what === 'end' && <Offers leave={leave} />}
       </header>
@@ -114,7 +114,7 @@ function keepFocusOffButtons(event: MouseEvent): void {
   if (event.target instanceof Element && event.target.closest('button') !== null) event.preventDefault();
 }
 
-function unbroken(text: string): ComponentChildren {
+function withUnbrokenNames(text: string): ComponentChildren {
   return text.split(hyphenated).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>));
 }
 
@@ -124,7 +124,7 @@ function Commands({ commands }: { readonly commands: Step['commands'] }): JSX.El
       {commands && (
         <p class={commands.areCause ? '' : 'earlier'}>
           {!commands.areCause && `${words.value.after} `}
-          <code>{unbroken(commands.lines.map((line) => `$ ${line}`).join('\n'))}</code>
+          <code>{withUnbrokenNames(commands.lines.map((line) => `$ ${line}`).join('\n'))}</code>
         </p>
       )}
     </div>
@@ -174,7 +174,7 @@ function show(position: Position, previous?: Step): Position {
   return position;
 }
 
-/** Takes all keys outside a dialog, so that the shortcuts of the page are off. */
+/** Captures all key presses outside a dialog, so that the shortcuts of the page are off. */
 function useKeys(move: (by: number) => void, leave: () => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {

@@ -47,18 +47,18 @@ export function edit(name = files.value.at(-1)?.name): void {
   draft.value = name === undefined ? { name: exampleName, text: example } : { name, text, of: name };
 }
 
-/** As `edit`, on the user's own branch. */
+/** Like `edit`, but first leaves the replay of a trial for the user's own branch. */
 export function editNewest(): void {
   void leaveReplay().then(() => edit());
 }
 
-/** The branch from which the user has come to the replay of a trial. */
+/** The branch that was shown before the replay of a trial (one failure test of the stack check). */
 let ownBranch = 0;
 effect(() => {
   if (shownTrial.value === undefined) ownBranch = shown.value;
 });
 
-/** A replay has none of the user's files, and the next one replaces it. So files are edited on the user's branch. */
+/** Returns to the user's branch for editing. A replay has none of the user's files, and the next replay replaces it. */
 export async function leaveReplay(): Promise<void> {
   const own = branches.value[ownBranch]?.trial === undefined ? ownBranch : 0;
   if (replayFocus.value === undefined || own === shown.value) return;
@@ -126,7 +126,7 @@ export function commandFor(file: UserFile, path = quoted(file.name)): string | u
   return { stack, script: `bash ${path}`, other: undefined }[kindOf(file)];
 }
 
-/** The shell may have changed its directory. */
+/** The quoted path of a file for a machine's shell. It is absolute if the shell has changed its directory. */
 function pathAt(machine: string | undefined, name: string): string {
   const isHome = machine === undefined || (prompts.value.get(machine)?.endsWith(':~$ ') ?? true);
   return quoted(isHome && !name.startsWith('-') ? name : `/lab/${name}`);
@@ -177,7 +177,7 @@ export async function saveDraft(): Promise<boolean> {
 export async function run(file: Draft): Promise<void> {
   const [machine] = machinesFor('docker');
   const command = commandFor(file, pathAt(machine, file.name));
-  // The file may not have existed yet at a moment in the past.
+  // Write the file again if the past is shown, because it may not have existed yet.
   const isCurrent = isSaved(file) && !isChanged(file) && now.value >= end.value;
   const isWritten = isCurrent || (await writeFiles([file], machine));
   if (command === undefined || !isWritten) return;

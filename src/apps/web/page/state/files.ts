@@ -46,7 +46,7 @@ export async function share(): Promise<void> {
   await copyLink(`#${file.text}`);
 }
 
-/** Copies the page's address with another fragment, and with the view unless a lesson's step names it. */
+/** Copies the page's address with another fragment. It includes the view, except for a lesson, whose step sets it. */
 export async function copyLink(fragment: string): Promise<void> {
   const address = new URL(fragment, location.href);
   if (isLessonLink(fragment)) address.searchParams.delete('view');
@@ -62,7 +62,7 @@ export async function copyLink(fragment: string): Promise<void> {
   }
 }
 
-/** Plans, sessions and the output of `docker inspect` are JSON. They replace the world. */
+/** Whether a file replaces the world. Such files are JSON: plans, sessions and the output of `docker inspect`. */
 function isWorld({ name, text }: UserFile): boolean {
   if (/\.ya?ml$/i.test(name)) return false;
   return /\.(?:json|session)$/i.test(name) || /^\s*(?:\{|\[\s*\{)/.test(text);

@@ -27,7 +27,7 @@ export function lastChangedServices(events: readonly TimelineEvent[], now: numbe
   return [...new Set(untilLast.slice(first).flatMap((event) => ('service' in event ? event.service : [])))];
 }
 
-/** The last change up to `now`, or the end of its update or election. */
+/** The last change by a command, end of an update, or new leader, up to `now`. */
 export function lastAction(events: readonly TimelineEvent[], now: number): TimelineEvent | undefined {
   return events.findLast(
     ({ at, what }) => at <= now && (what === 'update-ended' || what === 'leads' || changes.includes(what)),

@@ -8,7 +8,7 @@ import { pace } from './preferences.ts';
 import { replace } from './replace.ts';
 import { tell } from './worker-link.ts';
 
-/** The worker answers in the order of the requests. */
+/** The callbacks of the pending `begin` messages. The worker answers them in order. */
 const waiting: ((outcome: BeginOutcome) => void)[] = [];
 
 /** How many worlds the worker has opened. Each world numbers its branches from 0 again. */
@@ -33,8 +33,8 @@ export async function begin(message: Extract<ToWorker, { readonly kind: 'begin' 
 }
 
 /**
- * Opens a world, and asks first if the current one has work of the user's. Otherwise the worker opens it as soon as
- * it has read it, so that a line which is typed in the meantime is not lost.
+ * Opens a world, and asks first if the current world has work of the user's. If it has none, the worker opens the new
+ * world as soon as it has read it, so that a line which is typed in the meantime is not lost.
  * @param speed the speed of the new world, unless it opens paused
  * @returns whether it was opened
  */

@@ -1,4 +1,4 @@
-// The one way to replace a user's work: a world, a file, a stack check or a step of a lesson.
+// Asks the user before their work is replaced: a world, a file, a stack check or a step of a lesson.
 
 import { signal } from '@preact/signals';
 import { dismiss, notices, notify, type PageNotice } from './notices.ts';
@@ -32,7 +32,7 @@ const aboutContent: readonly PageNotice['what'][] = ['damaged', 'newer', 'differ
  * @returns whether the content was applied
  */
 export async function replace(read: () => Content | Promise<Content>): Promise<boolean> {
-  // The first world may be the fallback for a damaged one, whose error has to stay.
+  // Keep the notices when the first world opens: it may be the fallback for a damaged world, whose error must stay.
   const outdated =
     branches.peek().length === 0 ? [] : notices.peek().filter(({ what }) => aboutContent.includes(what));
   const content = await read();

@@ -41,7 +41,7 @@ export class Screen {
   /** A hidden screen gets no output, because xterm.js would measure each character again whenever it scrolls. */
   private isHidden = false;
   private lacksOutput = false;
-  /** The animation frame in which the screen scrolls to its end. A disposed terminal would throw in it. */
+  /** The pending animation frame that scrolls to the end. `dispose` cancels it, because a disposed terminal throws. */
   private scrollFrame = 0;
   /** The column in which the prompt starts. */
   private column = 0;
@@ -134,7 +134,7 @@ export class Screen {
     this.print('', true);
   }
 
-  /** A screen that was hidden learns its height some frames after it is rendered, so this repeats until it is at the end. */
+  /** Scrolls until the end is reached, because a screen that was hidden learns its height only some frames later. */
   private scrollToEnd(): void {
     const scroll = (): void => {
       this.terminal.scrollToBottom();

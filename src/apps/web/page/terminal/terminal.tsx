@@ -77,7 +77,7 @@ function connect(opened: Screen, element: HTMLElement): () => void {
       });
     }),
     effect(() => {
-      // A suggestion that disappears under the pointer gets no leave event.
+      // Clear the preview when the suggestions change: one that disappears under the pointer gets no leave event.
       suggestions.value;
       previewedLine.value = '';
     }),

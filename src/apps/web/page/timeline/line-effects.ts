@@ -1,4 +1,4 @@
-// Finds what each typed line has done, for the titles of compared branches and for what-if questions.
+// Finds the effects of each typed command line, for the titles of compared branches and for what-if questions.
 
 import type { TimelineEvent } from '../../protocol.ts';
 import { isChange } from '../state/last-change.ts';
@@ -32,8 +32,8 @@ export function onlyEffectOf(
 }
 
 /**
- * The line that crashes the same machines, except one. Undefined unless the line has only crashed several machines,
- * and lists their names side by side.
+ * Removes one machine from a line that crashes several. Undefined if the line has had other effects, or does not list
+ * the machines side by side.
  * @param machine one of those machines
  */
 export function crashWithout(

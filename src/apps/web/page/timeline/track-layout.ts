@@ -15,7 +15,7 @@ interface Flag {
   readonly key: string;
   readonly x: number;
   readonly bad: boolean;
-  /** The label of a newer flag covers it. */
+  /** Whether the label of a newer flag covers this flag. */
   readonly isCovered: boolean;
   /** Absent if there is no room for a label. */
   readonly label?: Label;
@@ -120,7 +120,7 @@ const bad: ReadonlySet<TimelineEvent['what']> = new Set([
   'update-ended',
 ]);
 
-/** Events without a flag, because the bands and bars show them or their cause has one. */
+/** Events that get no flag, because the bands and bars show them, or because their cause has a flag. */
 const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
   'whole',
   'container',
@@ -146,7 +146,7 @@ function isFlagged(timelineEvent: TimelineEvent): boolean {
     : !unflagged.has(timelineEvent.what);
 }
 
-/** Where two labels would touch, only the newer one is kept. */
+/** Places the flags that mark events. Where two labels would touch, only the newer one is kept. */
 function flagsOf(
   timelineEvents: readonly TimelineEvent[],
   xOf: (at: number) => number,

@@ -102,7 +102,7 @@ function reducedMachine(
   // Also take the names from the subjects: a removed service is not in `services`, but its tasks may run.
   const owners = [...serviceNamesIn(subjects), ...services.map(({ name }) => name)];
   const isNamed = namesOf(subjects, 'node').includes(machine.name);
-  // A machine that is drawn empty beside a lost quorum would suggest that its containers have stopped.
+  // Keep all tasks of a named machine: drawn empty beside a lost quorum, it would seem to have stopped its containers.
   const mainKind = subjects[0]?.kind;
   const hasAllTasks = owners.length === 0 && (mainKind === 'node' || (mainKind === 'quorum' && isNamed));
   const ownVolumes = volumes.filter(({ name }) => namesOf(subjects, 'volume').includes(name));

@@ -103,7 +103,7 @@ export const diagramTexts = {
   stackNamed: (stack: string) => `Stack ${stack}`,
   count: (running: number, wanted: number) => `${running} of ${wanted}`,
   completed: (done: number, total: number) => `${done} of ${total} completed`,
-  /** The presentation has no room to explain that this count includes tasks which the managers have given up. */
+  /** For the presentation, which has no room to explain that the count includes tasks the managers have given up. */
   listed: (running: number, wanted: number) => `(docker service ls: ${running}/${wanted})`,
   managersBelieve: (running: number, wanted: number) => `(managers believe ${running}/${wanted})`,
   updatedCount: (updated: number, wanted: number) => `${updated} of ${wanted} replaced and running`,
@@ -202,7 +202,7 @@ export const diagramTexts = {
   find: 'Find a machine, task or service',
   nothingFound: 'Nothing has this name.',
 
-  // The stage of a subject.
+  // The diagram when it focuses on a subject.
   showAll: 'Show all',
   goal: 'Goal:',
   showLess: 'Show less',
