@@ -20,7 +20,7 @@ export interface Baseline {
   /** The given properties, or the default property if none was given and the workload states none. */
   readonly properties: readonly string[];
   readonly inventory: Inventory;
-  /** The window of seed 1, if it has passed. */
+  /** The time window for faults in seed 1, if that run has passed. */
   readonly windows: Windows;
 }
 

@@ -74,7 +74,7 @@ export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {
   };
 }
 
-/** A plan has built-in properties and assertions, but no exit code of a script and no function of a scenario. */
+/** Whether a replay of the plan shows the failure. A plan lacks a script's exit code and a scenario's functions. */
 function isInPlan(
   { property }: PropertyFailure,
   { session, failure, error, location }: CheckedRun['run'],

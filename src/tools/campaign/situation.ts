@@ -1,10 +1,10 @@
-// Gives another seed the situation of a failed run. The seed decides where tasks run and in which order an update
-// replaces them, so a fault on the same machine would often hit something else.
+// Moves the faults of a failed run so that they hit equivalent tasks with another seed. The seed decides where tasks
+// run and in which order an update replaces them, so a fault on the same machine would often hit something else.
 //
 // For example, worker2 crashes while it runs the last old task of shop. With another seed that task is on worker1,
-// so worker1 crashes. With a third it is on the leader, whose loss is another fault, so that seed has no such machine.
-// A short run without the fault shows where the tasks will be. A copy of the world would not, because it lacks the
-// workload's next command.
+// so worker1 crashes. With a third seed it is on the leader. Losing the leader is a different fault, so no machine
+// fits. A short run without the fault shows where the tasks will be. A copy of the world would not, because it lacks
+// the workload's next command.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings } from '../../lab/base/wording.ts';
@@ -58,7 +58,7 @@ function roleOf(swarm: Swarm, machine: string, task: Task): TaskRole {
 /** Machines that a fault hits, and the placement at its start. */
 export type Hit = readonly [placement: Placement, targets: readonly string[]];
 
-/** Equal for machines that can take each other's place. */
+/** Describes what faults hit: the roles of the machines, and their tasks. It is equal for interchangeable machines. */
 export function situationOf(...hits: readonly Hit[]): Situation {
   const machines = hits.flatMap(([{ layout }, targets]) =>
     layout.machines
@@ -99,14 +99,14 @@ export class Aim {
   readonly #lastRound: readonly ScheduledFault[];
   readonly #moves: { from: readonly string[]; to: readonly string[]; until: number }[] = [];
 
-  /** @param zones those that the faults have hit */
+  /** @param zones the zones that the faults have hit */
   constructor(faults: readonly ScheduledFault[], zones: readonly LostZone[], scope: FaultScope = {}) {
     [this.#lastRound, this.#zones, this.#scope] = [lastRound(faults), zones, scope];
   }
 
   /**
-   * The machines of the last round also keep their roles. Those of earlier faults only prefer them, because hardly
-   * any seed would repeat a whole series of roles.
+   * A fault of the last round needs machines with the same roles as its targets. An earlier fault only prefers such
+   * machines, because hardly any seed would repeat a whole series of roles.
    * @returns undefined if no machine can take the place of a target
    */
   move(fault: ScheduledFault, original: Placement, other: Placement): ScheduledFault | undefined {
@@ -138,7 +138,7 @@ export class Aim {
     return { ...fault, targets };
   }
 
-  /** For a label, the zones that faults may hit. For a name, the single machines. */
+  /** What can replace a target: for a label the zones that faults may hit, and for a name the machines. */
   #peersOf(target: string, layout: Layout): readonly (readonly string[])[] {
     const [key, allowed] = [labelKeyOf(target), machinesInScope(layout, this.#scope)];
     const groups = key === undefined ? allowed.map((machine) => [machine]) : groupsBy(allowed, key).values();

@@ -1,4 +1,4 @@
-// Renders the chapters of a run for the page of `swarmlab run --html`.
+// Renders the chapters (captioned sections) of a run for the page of `swarmlab run --html`.
 
 import { formatTime } from '../../lab/base/time.ts';
 import { type Content, type Html, html } from '../report/html/html.ts';

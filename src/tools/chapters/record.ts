@@ -1,4 +1,4 @@
-// Records the chapters of a run, for the terminal, the saved page and the playground.
+// Divides a run into chapters (captioned sections), for the terminal, the saved page and the playground.
 //
 // Only the end of a run shows whether it has narration. So until the first `lab.say`, each fault and each command
 // that changes something starts a chapter. The first `lab.say` joins those chapters into one.
@@ -36,11 +36,11 @@ export interface RecordedChapter extends Caption, Pick<Chapter, 'from' | 'to' | 
   /** In order of time. */
   readonly entries: readonly Entry[];
   readonly updates: readonly ShownUpdate[];
-  /** The state at its end. */
+  /** The state of the swarm at the end of the chapter. */
   readonly picture: Picture;
-  /** How many lines the run's plan had at its start. Undefined if it ran in an earlier world, which the plan lacks. */
+  /** The length of the run's plan at the chapter's start. Undefined for an earlier world, which the plan lacks. */
   readonly linesBefore: number | undefined;
-  /** The requests that a scenario has begun to send in it. The run's plan lacks them. */
+  /** The requests that a scenario has begun to send in this chapter. The run's plan lacks them. */
   readonly loads: readonly Load[];
 }
 
@@ -48,9 +48,9 @@ export interface RecordedChapter extends Caption, Pick<Chapter, 'from' | 'to' | 
 export interface Load {
   readonly options: TrafficOptions;
   readonly from: number;
-  /** Undefined if it was never stopped. */
+  /** Undefined if the stream was never stopped. */
   to?: number;
-  /** How many lines the run's plan had at its start. */
+  /** How many lines the run's plan had when the requests began. */
   readonly linesBefore: number;
 }
 
@@ -79,7 +79,7 @@ interface Command {
 
 const start: Caption = { text: en.startingPoint, zh: zh.startingPoint };
 
-/** A chapter that ends this long after its last entry says so. */
+/** A chapter that ends more than this long after its last entry gets an entry for its end. */
 const quietEnd = 5 * second;
 /** The world records these programs, but they change nothing that a chapter shows. */
 const unlistedPrograms: readonly unknown[] = ['mkdir', 'mktemp'];
@@ -104,7 +104,7 @@ export class ChapterRecorder implements Narrator {
   readonly #running = new Set<Command>();
   /** The commands that have had an effect. One command can change the swarm several times. */
   readonly #senders = new WeakSet<Sender>();
-  /** Entries that have turned out to say nothing, such as a command whose output only the script has read. */
+  /** Entries that are left out of the chapters, such as a command whose output only the script has read. */
   readonly #dropped = new WeakSet<Entry>();
   /** The ID of the task of each start and stop, which the chart of an update may show instead. */
   readonly #taskIds = new WeakMap<Entry, string>();
@@ -157,13 +157,15 @@ export class ChapterRecorder implements Narrator {
 
   onChapter(caption: Caption): void {
     if (!this.#isNarrated) {
-      const own = [...this.#ended, this.#current].filter(({ swarm }) => swarm === this.#current.swarm);
-      const { ending, ...first } = own[0] ?? this.#current;
-      this.#ended = this.#ended.filter((draft) => !own.includes(draft));
+      const draftsOfWorld = [...this.#ended, this.#current].filter(
+        ({ swarm }) => swarm === this.#current.swarm,
+      );
+      const { ending, ...first } = draftsOfWorld[0] ?? this.#current;
+      this.#ended = this.#ended.filter((draft) => !draftsOfWorld.includes(draft));
       this.#current = {
         ...first,
-        entries: own.flatMap(({ entries }) => entries),
-        loads: own.flatMap(({ loads }) => loads),
+        entries: draftsOfWorld.flatMap(({ entries }) => entries),
+        loads: draftsOfWorld.flatMap(({ loads }) => loads),
       };
       this.#isNarrated = true;
     }
@@ -186,7 +188,7 @@ export class ChapterRecorder implements Narrator {
         words[0] === 'docker' &&
         !words.some((word) => ['exec', 'run', 'stack'].includes(word));
       const isQuiet = isLab && !isListed;
-      // What a failed command has printed is its standard error already.
+      // For a failed command, `printed` already is its standard error.
       const result = hasFailed
         ? shortOutput('', printed, false)
         : shortOutput(command.stderr, isQuiet ? '' : printed, isReceipt);
@@ -240,7 +242,7 @@ export class ChapterRecorder implements Narrator {
     return { words, entry, hasActed: false, stderr: '' };
   }
 
-  /** @returns whether there was a new one */
+  /** Adds a hidden entry for each newly opened check. @returns whether there was such a check */
   #addOpenChecks(): boolean {
     const added = [...this.#session.checks.open].filter((check) => !this.#checks.has(check));
     for (const check of added) {
@@ -304,7 +306,7 @@ export class ChapterRecorder implements Narrator {
     watchBalancers(swarm, (entry) => this.#add(entry));
     const stops = new Map<string, Entry>();
     watchTasks(swarm, (entry, { id }) => {
-      // A failure that is reported at once stands for the stop of its container.
+      // If a failure is reported within a second of its container's stop, only the failure is shown.
       const stop = stops.get(id);
       if (stop !== undefined && entry.at - stop.at < second) this.#dropped.add(stop);
       if (entry.change === 'stops') stops.set(id, entry);
@@ -338,7 +340,7 @@ export class ChapterRecorder implements Narrator {
     }
   }
 
-  /** @param command its entry moves to the new chapter, with the entries that follow it */
+  /** Starts a chapter, unless the run is narrated. The entry `command` and all later entries move to that chapter. */
   #beginAction(caption: Caption, command?: Entry): void {
     if (this.#isNarrated) return;
     const { entries, swarm } = this.#current;

@@ -1,4 +1,4 @@
-// What a report says in place of a tested fix.
+// Builds the advice that the report of a failure gives when no tested fix was found.
 
 import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import type { DataFate } from '../../lab/observe/data/disks.ts';
@@ -17,7 +17,7 @@ const destructions: Partial<Record<DataFate, string>> = {
   'lost in a crash': 'machine crashes before its slow disk has stored it',
 };
 
-/** Says why a service has no fix: it has lost its data, or the judge has rejected the remedies to protect that data. */
+/** Says why a service has no fix: it has lost its data, or the remedies were rejected for endangering its data. */
 export function dataObstacle(
   rejections: readonly Rejected[],
   cause: Cause | undefined,
@@ -62,7 +62,7 @@ function lossObstacle(name: string, rejections: readonly Rejected[], { world }: 
   return `${obstacle}. Use shared storage, or ${replicate}.`;
 }
 
-/** A change that no run can test, because it is outside the swarm, or in the user's own commands. */
+/** Advises a change that no run can test, because it is outside the swarm, or in the user's own commands. */
 export function adviceFor(cause: Cause, swarm: Swarm): string | undefined {
   if (!('service' in cause)) return quorumAdvice(cause, swarm);
   if (cause.kind === 'not serving' && cause.how === 'proxy') return proxyAdvice(cause.hop);

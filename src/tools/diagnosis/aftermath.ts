@@ -1,4 +1,5 @@
-// Observes the runs of an attempt, for the judge of a change (lab/explain/future/harm.ts).
+// Collects what a run with a candidate fix leaves behind, such as moved data. From that, lab/explain/future/harm.ts
+// decides whether the fix does harm.
 
 import type { Aftermath } from '../../lab/explain/future/harm.ts';
 import { lossTrialIn, settle } from '../../lab/explain/future/machine-loss.ts';
@@ -17,7 +18,7 @@ import { repairAll } from './follower.ts';
 interface Observation {
   /** The services whose update has found no room for a new task, although no machine was missing. */
   readonly stalled: Set<string>;
-  /** Repeats the failed check in a copy of its moment, once that has settled. */
+  /** Repeats the failed check in a copy of the world from the time of that check, after the copy has settled. */
   holdsLater?: () => boolean;
 }
 
@@ -36,7 +37,7 @@ export function observe(session: Session, check: string | undefined): void {
     observation.holdsLater = trialIn(session, function* (copy) {
       settle(copy.swarm);
       yield* expectCondition(copy, words, { isNegated }, unattended);
-      // A copy does not end the injected faults by itself, and their end can stop a task that has run on.
+      // A copy does not end the injected faults by itself. Check again after a repair, which can stop a leftover task.
       if (!session.faults.hasSource) return;
       repairAll(copy.swarm, session.faults.schedule);
       settle(copy.swarm);
@@ -46,7 +47,7 @@ export function observe(session: Session, check: string | undefined): void {
   });
 }
 
-/** A later rollback would hide such an update from the end of the run. */
+/** Collects the services whose update stalls during the run, because a later rollback would hide the stall. */
 function watchUpdates(swarm: Swarm, stalled: Set<string>): void {
   let readAt = 0;
   swarm.watch({

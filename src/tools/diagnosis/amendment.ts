@@ -1,4 +1,4 @@
-// Gives a workload the changes of a fix: as settings where those can express them, and else through hooks of the session.
+// Applies the changes of a fix to a workload: as `--set` settings where possible, and otherwise through session hooks.
 
 import { fileChanges } from '../../lab/fixes/forms.ts';
 import type { ServiceAmendment } from '../../lab/session/session.ts';

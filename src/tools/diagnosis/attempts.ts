@@ -1,6 +1,6 @@
 // Tries a fix: runs the user's test (user-test.ts) with remedies, within a budget of simulated events.
-// The runs that have failed before are replayed first, because they reject most remedies at little cost. The judge
-// sees all that those runs leave behind, and what every other run does with data.
+// The runs that have failed before are replayed first, because they reject most remedies at little cost. The whole
+// aftermath of those runs is checked for harm (aftermath.ts). Other runs are checked only for harm to data.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type Aftermath, type Harm, harmOf, mayBeHarmful } from '../../lab/explain/future/harm.ts';
@@ -36,7 +36,7 @@ interface FailedAttempt extends CheckedFailure {
 /** The property has held in every run. */
 export interface PassedAttempt {
   readonly kind: 'remedy';
-  /** `unfinished`: the budget has ended first. */
+  /** The result of the user's test. `unfinished` means that the budget ran out first. */
   readonly test: 'passed' | 'failed' | 'unfinished';
   /** How many runs of the test were made. */
   readonly runs: number;
@@ -48,7 +48,7 @@ export interface PassedAttempt {
   readonly overridden: ReadonlySet<RemedyPart>;
 }
 
-/** The changes do harm, they break another property, or the budget has ended before the counterexample passed. */
+/** The changes do harm or break another property, or the budget ran out before the counterexample passed. */
 export interface Rejected {
   readonly kind: 'rejected';
   readonly harms?: readonly Harm[];
@@ -77,10 +77,10 @@ export class AttemptRunner {
   readonly #limitOfRun: EventLimit;
   /** Whether a property fails in the user's test without any change. */
   readonly #failsUnchanged = new Map<string, boolean>();
-  /** The place of the check that has failed, and the service that the failure is about. */
+  /** The location of the failed check. `#service` is the service that the failure is about. */
   readonly #check: string | undefined;
   readonly #service: string | undefined;
-  /** The runs that have failed before, without any change. */
+  /** The results of replaying the failed runs without any change. */
   readonly #baselines = new Map<
     Replay,
     { readonly violated: readonly string[]; readonly aftermath: Aftermath }
@@ -102,7 +102,7 @@ export class AttemptRunner {
     this.hasBudget = checked.events < eventBudget;
   }
 
-  /** The services without any change, once the faults are repaired. A failed run may end without a manager that knows them. */
+  /** The unchanged services after all faults are repaired. The failed run may end with no manager to list them. */
   get services(): readonly Service[] {
     const [known] = this.#baselines.values();
     return known?.aftermath.services?.().map(({ service }) => service) ?? [];
@@ -144,12 +144,13 @@ export class AttemptRunner {
       races: [...remainingRaces],
       overridden,
     });
-    // The faults of an earlier run name machines, which are no longer one zone after a move.
+    // Skip the replays if machines change zones. Their faults name machines that no longer form one zone.
     const earlier = changes.some(({ labels }) => labels === 'moved') ? [] : replays;
     let hasEvidence = false;
     try {
-      const made: CheckedRun[] = [];
-      for (const replay of earlier) made.push(await this.#requirePass(replay, change, replay === replays[0]));
+      const replayedRuns: CheckedRun[] = [];
+      for (const replay of earlier)
+        replayedRuns.push(await this.#requirePass(replay, change, replay === replays[0]));
       hasEvidence = earlier.length > 0;
       const onRun: OnRun = async (outcome, replay) => {
         const failed = failedIn(outcome).filter((property) => !remaining.has(property));
@@ -170,7 +171,7 @@ export class AttemptRunner {
         }
         [runs, hasEvidence] = [runs + 1, earlier.length > 0];
       };
-      const hasPassed = await this.#test.repeat(change, onRun, made);
+      const hasPassed = await this.#test.repeat(change, onRun, replayedRuns);
       return remedy(hasPassed && remaining.size + remainingRaces.size === 0 ? 'passed' : 'failed');
     } catch (error) {
       if (error instanceof AttemptEnd) return error.result;
@@ -182,7 +183,7 @@ export class AttemptRunner {
   }
 
   /**
-   * @param isReported whether it is the run that the report describes
+   * @param isReported whether the replay is the run that the report describes
    * @throws AttemptEnd if the property fails in the replay, or the changes do harm there
    */
   async #requirePass(replay: Replay, change: Change, isReported: boolean): Promise<CheckedRun> {
@@ -206,7 +207,9 @@ export class AttemptRunner {
     return baseline;
   }
 
-  /** Repeats a run without the changes, if it has moved data, or has more copies or writers than a known run. */
+  /**
+   * Checks for harm to data. A run with moved data, extra copies or extra writers is compared with an unchanged run.
+   */
   async #requireSafeData(original: TestDefinition, checked: CheckedRun): Promise<void> {
     const changed = dataOf(checked);
     const [known] = this.#baselines.values();
@@ -236,7 +239,7 @@ export class AttemptRunner {
     };
   }
 
-  /** @param replay a run in which the property fails with a change. It usually answers without a further search */
+  /** @param replay a run in which the property fails with a change. Replaying it unchanged usually saves a search */
   async #failsWithoutChange(property: string, replay: Replay): Promise<boolean> {
     const fails =
       this.#failsUnchanged.get(property) ??

@@ -1,5 +1,5 @@
-// Chooses the machines whose return should end an outage. The follower repairs only these machines, so the time that a
-// report gives after their return does not depend on a repair that the report does not name.
+// Chooses the machines whose return should end an outage. follower.ts repairs only these machines, so that the recovery
+// time in a report does not depend on a repair that the report does not name.
 
 import type { Cause, Outage, QuorumCause } from '../../lab/observe/cause/cause.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
@@ -18,7 +18,7 @@ export function awaitedMachines(cause: Cause, drained: readonly string[]): reado
   return repairable(holder !== undefined && 'outages' in holder ? holder.outages : []);
 }
 
-/** Adds just enough managers for a majority. Those that ran the lost task come last, because any majority must do. */
+/** Adds just enough managers for a majority. Hosts of the lost task come last, because any majority must do. */
 function withMajority(
   { absent, votes, stranded }: QuorumCause,
   machines: readonly string[],

@@ -31,7 +31,7 @@ import { healthTestFor } from './service-parts.ts';
 /** Most promising first. */
 type Remedies = readonly OfferedRemedy[];
 
-/** Only managers bring a quorum back. More replicas may keep a count true, but leave the swarm unable to act. */
+/** For a lost quorum, no change of a service is offered. More replicas would still leave the swarm unable to act. */
 export function changesFor(cause: Cause, session: Session, machines: MachineRemedies): Remedies {
   if ('service' in cause) return serviceChanges(cause, session, machines);
   const repairs = [cause.locked.length > 0 && withoutAutolock, ...oldEntries(cause, session.swarm)];
@@ -44,7 +44,7 @@ export function changesAgainst({ name, subject }: MetRace, session: Session): Re
   return remediesAgainst(name, service.spec);
 }
 
-/** The pins with which changes would no longer do this harm. */
+/** Pins services to the machines that have their data, so that a rejected change no longer does these harms. */
 export function pinsFor(harms: readonly Harm[], services: readonly Service[]): OfferedRemedy {
   return [...pinsAgainst(harms)].flatMap(([name, machine]) => {
     const service = services.find(({ spec }) => spec.name === name);
@@ -52,7 +52,7 @@ export function pinsFor(harms: readonly Harm[], services: readonly Service[]): O
   });
 }
 
-/** Global mode for each of these services that has a replica for each machine, and has not returned to one. */
+/** For each service that has not returned to a machine, offers one replica per node, and perhaps global mode. */
 export function changesForVacancies(names: readonly string[], session: Session): Remedies {
   const { swarm } = session;
   const state = swarm.state();
@@ -181,7 +181,7 @@ function placementChanges(
     ...faultTargets(session),
     state.get('node', loss?.task.nodeId ?? '')?.description?.hostname ?? '',
   ];
-  // An added machine has no label that all the others lack.
+  // A new worker does not help if the constraint needs a label that no machine has.
   const lacksLabel = usableConstraints(typo ? [typo.written] : []).some(({ field }) =>
     field.endsWith('label'),
   );
@@ -203,7 +203,7 @@ function placementChanges(
   ];
 }
 
-/** A fix must not undo the faults of the test. */
+/** The targets of the test's faults. A fix must not activate them, because that would undo the fault. */
 function faultTargets({ faults }: Session): readonly string[] {
   return faults.schedule.faults.flatMap(({ targets }) => targets);
 }

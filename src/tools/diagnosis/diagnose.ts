@@ -77,7 +77,7 @@ export interface RunFailure extends StepErrors, RemedyRows {
   readonly outage?: WholeOutage | undefined;
   /** The scheduled faults that the outage needs. Default: all. */
   readonly faults?: readonly ScheduledFault[] | undefined;
-  /** Sentences about the commands that have brought about a lasting cause. */
+  /** Sentences about the commands that led to a cause that does not go away by itself. */
   readonly commands?: readonly string[] | undefined;
   readonly odds?: Odds | undefined;
   /** The races whose harmful side the failure needs. */
@@ -88,7 +88,7 @@ export interface RunFailure extends StepErrors, RemedyRows {
   readonly page?: string;
 }
 
-/** A failure whose run is at hand. */
+/** A failure whose run is available. */
 export interface CheckedFailure extends RunFailure {
   readonly checked: CheckedRun;
 }
@@ -116,7 +116,7 @@ function needsHistory(cause: Cause | undefined): cause is ServiceCause {
   return cause?.kind === 'unknown' || (cause?.kind === 'update stopped' && cause.loss === undefined);
 }
 
-/** As `withOutage`, for a run whose faults and commands no search has shrunk. It also finds out which of them matter. */
+/** Like `withOutage`, for a run that no search has shrunk. It also finds the faults and commands that matter. */
 export async function withOrigins(subject: TestDefinition, given: CheckedFailure): Promise<CheckedFailure> {
   const found = await withOutage(subject, given);
   return await optionalStep<CheckedFailure>('explain the failure', found, async () => {
@@ -128,7 +128,7 @@ export async function withOrigins(subject: TestDefinition, given: CheckedFailure
   });
 }
 
-/** Each fault costs at least one more run, so a long schedule or a long run keeps its earlier faults. */
+/** Each fault costs at least one more run, so the earlier faults of a long schedule or a long run are not tested. */
 const maxFaults = 6;
 const maxEvents = 200_000;
 
@@ -162,7 +162,7 @@ async function neededFaults(
   return needed;
 }
 
-/** Whether a cause, or its root, rests on a setting of a service or a node. */
+/** Whether a cause, or its root cause, depends on a setting of a service or a node. */
 function mayComeFromCommand(cause: Cause | undefined): cause is ServiceCause {
   if (cause === undefined || !('service' in cause)) return false;
   const root = cause.root?.cause ?? cause;
@@ -190,7 +190,7 @@ export async function withAdvice(
   const { checked, failure } = found;
   return await optionalStep<CheckedFailure>('look for a fix', found, async () => {
     const culprit = await findCulprit(subject, checked, failure);
-    // A failed command says itself what is wrong.
+    // Do not look for a fix for a failed command without a known cause. Its error message says what is wrong.
     const mayHaveFix =
       failure.verdict !== 'not tested' &&
       (failure.location === undefined ||
@@ -247,7 +247,7 @@ function hasLostData({ world }: Swarm, service: string): boolean {
 /** The words with which the failed property, check or command names its subject. */
 export function subjectWords(found: RunFailure): readonly string[] {
   const { checked, failure } = found;
-  // The state of a service does not make the managers refuse a command.
+  // A refused command has no subject, because the state of a service does not make the managers refuse it.
   if (checked === undefined || refusalOf(found) !== undefined) return [];
   const { swarm, commands, properties } = checked.run.session;
   if (failure.location === undefined) {
@@ -282,7 +282,7 @@ function failedCommandOf({ checked, failure: { location } }: RunFailure): Comman
     : checked?.failed.findLast((each) => each.location?.endsWith(location));
 }
 
-/** The cause that a report names. `causeOfFailure` may be one that only a run without the repairs comes to. */
+/** The cause that a report names. `causeOfFailure` may return a cause that only arises without the repairs. */
 export function causeInRun(found: RunFailure): Cause | undefined {
   const { checked, failure, outage } = found;
   if (outage?.length.withRepairs === undefined) return causeOfFailure(found);

@@ -1,4 +1,4 @@
-// The fix for a check that only came too early: a wait for its condition.
+// Builds the fix for a check that only came too early: wait for its condition before the check.
 
 import { AssertionFailure, ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
@@ -19,7 +19,7 @@ export const unattended: Caller = { interrupted: () => false };
 
 const waitLimit = { timeout: timeText(longestWait), caller: unattended };
 
-/** The place of a failure that is a `lab expect` with a built-in condition. */
+/** The location of the failure if it is a `lab expect` with a built-in condition, and otherwise undefined. */
 export function checkOf({
   checked,
   failure,
@@ -42,14 +42,14 @@ export function beforeCheckAt(
   );
 }
 
-/** Copies a session now. The result tells later whether a check or a wait succeeds in that copy. */
+/** Copies a session now. The returned function runs `check` in that copy, and returns whether it succeeds. */
 export function trialIn(session: Session, check: (copy: Session) => Fiber<unknown>): () => boolean {
   const copy = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }, { hasStory: false });
   copy.continueFrom(session);
   return () => attempt(ScenarioFailure, () => [copy.fibers.drive(check(copy))]) !== undefined;
 }
 
-/** Waits in a copy of a run that has ended long after its last input, because an attempt would repeat the whole run. */
+/** Whether a wait is known to time out. Tries it in a copy of a long idle run, to save a whole attempt. */
 function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
   const { checks, swarm, faults } = run.session;
   const unmet = checks.unmetExpectation;
@@ -61,7 +61,7 @@ function waitsInVain({ checked: { run }, failure }: CheckedFailure): boolean {
   return unmet.isNegated || !trialIn(run.session, (copy) => waitForCondition(copy, unmet.words, waitLimit))();
 }
 
-/** @param isReported whether it is the failure that the report names */
+/** A remedy that waits before the failed check. @param isReported whether the report names this failure */
 export function waitBefore(found: CheckedFailure, isReported: boolean): RemedyPart | false {
   const place = checkOf(found);
   if (place === undefined || waitsInVain(found)) return false;
@@ -73,14 +73,14 @@ export function waitBefore(found: CheckedFailure, isReported: boolean): RemedyPa
     observed: () => observed,
     onSession: (session) =>
       beforeCheckAt(place, session, 'first', function* (words, isNegated) {
-        // No wait has a negated condition.
+        // A wait cannot have a negated condition.
         if (isNegated) return;
         const [condition, from] = [words.join(' '), session.swarm.world.now];
         yield* waitForCondition(session, words, waitLimit);
         const { now } = session.swarm.world;
         const line = isScript ? `lab wait ${quoted(condition)}` : `lab.until('${condition}')`;
         const delay = timeText(Math.max(1, Math.round((now - from) / second)) * second);
-        // The first run of an attempt is the one that has failed.
+        // Keep the first observation, because an attempt first replays the run that has failed.
         if (now > from)
           observed ??= ` (${line}): its condition became true at ${formatTime(now)}, ${delay} later`;
       }),

@@ -26,12 +26,13 @@ export function explained(found: CheckedFailure, service?: string): RemedyRows |
   const isKnown =
     service === undefined ? requestsOf(record).length > 0 : record.state()?.findByName('service', service);
   if (!isKnown) return undefined;
-  const own = draftExplanation(record, subject);
-  // A service that is well may still be out of reach for the service of the property.
-  const client = own.isWell && own.youCan === undefined ? propertyService(found) : undefined;
+  const subjectDraft = draftExplanation(record, subject);
+  // If the subject is healthy, explain the property's own service instead, which may be unable to reach it.
+  const client =
+    subjectDraft.isWell && subjectDraft.youCan === undefined ? propertyService(found) : undefined;
   const isClientKnown =
     client !== undefined && client !== subject && record.state()?.findByName('service', client);
-  const draft = isClientKnown ? draftExplanation(record, client) : own;
+  const draft = isClientKnown ? draftExplanation(record, client) : subjectDraft;
   const links = [...draft.chain, ...(draft.faults ?? [])];
   const isOwnMistake = !draft.isWell && links.every(({ root }) => root !== 'fault');
   const hasCommand = draft.youCan?.some(({ command }) => command !== undefined);

@@ -28,7 +28,7 @@ import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
 export { explained };
 
-/** Changes that only work together count as one. */
+/** The most changes in one fix. Changes that only work together count as one. */
 const maxChanges = 3;
 const maxAttempts = 12;
 
@@ -44,9 +44,9 @@ export async function findFix(
   const runner = new AttemptRunner(test, found);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
-  const ownService = firstCause && 'service' in firstCause ? firstCause.service : undefined;
-  const savings = ownService
-    ? savingsIn(found.outage?.waits ?? [], remediesFor(ownService.spec), first.run.session)
+  const causeService = firstCause && 'service' in firstCause ? firstCause.service : undefined;
+  const savings = causeService
+    ? savingsIn(found.outage?.waits ?? [], remediesFor(causeService.spec), first.run.session)
     : [];
   const enqueue = (earlier: readonly RemedyPart[], next: OfferedRemedy, replays: readonly Replay[]): void => {
     const added = partsOf(next, first.run.session);
@@ -60,12 +60,13 @@ export async function findFix(
     const { run, causes } = failed.checked;
     const cause = causeOfFailure(failed);
     const againstRaces = (failed.races ?? []).flatMap((race) => changesAgainst(race, run.session));
-    const ofCause = cause
+    const causeRemedies = cause
       ? changesFor(cause, run.session, machines)
       : changesForVacancies(causes.readsOf(failed.failure), run.session);
-    const ofPhases = savings.map(({ change }) => change);
-    // A shorter phase that seems not to be enough by itself is likelier to complete another change.
-    const others = changes.length > 0 ? [...ofPhases, ...ofCause] : [...ofCause, ...ofPhases];
+    const phaseRemedies = savings.map(({ change }) => change);
+    // In a follow-up, try to shorten phases first. A saving that is too small by itself may complete an earlier change.
+    const others =
+      changes.length > 0 ? [...phaseRemedies, ...causeRemedies] : [...causeRemedies, ...phaseRemedies];
     const mayTune = lastingRaces(failed.races).length === 0 && !isOwnEarlyCheck(failed);
     const isReported = failed.failure.location === firstFailure.location;
     for (const next of [...againstRaces, ...(mayTune ? [waitBefore(failed, isReported), ...others] : [])])
@@ -73,7 +74,7 @@ export async function findFix(
   };
   const firstReplay = replayOf(subject, beginning.seed, test.schedule ?? faults.schedule);
   const { from = 0, length } = found.outage ?? {};
-  // The remedy for a race removes its outage altogether.
+  // First shorten the phases enough to meet the limit. Skip that for a race, whose remedy removes the whole outage.
   if (length?.isOver && (found.races ?? []).length === 0)
     enqueue([], enoughFor(length.seconds - (firstFailure.at - from) / second, savings), [firstReplay]);
   queueFollowUps({ changes: [], replays: [] }, found, firstReplay);
@@ -85,7 +86,7 @@ export async function findFix(
     const result = await runner.run(attempt);
     if (result.kind === 'remedy') {
       const { changes, remedy } = await withoutNeedlessParts(runner, attempt, result, failed);
-      // More replicas can keep a count true, but the swarm would still be unable to act.
+      // Reject a fix for a lost quorum that only changes services, because the swarm would still be unable to act.
       if (firstCause?.kind === 'no quorum' && changes.every(({ service }) => service !== undefined)) break;
       return { fix: fixText(changes, remedy, test, subject), advice: remedyBesideFix(found) };
     }
@@ -102,22 +103,22 @@ export async function findFix(
   if (obstacle !== undefined) return { noFix: obstacle };
   const advice = firstCause && adviceFor(firstCause, first.run.session.swarm);
   const noFix = dataObstacle(rejections, firstCause, first.run.session.swarm);
-  // Do not advise more managers if the judge has just rejected that change.
-  if (advice !== undefined) return noFix !== undefined && ownService === undefined ? { noFix } : { advice };
-  const name = ownService?.spec.name ?? service;
-  // The row of a race says how to avoid it.
-  const told =
+  // Do not advise more managers if that change has just been rejected because it endangers data.
+  if (advice !== undefined) return noFix !== undefined && causeService === undefined ? { noFix } : { advice };
+  const name = causeService?.spec.name ?? service;
+  // Skip `lab explain` for a race, because the report's row about the race already says how to avoid it.
+  const explainRows =
     name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
-  if (noFix !== undefined && (told?.advice === undefined || firstCause?.kind === 'data lost'))
-    return { advice: told?.advice, noFix };
-  // `told` has a note only for a long run, of which a few attempts use up the budget.
-  if (told?.note === undefined || runner.hasBudget) return told ?? {};
-  return { note: `The search for a fix did not finish: try a shorter run. ${told.note}` };
+  if (noFix !== undefined && (explainRows?.advice === undefined || firstCause?.kind === 'data lost'))
+    return { advice: explainRows?.advice, noFix };
+  // `lab explain` returns a note if the run is too long to replay. Such a run may also have used up the budget.
+  if (explainRows?.note === undefined || runner.hasBudget) return explainRows ?? {};
+  return { note: `The search for a fix did not finish: try a shorter run. ${explainRows.note}` };
 }
 
 /**
- * Whether the user's own assertion has failed while Swarm was still recovering. The judge cannot repeat such an
- * assertion in the settled swarm, and so could not tell a fix from a change that makes it hold only for a moment.
+ * Whether the user's own assertion has failed while Swarm was still recovering. Such an assertion cannot be repeated in
+ * the settled swarm, so a fix could not be told from a change that makes it hold only for a moment.
  */
 function isOwnEarlyCheck(found: CheckedFailure): boolean {
   const [error, cause] = [found.checked.run.failure?.cause, causeOfFailure(found)];
@@ -154,7 +155,7 @@ function keyOf(changes: readonly RemedyPart[]): string {
   return JSON.stringify(changes.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
 }
 
-/** A change replaces the earlier change of its setting. */
+/** Adds a change to the list. It replaces an earlier change of the same setting and service. */
 function withChange(changes: readonly RemedyPart[], change: RemedyPart): readonly RemedyPart[] {
   const index = changes.findIndex(
     ({ setting, service }) => setting === change.setting && service?.name === change.service?.name,

@@ -1,4 +1,4 @@
-// The sentences of a fix: its changes with their drawbacks, and how far it was tested.
+// Formats a fix for a report: its changes, their drawbacks, and how far it was tested.
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import { type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
@@ -12,7 +12,7 @@ export function fixText(
   test: UserTest,
   { workload }: TestDefinition,
 ): string {
-  // A setting holds only until the workload overrides it.
+  // Print a change as a `--set` option only if the test accepts that option and the workload does not override it.
   const printed = changes.map((each) =>
     test.takesSet && !workload.isRecording && !remedy.overridden.has(each) ? each.settings : undefined,
   );

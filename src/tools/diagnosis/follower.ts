@@ -1,5 +1,6 @@
-// Watches one outage in a run whose limit is lifted. It waits until the outage ends or nothing more can change. In the
-// second case it repairs the machines that the cause names, or else all faults, and waits once more.
+// Watches one outage in a repeated run, in which the property has no time limit. It waits until the outage ends or
+// nothing more can change. In the second case it repairs the machines that the cause names, or else all faults, and
+// waits again.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { isCrashLoop, isLasting, longestCause, type Reading } from '../../lab/observe/cause/outage-causes.ts';
@@ -32,13 +33,13 @@ export interface FollowedOutage {
   hasFaultsLeft?: boolean;
   /** The last cause after the repair. */
   causeAfterRepair?: Cause | undefined;
-  /** It has not ended, and the swarm has stopped changing. */
+  /** The outage has not ended, and the swarm has stopped changing. */
   isEndless?: boolean;
 }
 
 interface Repair {
   readonly worldBefore: SwarmWorld;
-  /** The machines that were repaired. Empty if the repair was one of all faults. */
+  /** The machines that were repaired. Empty if all faults were repaired. */
   readonly machines: readonly string[];
 }
 
@@ -54,7 +55,7 @@ type Steps<Result> = Generator<undefined, Result, StatedProperty>;
 export class Follower {
   readonly #property: string;
   readonly #from: number;
-  /** The outage is followed at least until then: its limit, and any repair that is still to come. */
+  /** The outage is followed at least until its time limit has passed and all scheduled repairs have happened. */
   readonly #deadline: number;
   /** The causes that were left after the repairs of earlier runs, each of which repaired more than the one before. */
   readonly #further: readonly Reading[];
@@ -92,7 +93,7 @@ export class Follower {
 
   /** Undefined if the outage has not occurred. */
   result(): FollowedOutage | undefined {
-    // An outage can be over between two seconds.
+    // An outage can begin and end between two ticks, so look for it once more.
     return this.#followed ?? (this.#session && this.#find(this.#session));
   }
 
@@ -145,7 +146,7 @@ export class Follower {
         if (stated.property.operator !== 'eventually' && now - outage.to > quietPeriod) return true;
         continue;
       }
-      // Before a limit of many hours, the cause is read ever less often, so that the readings fit in memory.
+      // Before the deadline, which may be hours away, read the cause less and less often, to save memory.
       const isSkipped =
         now < this.#deadline && readings.length % Math.ceil((readings.length + 1) / exactReadings) > 0;
       const cause = isSkipped ? readings.at(-1) : currentCause(stated, session);
@@ -161,7 +162,7 @@ export class Follower {
   }
 }
 
-/** What is left when nothing more changes takes all the remaining time. */
+/** The cause of an outage that does not end: the main cause in its last quiet period, which would last for ever. */
 export function lastingCause(readings: readonly Reading[]): Cause | undefined {
   return longestCause(readings.slice(-quietPeriod / second), readings);
 }
@@ -177,7 +178,7 @@ function repair(followed: FollowedOutage, further: readonly Reading[]): boolean 
   const causes = [lastingCause(followed.readings), ...further];
   // If the last cause names no further machine, another kind of fault is in the way.
   const machines = awaitedBy(causes).length > awaitedBy(causes.slice(0, -1)).length ? awaitedBy(causes) : [];
-  // This ends the log of waits, which must not see the repair.
+  // Setting `repair` ends the log of waits, which must not include the repair.
   followed.repair = { worldBefore: swarm.world.fork(), machines };
   if (machines.length === 0) repairAll(swarm, faults.schedule);
   else {

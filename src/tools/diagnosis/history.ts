@@ -18,19 +18,19 @@ function recordAtFailure({ checked, failure }: CheckedFailure, name: string): Ru
   return RunRecord.of(failure.at < world.now ? replayUntil(world, failure.at) : world);
 }
 
-/** The first line of the explanation. Undefined if it finds nothing to note. */
+/** The first line of the explanation of a service. Undefined if `lab explain` finds nothing to note. */
 export function historyOf(found: CheckedFailure, name: string): string | undefined {
   const record = recordAtFailure(found, name);
   const service = record?.state()?.findByName('service', name);
   if (record === undefined || service === undefined) return undefined;
   const { line, isWell, isNoteworthy } = explainService(record, service);
-  // A job that is done is well, and that is why none of its tasks runs.
+  // A finished job is healthy, but is still explained, because that says why none of its tasks runs.
   return !isWell || isNoteworthy || service.jobStatus !== undefined ? render(line, english) : undefined;
 }
 
 /**
- * A sentence for each command that has changed a setting on which the cause rests. If the command does not show that
- * change, as a deploy does not, a second sentence does.
+ * Returns a sentence for each command that changed a setting on which the cause depends. If the command line does not
+ * show that change, as with a deploy, a second sentence describes it.
  */
 export function commandsBehind(found: CheckedFailure, reported: ServiceCause): readonly string[] {
   const cause = reported.root?.cause ?? reported;

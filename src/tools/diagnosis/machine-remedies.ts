@@ -25,7 +25,7 @@ const thirdZone = 'third';
 interface Zone {
   /** The labels that place a machine there, such as its zone and its region. */
   readonly labels: Labels;
-  /** The names of its machines of one role. */
+  /** The names of the zone's machines that have the role in question. */
   readonly members: string[];
 }
 
@@ -64,11 +64,11 @@ export class MachineRemedies {
   readonly isSpared = (machine: string): boolean =>
     targetsAround(machine, this.#whole, this.#options).length === 0;
 
-  /** Why no change of the machines within the present zones can help. Undefined if one may. */
+  /** Says why no change of the machines within the present zones can help. Undefined if a change may help. */
   obstacle(cause: Cause): string | undefined {
     const { by } = this.#options;
     const { machines } = this.#layout;
-    // A machine that never fails is a safe place.
+    // There is no obstacle if some machine never fails, because that machine is a safe place.
     if (by === undefined || allowedMachines(this.#layout, this.#options).length < machines.length)
       return undefined;
     const [zones, lost] = [groupsBy(machines, by).size, this.#lostZones];
@@ -99,7 +99,7 @@ export class MachineRemedies {
     ].map((change) => (change && needsThird ? { ...change, drawback } : change));
   }
 
-  /** The label of a zone whose managers are all lost, if it has several. */
+  /** The key of a label for which one zone has several managers, and has lost them all. */
   #lostZoneKey({ absent }: QuorumCause): string | undefined {
     const managers = this.#layout.machines.filter(({ role }) => role === 'manager');
     return this.#zoneKeys.find((key) =>
@@ -124,8 +124,8 @@ export class MachineRemedies {
   }
 
   /**
-   * Each added machine goes to the zone that has the fewest machines of its role, and gets `labels`. A setting does the
-   * same, unless only the test or its commands know the zones.
+   * Adds machines. Each goes to the zone with the fewest machines of its role, and gets `labels`. The change is offered
+   * as a setting if that gives the same layout, which is not so if only the test or its commands know the zones.
    */
   #resized(role: NodeRole, size: number, zones: readonly Zone[], labels: Labels = []): RemedyPart {
     const { cluster: resized, added } = withSize(this.#cluster, { role, size });
@@ -162,7 +162,7 @@ export class MachineRemedies {
       if (lost.length <= minorityOf(this.#count('manager'))) break;
       if (!emptiest || !fullest || fullest.members.length - emptiest.members.length < 2) return false;
       const name = fullest.members.pop() ?? '';
-      // A command of the workload has set the label, and would set it again.
+      // Give up if the label comes from a command of the workload, which would set it again.
       if (this.#cluster.nodes?.[name]?.labels?.[by] === undefined) return false;
       emptiest.members.push(name);
       places.push([name, emptiest.labels]);

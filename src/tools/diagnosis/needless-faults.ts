@@ -17,18 +17,18 @@ import type { Input, PlanStep } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { WorldError } from '../../simulation/sim/world.ts';
 
-/** The events of all replays together. They take about two seconds. */
+/** The most events for all replays together. They take about two seconds. */
 const maxEvents = 200_000;
 
-/** The first such fault at or after the time. */
+/** Identifies the first fault equal to `fault` at or after the time `at`. */
 interface TimedFault {
   readonly at: number;
   readonly fault: Fault;
 }
 
 /**
- * The faults without which the quorum and the services have the same trouble at the time of the failure. Empty if
- * that trouble is not the cause of the report, as for failed requests, and in a run that is too long to replay.
+ * Returns the faults without which the quorum and the services have the same causes at the time of the failure. Empty
+ * if the reported cause is not among those, as for failed requests, or if the run is too long to replay.
  * @param names the services that the failure is about
  */
 export function needlessFaults(
@@ -42,23 +42,25 @@ export function needlessFaults(
   const inputs = world.journal.filter(({ at }) => at <= time);
   const early = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);
   const whole = replayWithout(world, () => false, early);
-  // The rest of a run may take hours. If the trouble is there early, a replay that lacks it then goes no further.
-  const firstLook = troubleAt(whole, early, reported, names) === undefined ? time : early;
-  if (troubleAt(whole, firstLook, reported, names) === undefined) return [];
+  // The rest of a run may take hours. If the cause appears early, stop each replay that lacks it at that time.
+  const firstCheckAt = causeTextsAt(whole, early, reported, names) === undefined ? time : early;
+  if (causeTextsAt(whole, firstCheckAt, reported, names) === undefined) return [];
   const steps = inputs.filter(({ input }) => faultsOf(input).length > 0);
   let needless: readonly PlanStep<SwarmTypes>[] = [];
   for (const step of steps.slice(-affordable).toReversed()) {
     const omitted = [...new Set([...needless, step, ...repairOf(step, steps)])];
     // A later input may need an omitted fault, as a wipe needs a crash.
-    const trouble = attempt(WorldError, () => {
+    const causeTexts = attempt(WorldError, () => {
       const without = replayWithout(
         world,
         (input) => omitted.some((each) => each.input === input),
-        firstLook,
+        firstCheckAt,
       );
-      return troubleAt(without, firstLook, reported, names) && troubleAt(without, time, reported, names);
+      return (
+        causeTextsAt(without, firstCheckAt, reported, names) && causeTextsAt(without, time, reported, names)
+      );
     });
-    if (trouble !== undefined && equalData(trouble, troubleAt(whole, time, reported, names)))
+    if (causeTexts !== undefined && equalData(causeTexts, causeTextsAt(whole, time, reported, names)))
       needless = omitted;
   }
   return needless.flatMap(({ at, input }) => faultsOf(input).map((fault) => ({ at, fault })));
@@ -83,8 +85,8 @@ function repairOf(step: PlanStep<SwarmTypes>, steps: readonly PlanStep<SwarmType
     .slice(0, 1);
 }
 
-/** Runs a world on, and describes its causes. Undefined if the reported one is not among them. */
-function troubleAt(world: SwarmWorld, time: number, reported: Cause, names: readonly string[]) {
+/** Runs a world until `time`, and describes its causes. Undefined if the reported cause is not among them. */
+function causeTextsAt(world: SwarmWorld, time: number, reported: Cause, names: readonly string[]) {
   world.runUntil(time);
   const swarm = SwarmView.of(world);
   const state = swarm.state();
@@ -92,7 +94,7 @@ function troubleAt(world: SwarmWorld, time: number, reported: Cause, names: read
     const service = state?.findByName('service', name);
     return state && service ? serviceCause({ swarm, state, service }) : [];
   });
-  // A lost quorum is not needed if a service has the reported trouble without it.
+  // Ignore the quorum if the reported cause is a service's, so that a fault that only costs the quorum is needless.
   const causes = 'service' in reported ? ofServices : [quorumCause(swarm) ?? [], ofServices].flat();
   const hasReported = causes.map(causeKeyOf).includes(causeKeyOf(reported));
   return hasReported ? causes.map((cause) => causeText(cause)) : undefined;

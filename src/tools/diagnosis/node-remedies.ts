@@ -36,7 +36,7 @@ function nodesOf(swarm: Swarm): readonly Node[] {
   return swarm.machines.flatMap(({ name }) => nodeOf(swarm, name) ?? []);
 }
 
-/** Undefined if the node has another value for one of the labels. A script that sets it would undo the change. */
+/** The labels that a node lacks. Undefined if it has another value for one, which a script could set again. */
 function missingLabels({ spec }: Node, wanted: Labels): Labels | undefined {
   const missing = wanted.filter(([key, value]) => lookupLabel(spec.labels, key) !== value);
   return missing.some(([key]) => lookupLabel(spec.labels, key) !== undefined) ? undefined : missing;
@@ -51,7 +51,7 @@ type IsSpared = (machine: string) => boolean;
 /** Gives a further machine the labels that a service asks for. A machine that the test spares comes last. */
 export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpared): readonly RemedyPart[] {
   const [wanted, nodes] = [requiredLabels(spec), nodesOf(swarm)];
-  // If machines have the label, but none has this value, those machines are meant.
+  // Offer nothing if machines have the label, but none has this value: the constraint is probably meant for them.
   const hasValue = nodes.some((node) => meetsConstraints(spec.task.placement.constraints, node));
   if (!hasValue && nodes.some((node) => missingLabels(node, wanted) === undefined)) return [];
   const options = nodes.toReversed().flatMap((node) => {
@@ -79,7 +79,7 @@ export function furtherLabels(spec: ServiceSpec, swarm: Swarm, isSpared: IsSpare
 export function lostLabel(spec: ServiceSpec, swarm: Swarm): RemedyPart | false {
   const wanted = requiredLabels(spec);
   const nodes = nodesOf(swarm).filter((node) => missingLabels(node, wanted)?.length);
-  // Only a replay shows the nodes that were removed, so it is made only if a machine has left.
+  // Only a replay shows the nodes that were removed. Replay only if a machine has left the swarm.
   const hasLeft = swarm.world.journal.some(
     ({ input }) => input.kind === 'command' && input.body.kind === 'node.leave',
   );
@@ -97,7 +97,7 @@ export function lostLabel(spec: ServiceSpec, swarm: Swarm): RemedyPart | false {
   return nodeChange(swarm, node, 'labels', `label ${machine} again after it has rejoined the swarm`, change);
 }
 
-/** Each state that a node has had. */
+/** Every version of every node during the run, found by a replay. */
 function pastNodes({ world }: Swarm): readonly Node[] {
   const nodes: Node[] = [];
   const onCommit = ({ events }: Commit): void => {
@@ -108,7 +108,7 @@ function pastNodes({ world }: Swarm): readonly Node[] {
   return nodes;
 }
 
-/** Activates each machine that was left paused or drained, apart from those that a task was lost on. */
+/** Offers to activate each paused or drained machine, except the machines in `lost`. */
 export function activations(
   outages: readonly Outage[],
   lost: readonly string[],

@@ -1,7 +1,7 @@
-// Follows the outage of a violation to its end. A run stops at the limit, and shrinking ends each fault as early as
-// it can, so a counterexample shows neither how long the outage lasts nor what takes most of that time. This file
-// makes the same run again without the limit, and with the faults left in force. If one of their repairs would have
-// come during the outage, it also follows the run as it was, because that is the run which a report describes.
+// Follows the outage behind a violated property to its end. A run stops at the property's time limit, and shrinking
+// ends each fault as early as it can, so a counterexample shows neither how long the outage lasts nor what takes most
+// of that time. This file repeats the run without the limit, and with the faults left in force. If a fault would have
+// been repaired during the outage, it also follows the run with its repairs, because the report describes that run.
 // A copy of the world would not do, because a workload or a condition in TypeScript cannot continue in it.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
@@ -28,22 +28,22 @@ import { type FollowedOutage, Follower, lastingCause } from './follower.ts';
  * are fixed.
  */
 export interface OutageLength {
-  /** If it is not over: for how long it was followed, before any repair. */
+  /** The length of the outage. If it is not over, how long it was followed before any repair. */
   readonly seconds: number;
   readonly isOver: boolean;
   /** Only for `responds`: how many requests failed in those seconds. */
   readonly requests?: RequestCounts;
-  /** It is over, and has ended while all its faults were in force. */
+  /** The outage has ended while all its faults were in force. */
   readonly needsNoRepair?: true;
-  /** It is over, but a task of the service has started without its data. */
+  /** The outage is over, but a task of the service has started without its data. */
   readonly endsWithoutData?: true;
-  /** It is not over, and the swarm has stopped changing. That is after the repair, if there was a fault to repair. */
+  /** The outage is not over, and the swarm has stopped changing, even after the repair of any faults. */
   readonly isEndless?: true;
-  /** It is not over, and was followed further after a repair. */
+  /** Set if the outage did not end by itself, and was followed further after a repair. */
   readonly repair?: {
     /** The machines that were repaired. Empty if all faults were, because no machine's return is enough. */
     readonly machines: readonly string[];
-    /** How long it lasted after the repair. Absent if that did not end it. */
+    /** How long the outage lasted after the repair. Absent if the repair did not end it. */
     readonly seconds?: number;
   };
   /** What `seconds` was spent on, in order. */
@@ -53,28 +53,28 @@ export interface OutageLength {
 }
 
 export interface WholeOutage {
-  /** When it began, in microseconds of virtual time. */
+  /** When the outage began, in microseconds of virtual time. */
   readonly from: number;
   readonly length: OutageLength;
-  /** What took most of its time. */
+  /** The cause that accounts for most of the outage. */
   readonly cause: Cause | undefined;
   /** Set with `length.withRepairs`: the cause in the run itself. */
   readonly causeWithRepairs?: Cause | undefined;
   /** The phases, with all settings that would matter once a fix has removed the later waits. */
   readonly waits: readonly Phase[];
-  /** What keeps it going if only the machines of `cause` are repaired. */
+  /** The causes that keep the outage going if only the machines of `cause` are repaired. */
   readonly furtherCauses?: readonly Cause[];
-  /** Why the repair does not end it, if that is another cause. */
+  /** Why the repair does not end the outage, if that differs from `cause`. */
   readonly causeAfterRepair?: Cause | undefined;
-  /** The sentences of `lab explain` about its election, if that took a large part of it. */
+  /** The sentences of `lab explain` about an election that took a large part of the outage. */
   readonly election?: string | undefined;
-  /** What happens to data until it ends or is repaired. */
+  /** What happens to data until the outage ends or the faults are repaired. */
   readonly data: readonly DataIncident[];
-  /** At its end, or before the repair that it waits for. */
+  /** The world at the end of the outage, or just before the repair that the outage waits for. */
   readonly world: SwarmWorld;
 }
 
-/** An election is explained from this share of an outage on. */
+/** An election is explained if it takes at least this share of an outage. */
 const electionShare = 0.2;
 
 /** Undefined for a failure without an outage, and if the run does not repeat. */
@@ -157,7 +157,7 @@ export async function wholeOutage(
 interface Followed {
   readonly outage: WholeOutage;
   readonly readings: readonly Reading[];
-  /** The later repairs were left out. */
+  /** The run had no repairs after this time. */
   readonly lastRepair: number;
 }
 
@@ -170,7 +170,7 @@ function withOwnRun(unrepaired: WholeOutage, { outage, readings }: Followed): Wh
     ...(requests && { requests }),
     phases,
   };
-  // What lasts without a repair says the most, provided that this run has come so far.
+  // Prefer the cause of the run without repairs, provided that the run with repairs has had that cause too.
   const { cause } = unrepaired;
   const alike = readings.filter((each) => each && cause && isSameCause(each, cause));
   // If the repair changes nothing, the first readings show how the task was lost. A machine that returns hides that.
@@ -248,7 +248,7 @@ async function describe(
   };
   const after = to === undefined ? followed.causeAfterRepair : undefined;
   const isOther = after !== undefined && causeKeyOf(after) !== (cause && causeKeyOf(cause));
-  // If no repair ends the outage, these causes are not all that stands in its way.
+  // If no repair ends the outage, report no further causes, because the list would be incomplete.
   const furtherCauses = to === undefined ? [] : further.filter((each) => each !== undefined);
   const allWaits = phasesOf(waits, from, world.now, false, /* hasAllSettings */ true);
   return {

@@ -18,10 +18,10 @@ export interface Saving {
   readonly seconds: number;
 }
 
-/** A usual value in microseconds, and the change to it. */
+/** The usual value of a setting in microseconds, and a function that offers the change to a value. */
 type Shortening = readonly [usual: number, change: (value: number) => OfferedRemedy];
 
-/** The other settings make a wait endless. Their remedies depend on more than a value, so they follow from the cause. */
+/** The settings that shorten a wait. Settings that make a wait endless are left to cause-remedies.ts. */
 function shorteningsOf(offer: Offer): Readonly<Partial<Record<PhaseSetting, Shortening>>> {
   return {
     '--restart-delay': [usualValues.restartDelay, (delay) => offer('restartDelay', delay)],

@@ -14,9 +14,9 @@ export interface RemedyPart {
   readonly setting: string;
   /** The advice, such as `give web 2 replicas (--replicas 2)`. */
   readonly text: string;
-  /** The remedy as settings, if they can express it. `text` is its advice, with those settings as `--set` options. */
+  /** The remedy as `--set` settings, if they can express it. This `text` is the advice with those options. */
   readonly settings?: { readonly set: readonly string[]; readonly text: string } | undefined;
-  /** What its first run has shown, to follow `text`. */
+  /** Text to append to `text`: what the first run with the remedy has shown. */
   readonly observed?: () => string | undefined;
   /** If there are `settings`, this edit is needed only where an update by the workload undoes them. */
   readonly service?: { readonly name: string; readonly change: SpecEdit };
@@ -25,10 +25,10 @@ export interface RemedyPart {
   /** Completes "..., which". */
   readonly drawback?: string | undefined;
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
-  /** The commands that an operator types when they are due. It is started in each world. */
+  /** Runs the commands that an operator would type, each when it is due. It is started in each world. */
   readonly commands?: (swarm: Swarm) => Fiber<void>;
   readonly onSession?: (session: Session) => void;
-  /** Set if it labels single machines. `moved`: they leave another zone. */
+  /** Set if the remedy labels single machines. `moved` means that they leave another zone. */
   readonly labels?: 'added' | 'moved';
 }
 

@@ -26,7 +26,7 @@ export function isSameOutage(one: WholeOutage, other: WholeOutage): boolean {
   );
 }
 
-/** A fault that has nothing to do with an outage still shifts its events a little. */
+/** Whether two times are about equal. Even a fault that is unrelated to an outage shifts its events a little. */
 export function isClose(seconds: number | undefined, other: number | undefined): boolean {
   if (seconds === undefined || other === undefined) return seconds === other;
   return Math.abs(seconds - other) * second < shortOutage;

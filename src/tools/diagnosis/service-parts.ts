@@ -1,4 +1,5 @@
-// Words a remedy from the table for a report, in the form in which the user has defined its service.
+// Turns a remedy from lab/fixes/ into the parts of a fix. Their text uses the form in which the user has defined the
+// service: flags, a stack file or TypeScript options.
 
 import { TypedServices } from '../../lab/api/typed-services.ts';
 import {
@@ -46,7 +47,7 @@ function partFor({ name, spec, action, edit, drawback }: Remedy, session: Sessio
     found ??= settingsFor(spec, edit, session.swarm) ?? {};
     return found;
   };
-  // A setting shows Docker's flag, but not the keys of a file.
+  // A `--set` option already shows Docker's flag, so only the other forms are printed beside it.
   const besideSet = form === createFlags ? '' : `${written}, or `;
   return {
     // A pin counts as a setting of its own, so that it can be combined with another change of the constraints.

@@ -14,7 +14,7 @@ export class Autoplay {
     this.#host = host;
   }
 
-  /** Advances time until the goal is reached, for at most `Grader.waitLimit`. @returns whether it is */
+  /** Advances time until the goal is reached, for at most `Grader.waitLimit`. @returns whether it was reached */
   async wait(mayContinue: () => boolean = () => true): Promise<boolean> {
     const { step, grader } = this.#player;
     const { session, advance } = this.#host;
@@ -70,13 +70,13 @@ export class Autoplay {
     else await this.#host.advance(endTime, () => true);
   }
 
-  /** Runs the commands of `after`, but leaves out the explanations, which are slow and change nothing. */
+  /** Runs the commands that follow the goal. Skips the explanations, which are slow and change nothing. */
   async runResult(): Promise<void> {
     for (const { commands } of commandBlocks(this.#player.section.after))
       await this.run(commands.filter(({ text }) => !/^lab (?:explain|why-not) [\w .-]+$/.test(text)));
   }
 
-  /** Runs commands, which count neither as the learner's own nor as suggested ones that have run. */
+  /** Runs commands without recording them as the learner's own or as suggested commands. */
   async run(commands: readonly Pick<SourceLine, 'text'>[]): Promise<void> {
     for (const { text } of commands) this.#host.type(text);
     await this.#player.finishCommands();

@@ -25,7 +25,7 @@ export class BlockRun {
   get error(): string | undefined {
     if (this.#failure === undefined) return undefined;
     const lines = this.#output.trimEnd().split('\n');
-    // A screen may have shown the message in another language.
+    // The terminal may have shown the message in another language, so compare the original message too.
     const messageLines = this.#failure.message?.split('\n') ?? [];
     if ([...lines, ...messageLines].some((line) => this.#isExpected(line))) return undefined;
     return this.#failure.message?.trim() || lines.at(-1);

@@ -48,10 +48,10 @@ export async function playProblems(lesson: Lesson, seeds: readonly string[]): Pr
   return [...problems, ...warnings, ...unplayedCauses(lesson, seeds)];
 }
 
-/** The clumsy student takes several times as long as the lesson, so it plays with only the first seeds. */
+/** A play with slips (student.ts) takes several times as long as the lesson, so it uses only the first seeds. */
 const maxStudentSeeds = 3;
 
-/** Lets a clumsy student play a lesson that has passed `playProblems`. Each line is reported once. */
+/** Lets a simulated student play with slips. The lesson must have passed `playProblems`. Each line is reported once. */
 export async function slipProblems(lesson: Lesson, seeds: readonly string[]): Promise<Problem[]> {
   const problems = new Map<number, Problem>();
   for (const seed of seeds.slice(0, maxStudentSeeds)) {

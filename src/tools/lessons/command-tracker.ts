@@ -55,7 +55,7 @@ export class CommandTracker {
     return this.#changes.length > 0;
   }
 
-  /** A step has ended, so no later outcome is blamed on the learner's commands so far. */
+  /** Forgets the learner's commands when a step has ended, so that no later outcome is blamed on them. */
   acceptChanges(): void {
     this.#changes = [];
   }
@@ -82,7 +82,7 @@ export class CommandTracker {
   onFailure(failure: CommandFailure, now: number): void {
     this.running?.onFailure(failure);
     const own = this.#lastChange;
-    // A command that fails later has waited for its change, as an update without `-d` does.
+    // Only a quick failure is a rejection. A later one comes after the change was made, as in an update without `-d`.
     if (own !== undefined && now - own.at < second) own.isRejected = !/[;&]/.test(own.text);
   }
 

@@ -54,18 +54,22 @@ function differencesOf(section: Section, typed: readonly string[]): readonly Dif
 }
 
 function differenceOf(command: string, suggested: readonly SourceLine[]): Difference {
-  const words = wordsOf(command);
+  const words = significantWords(command);
   const name = words.slice(0, words[0] === 'docker' ? 3 : 2).join(' ');
   const [closest] = suggested
-    .map((line) => ({ line, meant: wordsOf(line.text) }))
-    .filter(({ meant }) => `${meant.join(' ')} `.startsWith(`${name} `))
-    .map(({ line, meant }) => ({ line, added: without(words, meant), missing: without(meant, words) }))
+    .map((line) => ({ line, suggestedWords: significantWords(line.text) }))
+    .filter(({ suggestedWords }) => `${suggestedWords.join(' ')} `.startsWith(`${name} `))
+    .map(({ line, suggestedWords }) => ({
+      line,
+      added: without(words, suggestedWords),
+      missing: without(suggestedWords, words),
+    }))
     .sort((a, b) => a.added.length + a.missing.length - b.added.length - b.missing.length);
   return { command, name, closest };
 }
 
-/** Whether a command waits for its service makes no difference, and neither does the `=` after a flag. */
-function wordsOf(command: string): string[] {
+/** Splits a command into words. Drops `--detach` and the `=` after a flag, which do not change the experiment. */
+function significantWords(command: string): string[] {
   return squeezed(command)
     .replace(/( --[\w-]+)=/g, '$1 ')
     .split(' ')

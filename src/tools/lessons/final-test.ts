@@ -1,4 +1,4 @@
-// The final test: questions of the lessons and exercises, drawn by a seed, and its score.
+// The final test of the course: a seed picks questions from the lessons and some exercises. Also computes the score.
 
 import { stableStream } from '../../simulation/sim/random.ts';
 import { type CourseName, courseName, linkedEntry } from './course.ts';
@@ -11,13 +11,13 @@ export interface TestItem {
   readonly seed: string;
   /** The index of the learner's first prediction. It counts in every later attempt at the question. */
   readonly answer?: number;
-  /** Absent until it is decided. Only the first result counts. */
+  /** Absent until the item is passed or failed. Only the first result counts. */
   readonly result?: TestResult;
 }
 
 export interface TestResult {
   readonly isPassed: boolean;
-  /** The numbers of the lessons that teach it. */
+  /** The numbers of the lessons that teach the item. */
   readonly lessons: readonly number[];
 }
 
@@ -38,7 +38,7 @@ const exerciseCount = 3;
 /** Exercises get one of this many seeds. */
 const seedCount = 1_000;
 
-/** The questions come first, in the order of the course. */
+/** Picks the items of a test. The questions come first, in the order of the course, and then the exercises. */
 export function drawTest(course: readonly CourseName[], seed: string): FinalTest {
   // A link to a test has only its seed, and must give the same items in every release.
   const random = stableStream(seed, 'final-test');

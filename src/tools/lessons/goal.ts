@@ -19,7 +19,7 @@ export interface FailedCondition {
   readonly observation?: Observation | undefined;
   /** The output that the condition tests is left out, because it is JSON or would fill the screen. */
   readonly isUnreadable?: true;
-  /** The number that a condition with a sentence has counted and compared. */
+  /** The number that the condition has counted. Set only if the learner sees a sentence in place of the condition. */
   readonly count?: number;
   /** The condition is a mistake in the lesson. */
   readonly isInvalid: boolean;
@@ -93,8 +93,8 @@ export class Goal {
   }
 
   /**
-   * Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test` that the
-   * learner sees. Of a condition with a sentence, the learner sees only a number that it has counted.
+   * Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test`. If the learner sees a
+   * sentence in place of the condition, it adds only the number that the condition has counted.
    */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
@@ -114,8 +114,8 @@ export class Goal {
   }
 
   /**
-   * The first mistake whose condition holds now, and still holds after `lookAhead`, so that it is no passing state.
-   * With `isInvalid`, its condition cannot be evaluated.
+   * The first likely mistake (`sh mistake`) whose condition holds now and after `lookAhead`, so that it is not
+   * transient. If `isInvalid` is set, its condition could not be evaluated.
    */
   mistake(): (SourceLine & { readonly isInvalid: boolean }) | undefined {
     const sandbox = this.#sandbox;
@@ -144,7 +144,7 @@ export class Goal {
     return (damage !== undefined && isPermanent(damage)) || this.#brokenCondition() !== undefined;
   }
 
-  /** A line that prints an error proves nothing about the past, because it may only have missed a machine that is off. */
+  /** The first false line of `sh always`. A line that prints an error is skipped: a machine may just be off. */
   #brokenCondition(): FailedCondition | undefined {
     for (const expected of this.#conditions.filter(({ isAlways }) => isAlways)) {
       this.#sandbox.refresh();
@@ -177,7 +177,7 @@ export class Goal {
     for (const start = sandbox.now; sandbox.now <= start + limit; ) {
       if ((this.failureInCopy() ?? this.#failureLater()) === undefined)
         return this.#failureOfFinalChecks(first) === undefined;
-      // A player ends a step whose goal holds for only a moment of a hopeless wait, so that must not be missed.
+      // Poll often at first, because a player ends a step if its goal holds at any poll within `hopelessWait`.
       const waited = sandbox.now - start;
       sandbox.pass(waited < hopelessWait ? pollInterval : waited < lookAhead ? sampleInterval : minute);
     }

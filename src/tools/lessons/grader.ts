@@ -26,7 +26,7 @@ export interface Unmet extends FailedCondition {
 /** What a learner is told about a step that is not done. */
 export interface Feedback {
   readonly unmet: Unmet;
-  /** They describe the same moment as `unmet`. */
+  /** Why the step is not done, at the same moment as `unmet`. */
   readonly reasons: readonly Reason[];
 }
 
@@ -70,7 +70,7 @@ export class Grader {
     this.goal = new Goal(section, sandbox, this.#safeguard);
   }
 
-  /** A command may change anything. */
+  /** Clears the cached results, because a command may change anything. */
   forgetFindings(): void {
     this.#evaluated = undefined;
     this.#feedback = undefined;
@@ -83,7 +83,7 @@ export class Grader {
     this.#safeguard?.record();
   }
 
-  /** Call it while a command runs, so that the goal is evaluated as soon as that has ended. */
+  /** Call it while a command runs, so that the goal is evaluated as soon as the command has ended. */
   whileBusy(): void {
     this.#evaluated = undefined;
   }
@@ -108,7 +108,7 @@ export class Grader {
     return { ...unmet, ...(commandError !== undefined && { commandError }) };
   }
 
-  /** Describes the present; undefined if the goal is reached. Call it at a prompt. It is slow after each change. */
+  /** Says why the step is not done yet. Call it at a prompt. The first call after a change is slow. */
   feedback(): Feedback | undefined {
     const key = JSON.stringify([this.#step.state, this.#parts.session.swarm.world.now, this.isRefused]);
     if (this.#feedback?.key !== key) {
@@ -132,7 +132,7 @@ export class Grader {
     return [reason, this.#slip()].filter((each) => each !== undefined);
   }
 
-  /** Undefined in a task, where the difference would give the solution away. */
+  /** How the learner's last command differs from the suggested one. Undefined while the solution is hidden. */
   #slip(): Reason | undefined {
     const { section, isSolutionHidden } = this.#step;
     const { ownCommands, isLastChangeOwn } = this.#parts.commands;

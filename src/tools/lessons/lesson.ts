@@ -78,7 +78,7 @@ export type Block = ProseBlock | CommandBlock | ProofBlock | Question;
 export interface Section {
   readonly line: number;
   readonly title: readonly Inline[];
-  /** What the playground shows during it. */
+  /** What the playground shows during the section. */
   readonly view: ViewName;
   /** The main subject, then the subjects drawn beside it. If empty, `view` selects the scene. */
   readonly subjects: readonly DiagramSubject[];
@@ -100,7 +100,7 @@ export interface Section {
 }
 
 export interface WrongAttempt extends CommandBlock {
-  /** The line of the mistake that it must be told. Absent if no `sh mistake` block follows it. */
+  /** The line of the mistake that this attempt must trigger. Absent if no `sh mistake` block follows the attempt. */
   readonly mistakeLine?: number;
 }
 
@@ -117,7 +117,7 @@ export interface Variable {
 }
 
 export interface Step extends Section {
-  /** The seed picks one. Only the first step has any. */
+  /** The possible causes of an exercise, of which the seed picks one. Only the first step has any. */
   readonly causes: readonly Cause[];
   /** Alternative branches, each of which starts from the same state as this step. */
   readonly whatIfs: readonly Section[];

@@ -76,7 +76,7 @@ export function translationProblem(translation: Lesson, original: Lesson, file: 
   return { line: 1, message: `the word "Raft" must occur both here and in ${file}, or in neither` };
 }
 
-/** Whether a translation has something to verify that its original has not: translated output, or proofs. */
+/** Whether a translation must be played too, because it has translated output or proofs of its own. */
 export function needsOwnRun(translation: Lesson): boolean {
   return [...translation.intro, ...sectionsOf(translation).flatMap(blocksOf)].some(
     (block) =>

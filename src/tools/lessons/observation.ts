@@ -1,5 +1,5 @@
-// What a failed `lab expect` has observed, as a sentence for a learner. Scripts rely on its own messages, so those are
-// only English. Errors of Docker and of requests are not translated.
+// Says what a failed `lab expect` has observed, as a sentence for a learner in each language. The command's own
+// messages stay English, because scripts rely on them. Errors of Docker and of requests are not translated.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
@@ -27,7 +27,7 @@ export function observationIn(session: Session): Observation | 'malformed' | und
   const node = nodeOf(condition);
   if (node !== undefined && isInOtherSwarm(session.swarm.world, node))
     return inEachLanguage((t) => t.inOtherSwarm(node));
-  // A copy of the world knows its services only from a manager.
+  // Without a running manager, the copy of the world cannot look up its services.
   if (found === undefined)
     return session.swarm.state() === undefined ? inEachLanguage((t) => t.noManager) : undefined;
   return inEachLanguage((t) => t.observed(condition, session, isNegated) ?? sentence(found));
@@ -37,7 +37,7 @@ function inEachLanguage(text: (t: LessonTexts) => string): Observation {
   return { en: text(lessonTexts.en), zh: text(lessonTexts.zh) };
 }
 
-/** A name at the start keeps its case. */
+/** Adds a full stop, and capitalizes the first word unless it may be a name. */
 function sentence(text: string): string {
   return `${text.replace(/^(?:the|there|no|not|every) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
 }

@@ -89,7 +89,7 @@ function languageOfText(sections: readonly Draft[]): Language {
   return count(/\p{Script=Han}/gu) > count(/[a-z]+/gi) ? 'zh' : 'en';
 }
 
-/** What the playground shows. A section without a `subject` or `view` block has that of its parent. */
+/** What the playground shows. A section without a `subject` or `view` block inherits the picture of its parent. */
 type Picture = Pick<Section, 'view' | 'subjects'>;
 
 /** A section while it is being read. */
@@ -154,7 +154,7 @@ class Parser {
       const [, text] = /^\s*<!--(.*?)-->\s*$/s.exec(token.raw) ?? [];
       if (text === undefined)
         this.fail(line, 'the comment is not closed; end it with `-->` and a line break');
-      blocksOf(section).push({ kind: 'proof', line, commands: this.#commands(text, line) });
+      openBlocksOf(section).push({ kind: 'proof', line, commands: this.#commands(text, line) });
     } else if (token.type === 'list' && token.items.some(({ task }) => task))
       this.#question(section, token, line);
     else if (token.type === 'blockquote' && /^\[!(?:TIP|IMPORTANT)\]/i.test(token.text))
@@ -162,7 +162,7 @@ class Parser {
     else {
       if (token.type === 'list' && /^\s+(?:```|~~~)(?:sh|bash|shell)\b/m.test(token.raw))
         this.fail(line, 'commands inside a list do not run; remove the indentation of the `sh` block');
-      for (const prose of proseOf([token])) blocksOf(section).push({ kind: 'prose', line, prose });
+      for (const prose of proseOf([token])) openBlocksOf(section).push({ kind: 'prose', line, prose });
     }
   }
 
@@ -237,7 +237,7 @@ class Parser {
     )
       this.fail(line, 'the code block is not closed; end it with a line of three backticks');
     const [language = '', ...flags] = (token.lang ?? '').toLowerCase().split(/\s+/);
-    const blocks = blocksOf(section);
+    const blocks = openBlocksOf(section);
     if (language === 'text') {
       const previous = blocks.pop();
       if (previous?.kind !== 'commands' || previous.expected.length > 0)
@@ -284,7 +284,7 @@ class Parser {
     else blocks.push({ kind: 'prose', line, prose: { kind: 'listing', text: token.text } });
   }
 
-  /** The first line belongs to the wrong attempt above it, unless that has its mistake already. */
+  /** Adds an `sh mistake` block. Its first line goes to the preceding wrong attempt, unless that has a mistake. */
   #mistakes(section: Draft, lines: readonly SourceLine[], line: number): void {
     this.#requireStep(section, line, 'a mistake');
     const silent = lines.find(({ comment }) => comment === undefined);
@@ -380,12 +380,12 @@ class Parser {
   }
 }
 
-/** A block whose closing fence is missing swallows the opening fence of the next. */
+/** Whether a block contains the opening fence of the next block, which means that its own closing fence is missing. */
 function hasOpeningFence({ raw, text }: Tokens.Code): boolean {
   return /^\s*```[^`]/.test(raw) && /^```\w/m.test(text);
 }
 
-/** Separates the comment at the end of a command. A `#` inside quotes starts none. */
+/** Separates the comment at the end of a command. A `#` inside quotes does not start a comment. */
 function withComment({ line, text }: SourceLine): SourceLine {
   for (const { index, 0: mark } of text.matchAll(/[ \t]+# +(?=.+$)/g)) {
     const command = text.slice(0, index);
@@ -394,7 +394,7 @@ function withComment({ line, text }: SourceLine): SourceLine {
   return { line, text };
 }
 
-function blocksOf({ before, until, after }: Draft): Block[] {
+function openBlocksOf({ before, until, after }: Draft): Block[] {
   return until.length === 0 ? before : after;
 }
 
@@ -426,7 +426,7 @@ function sectionOf(section: Draft, picture: Picture): Section {
   };
 }
 
-/** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
+/** Builds a cause. Its text is shown only at the end. A proof above its solution runs against the broken swarm. */
 function causeOf(section: Draft, picture: Picture): Cause {
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);

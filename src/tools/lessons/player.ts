@@ -80,12 +80,12 @@ export class LessonPlayer {
     this.autoplay = new Autoplay(this, host);
   }
 
-  /** Each section has a new one. */
+  /** The state of the current section. Each section gets a new object. */
   get step(): StepState {
     return this.#step;
   }
 
-  /** Each section has a new one. */
+  /** The grader of the current section. Each section gets a new object. */
   get grader(): Grader {
     return this.#grader;
   }
@@ -117,7 +117,7 @@ export class LessonPlayer {
   ): Promise<void> {
     this.#trials.triesLaterSteps = isLastStep !== true;
     const { session, terminals, type } = this.#host;
-    // One at a time, because `lab cluster` starts a new history of typed lines.
+    // Run the commands one at a time, because `lab cluster` starts a new history of typed lines.
     for (const { commands, hidden } of commandBlocks(this.lesson.intro))
       for (const command of commands) {
         onCommand?.(command);
@@ -234,19 +234,19 @@ export class LessonPlayer {
   }
 
   /**
-   * The virtual time that should pass after the learner's last line, so that the feedback and the next command meet
-   * its effect, as they would in a real swarm. A lesson about Raft gets none after a `lab` command, because its faults
-   * have to follow each other within an election timeout.
+   * The virtual time that should pass after the learner's last line, so that the feedback and the next command see its
+   * effect, as in a real swarm. In a lesson about Raft, no time passes after a `lab` command, because the lesson's
+   * faults have to follow each other within an election timeout.
    */
   timeToSettle(): number {
     const { lastChange } = this.commands;
-    // A sandbox has no background jobs.
+    // The time is measured in a sandbox, which lacks background jobs, so it would be wrong while any job runs.
     if (lastChange === undefined || !this.#step.isWorking || this.#host.terminals.jobs.areRunning()) return 0;
     if (this.lesson.showsRaft && !/^\s*(?:docker|ssh|systemctl) /.test(lastChange)) return 0;
     return this.goal.timeToSettle();
   }
 
-  /** Advances time, by at most `stepTimeout`, until the typed commands end. @returns whether they have */
+  /** Advances time, by at most `stepTimeout`, until the typed commands end. @returns whether they have ended */
   async finishCommands(): Promise<boolean> {
     const { session, terminals, advance } = this.#host;
     await advance(session.swarm.world.now + stepTimeout, () => terminals.isBusy);

@@ -44,7 +44,7 @@ export interface Reporter {
 /** The most lines of output that a message quotes. */
 const maxQuotedLines = 12;
 
-/** Each has a new session. */
+/** One run of a lesson, in a new session. */
 export class Playthrough {
   /** The virtual time at which each section reached its goal. */
   readonly endTimes: number[] = [];
@@ -102,7 +102,7 @@ export class Playthrough {
     return true;
   }
 
-  /** Its commands must succeed, and the goal must not be reached, at once or by waiting. */
+  /** Checks that the commands of a wrong repair succeed, but do not reach the goal, at once or by waiting. */
   async tryWrongRepair(
     { line, commands, mistakeLine }: WrongAttempt,
     position: Position,
@@ -129,7 +129,7 @@ export class Playthrough {
     }
   }
 
-  /** @param expected the line of the mistake that must be told. Default: none may be */
+  /** @param expected the line of the mistake that must be reported. By default, no mistake may be reported */
   #checkMistake(line: number, what: string, expected?: number): void {
     const found = this.#player.goal.mistake();
     if (found?.isInvalid)
@@ -237,7 +237,7 @@ export class Playthrough {
     return this.#fail(this.#line, message);
   }
 
-  /** A command may fail only if the expected output shows its error. @returns false if one failed otherwise */
+  /** A command may fail only if the expected output shows its error. @returns false after an unexpected failure */
   #verifyOutput(expected: readonly SourceLine[]): boolean {
     const isExpected = (line: number): boolean =>
       expected.some((each) => contains(this.#errorsOf(line), each));
@@ -282,7 +282,7 @@ export class Playthrough {
       this.#fail(block.line, 'the step is done before these commands run');
   }
 
-  /** Doing nothing is one more wrong solution of a task that names some. */
+  /** If a task lists wrong repairs, checks that doing nothing does not solve it either. */
   #checkNeedsSolution(): void {
     const { section, goal, step } = this.#player;
     if (step.isRepair || section.wrongRepairs.length === 0 || !goal.isReachedByWaiting()) return;
@@ -343,7 +343,7 @@ export class Playthrough {
     const { sandbox } = this.#player;
     sandbox.refresh();
     for (const { line, text } of commands) {
-      // Each line is a script of its own. So one that assigns a variable prints it, and later lines begin with that.
+      // Each line runs as a separate script. So a line that assigns a variable prints it, and later lines restore it.
       const [, variable] = /^(\w+)=/.exec(text) ?? [];
       const save =
         variable === undefined ? '' : `\nstatus=$?; declare -p ${variable} 2> /dev/null; exit $status`;

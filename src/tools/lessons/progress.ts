@@ -26,7 +26,7 @@ export interface LessonProgress {
 }
 
 /** The progress that one state of a player stands for. */
-interface Reached extends Omit<LessonProgress, 'finished'> {
+interface PlayerProgress extends Omit<LessonProgress, 'finished'> {
   /** Set once `step` has ended. */
   readonly ended?: { readonly stepCount: number };
 }
@@ -93,7 +93,7 @@ export function progressText({ lessons, tests }: Progress): string {
  * Merges what a player has reached into the progress. Nothing goes back: a lesson that was done stays done, a task
  * that was solved stays solved, and opening an earlier step or seed keeps the later one.
  */
-export function withLesson(progress: Progress, name: string, reached: Reached): Progress {
+export function withLesson(progress: Progress, name: string, reached: PlayerProgress): Progress {
   const before = progress.lessons.get(name) ?? { step: 1, done: false };
   const solved = Object.entries(before.tasks ?? {}).filter(([, result]) => result === 'solved');
   const [seed] = [reached.seed ?? [], before.seed ?? []].flat().sort((a, b) => indexOf(b) - indexOf(a));
@@ -110,7 +110,7 @@ export function withLesson(progress: Progress, name: string, reached: Reached): 
 
 function stepsAfter(
   before: LessonProgress,
-  { step, done, seed, ended }: Reached,
+  { step, done, seed, ended }: PlayerProgress,
 ): Required<Pick<LessonProgress, 'step' | 'finished' | 'done'>> {
   const earlier = before.finished ?? stepsUpTo(before.step - 1);
   if (ended === undefined) return { step: Math.max(step, before.step), finished: earlier, done };
@@ -134,7 +134,7 @@ function stepsUpTo(last: number): number[] {
  * Undefined in a what-if branch.
  * @param lesson the variant that is played with `seed`
  */
-export function progressAt(lesson: Lesson, state: PlayerState, seed: string): Reached | undefined {
+export function progressAt(lesson: Lesson, state: PlayerState, seed: string): PlayerProgress | undefined {
   const { position, phase, showsSolution } = state;
   if (position.whatIf !== undefined) return undefined;
   const [step, stepCount] = [position.step + 1, lesson.steps.length];
@@ -172,7 +172,7 @@ function isPlayable({ items }: FinalTest, course: readonly CourseName[]): boolea
   return items.every((item) => course.some(({ name }) => name === item.name));
 }
 
-/** Merges a test into the stored one with the same items, whose answers count. Other tests keep their answers. */
+/** Merges a test into the stored test with the same items. The stored answers win, and other tests are kept. */
 export function withTest(progress: Progress, test: FinalTest): Progress {
   const idOf = ({ seed, items }: FinalTest): string => [seed, ...items.map(({ name }) => name)].join();
   const stored = progress.tests.findLast((each) => idOf(each) === idOf(test));

@@ -49,15 +49,15 @@ export function reasonFor({ expected, trace }: FailedCondition, copy: Swarm): Re
   return cause && { kind: 'cause', cause };
 }
 
-/** The failures of tasks that have been replaced are no reason, because the service runs now. */
+/** Finds a cause among the named services, or a lost quorum. Ignores replaced tasks, because their service runs now. */
 function troubleAmong(swarm: Swarm, names: readonly string[]): Cause | undefined {
   const causes = [...new Set(names)].map((name) => causeAmong(swarm, [name]));
   return causes.find((cause) => cause !== undefined && cause.kind !== 'replaced') ?? quorumCause(swarm);
 }
 
 /**
- * Notes which services are well, and whether the managers are.
- * @returns a test for whether a later reason is about one of them, and so gives away nothing that is wrong now
+ * Records which services are healthy now, and whether the swarm has a quorum.
+ * @returns a test for whether a later reason is about one of those, and so does not reveal the exercise's cause
  */
 export function newTroubleTest(swarm: Swarm): (reason: Reason) => boolean {
   const hasQuorum = quorumCause(swarm) === undefined;
@@ -79,7 +79,7 @@ export function reasonText(reason: Reason, language: Language): Sentence {
   const catalogue = { en: english, zh: chinese }[language];
   if (reason.kind === 'request') {
     const { line, chain, details = [] } = localize(reason.explanation, catalogue);
-    // The line of a failed request tells its outcome, and that of a route does not.
+    // Add one more sentence. The line of a failed request states its outcome, but the line of a route does not.
     const more = reason.isFailed ? details[0] : chain.at(-1)?.sentence;
     return withCode(catalogue.sentences([line, more ?? []].flat()));
   }

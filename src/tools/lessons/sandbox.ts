@@ -19,7 +19,7 @@ import { type Observation, observationIn } from './observation.ts';
 
 /** What a command has done in the copy. */
 export interface Trace {
-  /** The words of the programs that it has run. */
+  /** The arguments of the programs that the command has run, including their names. */
   readonly words: readonly string[];
   readonly hasRequested: boolean;
   /** The virtual time of the copy at which it has ended. */

@@ -1,4 +1,4 @@
-// The ordinary slips of a student, generated from the commands of a step.
+// Generates typical slips of a student from the commands of a step: a wrong image, a wrong node or a missing flag.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SourceLine } from './lesson.ts';
@@ -63,7 +63,7 @@ function wordsIn(line: string): readonly string[] {
   return line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];
 }
 
-/** Undefined if only a new object helps, as after a missing `--mode`. */
+/** A command that turns the result of the typed line into the intended one. Undefined if none can, as for `--mode`. */
 function repairOf(meant: readonly string[], typedLine: string): string | undefined {
   const typed = wordsIn(typedLine);
   const command = meant.slice(0, 3).join(' ');
@@ -79,7 +79,7 @@ function repairOf(meant: readonly string[], typedLine: string): string | undefin
     if (before === '--constraint') return update('--constraint-rm', wrong, '--constraint-add', right);
     return at === flagsIn(meant).end ? update('--image', right) : undefined;
   }
-  // Two equal flags in a row first differ in their values.
+  // If two equal flags follow each other, the first difference is in the value, so step back to the flag.
   const start = right.startsWith('-') ? at : at - 1;
   const [flag = '', ...value] = meant.slice(start, start + meant.length - typed.length);
   const name = longFlags.get(flag) ?? flag;
@@ -87,8 +87,8 @@ function repairOf(meant: readonly string[], typedLine: string): string | undefin
 }
 
 /**
- * The correction of a wrong node must change only what the slip has changed. So the node is on, has the role that the
- * command expects, and is not the student's own manager, which could not promote itself again.
+ * The machines that a student may name by mistake. The correction must undo only the slip. So each machine is on, has
+ * the role that the command expects, and is not the student's own manager, which could not promote itself again.
  */
 function machinesFor(line: string, swarm: Swarm): readonly string[] {
   const all = swarm.machines.map(({ name }) => name);
@@ -107,7 +107,7 @@ export function mixUps(line: string, names: readonly string[]): readonly string[
     .flatMap((name) => others.map((other) => line.replace(patternOf(name), other)));
 }
 
-/** Where the flags of a command are, and the word after the last. The flags of a container's program are not its own. */
+/** The indexes of a command's own flags, and of the word after them. Flags of the container's program are left out. */
 function flagsIn(words: readonly string[]): { readonly flags: number[]; readonly end: number } {
   const flags: number[] = [];
   let end = words.findIndex((word) => word.startsWith('-'));

@@ -11,7 +11,7 @@ import { LessonPlayer } from './player.ts';
 import { indexOf } from './seeds.ts';
 import { type Slip, slipsOf } from './slips.ts';
 
-/** Where the student plays a lesson. */
+/** The environment in which the simulated student plays a lesson. */
 export interface Desk {
   readonly player: LessonPlayer;
   readonly session: LessonHost['session'];
@@ -44,12 +44,12 @@ export type Finding = {
 type Failure =
   /** The step is not done after the right commands. Without feedback, its question has another answer. */
   | { readonly kind: 'refused'; readonly feedback: Feedback | undefined }
-  /** As `refused`, but the step's own slip has done harm, and the lesson says so. That is no fault of the lesson. */
+  /** Like `refused`, but the step's own slip has done harm, and the lesson says so. The lesson is not at fault. */
   | { readonly kind: 'explained'; readonly feedback: Feedback }
   /** The lesson has demanded a restart after a command, and the student has finished the step without one. */
   | { readonly kind: 'restart'; readonly after: string };
 
-interface Attendance {
+interface PlayResult {
   readonly slips: readonly StepSlip[];
   readonly findings: readonly Finding[];
 }
@@ -58,7 +58,7 @@ interface Attendance {
 const pause = 'lab wait 1m';
 
 /** Plays each step with the slips so far. If the step is refused, retries it with only its own slip, and then with none. */
-export async function playClumsily(open: OpenDesk, seed: string): Promise<Attendance> {
+export async function playClumsily(open: OpenDesk, seed: string): Promise<PlayResult> {
   const random = new Streams(seed, () => {});
   const [slips, findings]: [StepSlip[], Finding[]] = [[], []];
   let desk = await open(0);
@@ -116,7 +116,7 @@ export async function openDesk(lesson: Lesson, seed: string, step: number): Prom
 
 /**
  * One slip, or none if the step allows none. Each kind is as likely as the others.
- * @param prefersRepair it alternates, so that two seeds in a row correct each step in both ways
+ * @param prefersRepair alternates, so that two consecutive seeds correct each step in both ways
  */
 function drawSlip(desk: Desk, random: Streams, prefersRepair: boolean): readonly StepSlip[] {
   const { step } = desk.player.state.position;
@@ -127,7 +127,7 @@ function drawSlip(desk: Desk, random: Streams, prefersRepair: boolean): readonly
   const slip = pick(all.filter((each) => each.kind === kind));
   if (slip === undefined) return [];
   const isNoticedLate = stream.draw(2) === 1;
-  // A step without a goal needs its own commands.
+  // Do not try a repair in a step without a goal, which ends only when its suggested commands have run.
   const mayRepair = slip.repair !== undefined && desk.player.section.until.length > 0;
   return [{ ...slip, step, isNoticedLate, triesRepair: mayRepair && prefersRepair }];
 }

@@ -23,7 +23,7 @@ export class Trials {
     this.#session = session;
   }
 
-  /** Why a goal that was reached has not ended the step; undefined if a command ran since. */
+  /** Why the step has not ended although its goal was reached. Undefined if a command has run since. */
   get refusal(): Unmet | undefined {
     return this.#refusal?.unmet;
   }

@@ -1,4 +1,4 @@
-// What a learner's command changes, and which command takes that back.
+// Classifies a learner's commands: whether they change anything, and which command undoes each.
 
 import { compareStrings } from '../../lab/base/wording.ts';
 
@@ -37,14 +37,14 @@ export function squeezed(command: string): string {
   return command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
 }
 
-/** The words of a command that only looks may come in any order, as in `inspect app --pretty`. */
+/** Compares two commands. The words of a read-only command may come in any order, as in `inspect app --pretty`. */
 export function isSameCommand(typed: string, suggested: string): boolean {
   const sorted = (command: string): string => squeezed(command).split(' ').sort(compareStrings).join(' ');
   const normalized = isHarmless(suggested) ? sorted : squeezed;
   return normalized(typed) === normalized(suggested);
 }
 
-/** Undefined for a list or a pipeline, and if no command is known to take it back. */
+/** The command that undoes a command. Undefined for a list or a pipeline, and if no such command is known. */
 export function undoOf(command: string): string | undefined {
   const line = squeezed(command);
   if (/[;&|]/.test(line.replace(/'[^']*'|"[^"]*"/g, ''))) return undefined;

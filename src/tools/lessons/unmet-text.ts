@@ -69,7 +69,7 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
       found: { kind: 'sentence', text: notRun },
       isInvalid,
     };
-  // With a sentence in its place, the learner does not see the command that had no output.
+  // If the learner sees a sentence in place of the command, "No output" would make no sense.
   const silent =
     expected.comment === undefined && !unmet.isUnreadable
       ? noOutput

@@ -1,5 +1,5 @@
-// The caveats of a report. The short level shows the most important of the notable caveats, and counts those.
-// The full level lists all.
+// Renders the caveats of a report: what a result assumes, or leaves untested. A short report shows the most important
+// of the notable caveats, and counts them. A full report lists all caveats.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOfFailure, type RunFailure } from '../diagnosis/diagnose.ts';
@@ -26,7 +26,7 @@ export function caveatRows(all: readonly Caveat[], hasFailed: boolean): readonly
   ];
 }
 
-/** The guesses about programs on which these failures rest. */
+/** Rows for the assumptions about programs on which these failures depend. */
 export function guessRows(caveats: readonly Caveat[], failures: readonly RunFailure[]): readonly Row[] {
   const ids = failures.map((found) => guessBehind(causeOfFailure(found)));
   return listRows(

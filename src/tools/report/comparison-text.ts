@@ -25,7 +25,7 @@ export function comparisonText(rows: readonly ComparisonRow[], given: TextOption
     columns.map(({ figures, ...column }) => ({ ...column, cells: figures.map((each) => each?.text ?? '-') })),
   );
   const verdicts = [{ heading: 'verdict', cells: rows.map(verdictWord) }, ...untitled];
-  // The names of several settings would leave the later tables no room for their figures.
+  // With several settings, later tables get one joined column, so that there is room for their figures.
   const joined = rows.map((row) => row.values.map(([, value]) => value).join(', '));
   const labels = values.length > 1 ? [{ heading: 'variant', cells: joined }] : values;
 
@@ -37,8 +37,9 @@ export function comparisonText(rows: readonly ComparisonRow[], given: TextOption
       const half = Math.ceil(columns.length / 2);
       return [...tablesOf(first, columns.slice(0, half)), ...tablesOf(labels, columns.slice(half))];
     }
-    const title = wrapped(shown(columns[0]?.group ?? ''), options.columns);
-    const table = fitting ?? tableText([all.map(({ heading }) => shown(heading)), ...bodyOf(all)], options);
+    const title = wrapped(cellText(columns[0]?.group ?? ''), options.columns);
+    const table =
+      fitting ?? tableText([all.map(({ heading }) => cellText(heading)), ...bodyOf(all)], options);
     return [title === '' ? table : `${title}\n${table}`];
   };
   const whole = fittingTable([...values, ...verdicts, ...titled.flat()], options, /* hasTitles */ true);
@@ -55,8 +56,8 @@ function fittingTable(
   { columns: width, paint }: { readonly columns: number; readonly paint: Paint },
   hasTitles: boolean,
 ): string | undefined {
-  const onOneLine = [columns.map(({ heading }) => shown(heading))];
-  const words = columns.map(({ heading }) => shown(heading).split(' '));
+  const onOneLine = [columns.map(({ heading }) => cellText(heading))];
+  const words = columns.map(({ heading }) => cellText(heading).split(' '));
   const onTwoLines = [
     words.map((each) => each.slice(0, -1).join(' ')),
     words.map((each) => each.at(-1) ?? ''),
@@ -74,7 +75,7 @@ function fittingTable(
   return undefined;
 }
 
-/** Each title begins above the first column of its group. If the title before it is in the way, it starts a line. */
+/** Each title begins above the first column of its group. It starts a new line if the previous title is in the way. */
 function titleLines(
   columns: readonly TextColumn[],
   table: readonly (readonly string[])[],
@@ -84,7 +85,7 @@ function titleLines(
   for (const [i, { group }] of columns.entries()) {
     if (group !== undefined && group !== columns[i - 1]?.group) {
       const before = widthOf(lines.at(-1) ?? '') < start ? lines.pop() : undefined;
-      lines.push(padded(before ?? '', start) + shown(group));
+      lines.push(padded(before ?? '', start) + cellText(group));
     }
     start += Math.max(...table.map((row) => widthOf(row[i] ?? ''))) + gap.length;
   }
@@ -92,10 +93,10 @@ function titleLines(
 }
 
 function bodyOf(columns: readonly TextColumn[]): readonly (readonly string[])[] {
-  return (columns[0]?.cells ?? []).map((_, i) => columns.map(({ cells }) => shown(cells[i] ?? '')));
+  return (columns[0]?.cells ?? []).map((_, i) => columns.map(({ cells }) => cellText(cells[i] ?? '')));
 }
 
 /** Passwords are masked before the columns are measured, or the columns would not line up. */
-function shown(text: string): string {
+function cellText(text: string): string {
   return printable(masked(text));
 }

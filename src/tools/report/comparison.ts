@@ -9,10 +9,10 @@ export interface ComparisonRow {
   /** The values that distinguish this row, such as `workers` and `5`. All rows have the same names. */
   readonly values: readonly (readonly [name: string, value: string])[];
   readonly verdict: Verdict;
-  /** Set if nothing was required, so that `held` only means that there is an answer. */
+  /** Set if the test had no requirement, so that `held` only means that it has found an answer. */
   readonly isUnjudged?: boolean;
   readonly failedProperties?: readonly string[];
-  /** A row that could not be tested has none. */
+  /** Empty for a row that could not be tested. */
   readonly figures: readonly Figure[];
 }
 
@@ -24,7 +24,7 @@ export interface Figure {
   /** The length of its bar. Absent for words, and for an outage that did not end. */
   readonly value?: number;
   readonly isEndless?: true;
-  /** The range over the seeds. It has no text if that of the figure includes it. */
+  /** The range over the seeds. It has no `text` if the figure's own text includes the range. */
   readonly spread?: { readonly min: number; readonly max: number; readonly text?: string };
   /** A sentence below the table that explains the heading. */
   readonly legend?: string | undefined;

@@ -169,7 +169,7 @@ function diagnosisOfCause(cause: Cause, title: string, found: RunFailure): Diagn
   };
 }
 
-/** The cause of an outage is read at several moments. Its present tense must be true at the violation. */
+/** Updates a cause with the facts at the time of the violation, so that its present tense is true at that time. */
 function atViolation(cause: Cause, { checked, failure }: RunFailure): Cause {
   const then = checked?.causes.of(failure);
   const noRollback = then && 'service' in then ? then.noRollback : undefined;
@@ -199,7 +199,7 @@ function servicesOf({ run }: CheckedRun, found: RunFailure): readonly string[] {
   return serviceNames(run.session.swarm).filter((name) => names.includes(name));
 }
 
-/** What keeps an outage going in the run without the repairs, if this run has not come so far. */
+/** Says what keeps the outage going without the repairs, if that differs from the cause in the reported run. */
 function unrepairedText({ outage }: RunFailure): string | undefined {
   const { cause, causeWithRepairs, length } = outage ?? {};
   if (!cause || !causeWithRepairs || length?.isOver || isSameCause(cause, causeWithRepairs)) return undefined;
@@ -208,13 +208,13 @@ function unrepairedText({ outage }: RunFailure): string | undefined {
 }
 
 /** The obstacles that would each keep the outage going after a repair of its cause. */
-function furtherTexts({ outage }: RunFailure, said: string): readonly string[] {
+function furtherTexts({ outage }: RunFailure, shownText: string): readonly string[] {
   const lines = (outage?.furtherCauses ?? []).map((cause) => {
     const root = 'service' in cause ? cause.root?.cause : undefined;
     return render(causeText(root ?? cause).line, english);
   });
   return [...new Set(lines)].flatMap((line) =>
-    said.includes(line) ? [] : `There is a further obstacle. ${line}`,
+    shownText.includes(line) ? [] : `There is a further obstacle. ${line}`,
   );
 }
 
@@ -268,7 +268,7 @@ function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
   if (schedule.faults.length > 0) return row('fault', noFaultNeeded);
   if (failure.location !== undefined && isWholeReason(run.failure?.cause)) return [];
   if (faults.total === 0) return row('fault', 'none was injected');
-  // A workload that injects its own faults has no schedule. Only a cause ties them to a failed command or assertion.
+  // A workload that injects its own faults has no schedule. For a failed command, list them only if a cause is known.
   if (failure.location !== undefined && !hasReason(found)) return [];
   const [cause, services] = [causeInRun(found), servicesOf(checked, found)];
   const needless =

@@ -18,11 +18,11 @@ export interface RunFigures {
 }
 
 interface MeasurementColumn {
-  /** Its member in a summary, and in JSON. */
+  /** The column's key in a summary, and in JSON. */
   readonly key: Exclude<keyof MeasurementSummary, 'condition' | 'longestSeed' | 'seeds' | 'notMeasured'>;
-  /** Its heading for a single seed, and so also in CSV. Absent if it needs several. */
+  /** The heading for a single seed, which CSV uses too. Absent if the column needs several seeds. */
   readonly ofOne?: string;
-  /** Its heading for several seeds. Absent if it is shown only for one. */
+  /** The heading for several seeds. Absent if the column is shown only for one seed. */
   readonly ofMany?: string;
   readonly unit?: 's' | '%';
   readonly text: (value: number, summary: MeasurementSummary) => string;
@@ -135,7 +135,7 @@ export function csvVerdict(seed: string, row: Pick<ComparisonRow, 'verdict' | 'f
   ];
 }
 
-/** @param figures those of a single seed */
+/** @param figures the figures of a single seed */
 export function csvCells({ measurements, records }: RunFigures): CsvRow {
   return [
     ...measurements.flatMap((summary) =>

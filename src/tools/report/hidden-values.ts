@@ -1,6 +1,6 @@
-// Prepares a plan for a link. The masks hide in it what they hide in a report. But a plan also has whole files and
-// variables, which no report shows. So their contents go too, whatever they are, and `watchValues` proves on a replay
-// that none is left.
+// Removes private values from a plan (the recorded commands of a run) before it goes into a playground link. The masks
+// of io/hiding/ hide the same values as in a report. But a plan also has whole files and variables, which no report
+// shows. So their contents are replaced too, and `watchValues` checks in a replay that none is left.
 
 import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
 import { withHeredoc } from '../../lab/session/plan/input.ts';
@@ -23,10 +23,10 @@ import { maskedPlan, placeholderOf } from '../io/hiding/masks.ts';
 import { placeholder, secretName } from '../io/hiding/rules.ts';
 import { isPrivateUse, usesIn } from '../project/load/variable-uses.ts';
 
-/** A proxy routes by these, and reports show its routes. */
+/** Variables that configure the routes of a proxy. They are not hidden, because reports show those routes anyway. */
 const routeName = /^(?:TRAEFIK_(?:ENTRYPOINTS|PROVIDERS_(?:DOCKER|SWARM))|VIRTUAL_|CADDY_INGRESS)/;
-/** `x` is what the files of a project have. */
-const emptyOfMeaning = new RegExp(String.raw`^(?:|x|true|false|${placeholder}(?:-\d+)?|\{\{[ .\w]+\}\})$`);
+/** Values that reveal nothing, such as booleans and placeholders. `x` is the stand-in content of a project's files. */
+const harmlessValue = new RegExp(String.raw`^(?:|x|true|false|${placeholder}(?:-\d+)?|\{\{[ .\w]+\}\})$`);
 
 /** A here-document with the rest of its first line, a word, or what ends a command. */
 const token =
@@ -34,10 +34,10 @@ const token =
 
 /** Whether a link may have this value of an environment variable. */
 function isShown(name: string, value: string): boolean {
-  return emptyOfMeaning.test(value) || (routeName.test(name) && !secretName.test(name));
+  return harmlessValue.test(value) || (routeName.test(name) && !secretName.test(name));
 }
 
-/** @param swarm at the end of a replay of the plan, which has also shown its values to the masks */
+/** Hides a plan's private values. @param swarm the result of a replay, from which the masks know the values */
 export function withoutValues(given: Plan, { world }: Swarm): Plan {
   const entries = world.journal.flatMap(({ input }) =>
     input.kind === 'command' ? environmentIn(input.body) : [],
@@ -107,11 +107,11 @@ class LineRewriter {
     return isShown(name, value) ? entry : `${name}=${placeholderOf(value)}`;
   }
 
-  /** Of a stack file only the values and comments go, and of any other all but the names of variables. */
+  /** Removes private values and comments from a stack file. Any other file keeps only the names of variables. */
   #file(text: string): string {
     const stack = stackIn(text);
     if (stack !== undefined) {
-      // The aliases of extension fields are resolved.
+      // Drop the extension fields (`x-`). Their aliases are already resolved.
       const hidden = this.#mapping(new Map([...stack].filter(([key]) => !key.startsWith('x-'))));
       this.#stacks.push(hidden);
       return emitYaml(hidden);
@@ -146,17 +146,17 @@ class LineRewriter {
 
   /** @returns undefined if the entry may stay as it is */
   #environmentValue(name: string, written: string): string | undefined {
-    // An entry without a value gets that of the variable, which is not hidden if docker reads it too.
+    // An entry without a value inherits the shell variable. If docker reads that variable too, it has not been hidden.
     const value = written === '' && this.#isReadByDocker(name) ? `$${name}` : written;
     return isShown(name, value) ? undefined : placeholderOf(value);
   }
 }
 
 function standIn(content: string): string {
-  return emptyOfMeaning.test(content) ? content : placeholderOf(content);
+  return harmlessValue.test(content) ? content : placeholderOf(content);
 }
 
-/** The name of an assignment has to stay outside the quotes. */
+/** Quotes a word, but leaves the name of an assignment outside the quotes. */
 function requoted(word: string): string {
   const [name = ''] = /^\w+=/.exec(word) ?? [];
   return name + quoted(word.slice(name.length));
@@ -167,7 +167,7 @@ function stackIn(text: string): Mapping | undefined {
     const content = readYaml(text);
     return isMapping(content.get('services')) ? content : undefined;
   } catch (error) {
-    // It throws again unless docker would reject the text.
+    // `failureText` rethrows the error unless it is one with which docker rejects a file.
     failureText(error);
     return undefined;
   }
@@ -184,11 +184,11 @@ function environmentIn(command: SwarmTypes['body']): readonly string[] {
 
 /**
  * Returns a function that watches the commands of a session. An imported swarm has lost its values already.
- * @param exposed receives what has a value that no link may have, such as `the secret db_password`
+ * @param exposed receives each object whose value must not be in a link, such as `the secret db_password`
  */
 export function watchValues(exposed: Set<string>): (session: Session) => void {
   const isHidden = (line: string): boolean =>
-    emptyOfMeaning.test(line) || (/^\w+=./.test(line) && isShown(...splitPair(line)));
+    harmlessValue.test(line) || (/^\w+=./.test(line) && isShown(...splitPair(line)));
   const watch = (swarm: Swarm): void => {
     const imported = new Set(
       swarm

@@ -52,7 +52,7 @@ function longestPhaseLines({ seeds, longestSeed }: MeasurementSummary): readonly
     : ['in the longest outage:', ...lines];
 }
 
-/** A start that takes this many seconds or more is worth a line. */
+/** A report mentions the start if the condition took at least this many seconds to become true. */
 const slowStart = 30;
 
 function startLines(seeds: readonly SeedMeasurement[]): readonly string[] {
@@ -81,7 +81,7 @@ export function meanText(mean: number): string {
   return String(Number(mean < 1 ? mean.toPrecision(2) : mean.toFixed(1)));
 }
 
-/** Only none is 0%, and only all is 100%. */
+/** Formats a share as a percentage. It never rounds to 0% or to 100%. */
 export function percentText(share: number): string {
   return `${Number.isInteger(share) ? 100 * share : Math.min(99, Math.max(1, Math.round(100 * share)))}%`;
 }
@@ -147,7 +147,7 @@ function percentileLines(summary: MeasurementSummary): readonly string[] {
   ];
 }
 
-/** The longest outage of each seed that had one: in microseconds if it ended, and the number of the others. */
+/** Each affected seed's longest outage. `times` has those that ended, in microseconds, and `open` counts the others. */
 export function lengthsOf({ seeds }: MeasurementSummary): {
   readonly times: readonly number[];
   readonly open: number;

@@ -16,7 +16,7 @@ import type { Odds, RunFailure, Situation } from '../diagnosis/diagnose.ts';
 import type { OutageLength, WholeOutage } from '../diagnosis/outage.ts';
 import { listRows, onlyAt, type Row, row } from './report.ts';
 
-/** A failure is called rare if at most this share of the other seeds has it. */
+/** A failure is called rare if at most this share of the other seeds fails too. */
 const rareShare = 0.1;
 /** Fewer seeds cannot show that a failure is rare. */
 const minSeedsForRare = 10;
@@ -24,7 +24,7 @@ const maxNames = 3;
 /** In seconds. No wait takes this long with Docker's defaults. */
 const longPhase = 35;
 
-/** The figures of this run come first. */
+/** The rows for the length of the outage, followed by the rows for what happens to data. */
 export function outageRows(found: RunFailure): readonly Row[] {
   return [...(found.outage ? lengthRows(found.outage) : []), ...dataRows(found)];
 }
@@ -50,7 +50,7 @@ function lengthRows(outage: WholeOutage): readonly Row[] {
   ];
 }
 
-/** The wait that a repair has cut short, if its setting makes it take most of an outage without that repair. */
+/** Describes a wait that a repair has cut short, but that would take most of the outage without that repair. */
 export function hiddenPhaseText({
   length: { withRepairs, phases = [], seconds, isOver },
 }: WholeOutage): string | undefined {
@@ -68,7 +68,7 @@ export function hiddenPhaseText({
   return line && `If the fault does not end, for ${line.replace('  ', ' ')}.`;
 }
 
-/** A reader assumes that a failure repeats, so the short level has the odds only if some rerun differs. */
+/** A reader assumes that a failure repeats, so a short report shows the odds only if some rerun differs. */
 export function oddsRows({ odds }: RunFailure): readonly Row[] {
   if (odds === undefined) return [];
   const rows = row('odds', oddsText(odds));
@@ -120,7 +120,7 @@ function notEndedText({ seconds, isEndless }: Pick<OutageLength, 'seconds' | 'is
 function awaitedText({ length: { repair }, cause, furtherCauses }: WholeOutage): string {
   const { machines = [] } = repair ?? {};
   if (machines.length === 0) return 'the faults are repaired';
-  // If the outage waits for no particular manager, the repair has chosen some.
+  // If the outage waits for no particular manager, the repaired managers were an arbitrary choice, so do not name them.
   const absent = cause?.kind === 'no quorum' && !cause.stranded?.machines ? cause.absent : [];
   const isOfAnyMajority = machines.every((name) => absent.some(({ host }) => host === name));
   if (absent.length > 1 && isOfAnyMajority && !furtherCauses?.length)

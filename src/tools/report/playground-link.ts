@@ -23,7 +23,7 @@ export function linkLine(link: PlaygroundLink): string {
   return 'url' in link ? link.url : `There is no link, because ${link.missing}.`;
 }
 
-/** Names the flag `--playground` in a page that has a failure to watch. */
+/** Adds a hint about `--playground` to an HTML report that has a failure to watch, unless that flag was given. */
 export function withLinkHint(report: Report, { html, playground }: LinkFlags): Report {
   const isWatchable = report.entries.some(({ rows }) => rows.some(({ label }) => label === 'watch'));
   if (html === undefined || playground !== undefined || !isWatchable) return report;

@@ -1,4 +1,4 @@
-// Shortens the `replay` of a result for a report. JSON, JUnit and shards keep the whole command.
+// Shortens the command that repeats a run, for a report. JSON, JUnit and shards keep the whole command.
 
 import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
 import { masked } from '../io/hiding/masks.ts';
@@ -27,7 +27,7 @@ export function repeatRow(command: string | undefined): readonly Row[] {
   return codeRow('repeat', command, placeholderNotice(command ?? ''));
 }
 
-/** What stands before a command in which a value will be hidden. Empty for any other command. */
+/** The notice to print before a command in which a value will be masked. Empty for any other command. */
 export function placeholderNotice(command: string): string {
   return masked(command) === command ? '' : 'Replace each "redacted" with the value that you gave:';
 }

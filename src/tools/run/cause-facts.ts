@@ -6,7 +6,7 @@ import { outagesOf } from '../../lab/observe/cause/outages.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 
-/** Whether all that the sentence of a cause says in the present tense is true now. */
+/** Whether everything that the sentence of a cause states in the present tense is true now. */
 export function isCauseTrue(cause: Cause, current: Cause | undefined, swarm: Swarm): boolean {
   if (current === undefined || !equalData(factsOf(cause), factsOf(current))) return false;
   const nodes = swarm.state()?.list('node') ?? [];

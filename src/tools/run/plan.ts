@@ -1,4 +1,5 @@
-// Runs a plan: in an existing session, to compare it with its run, or to find the moment of its violation.
+// Replays a plan (the timed command lines of a recorded run): in an existing session, to compare the replay with the
+// original run, or to find the moment of its violation.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { outageHorizon } from '../../lab/observe/outages/recorder.ts';
@@ -30,8 +31,8 @@ export async function play(plan: Plan, session: Session, terminals: Terminals): 
 }
 
 /**
- * Gives a recorded plan the end and the narration of its source. A recording also has the rest of the last
- * command's microsecond.
+ * Copies the end time and the narration of a source plan to a recording of its replay. The recording's own end would
+ * also include the rest of the last command's microsecond.
  */
 export function withEndOf(source: Plan, given: Plan): Plan {
   const { narration, unrecorded } = source;
@@ -46,7 +47,7 @@ export function withEndOf(source: Plan, given: Plan): Plan {
 }
 
 export interface Replay extends CheckedRun {
-  /** Undefined if it repeats the original run. */
+  /** How the replay differs from the original run. Undefined if it does not. */
   readonly difference: string | undefined;
 }
 
@@ -128,8 +129,8 @@ export interface JudgedPlan {
 const maxCommandTime = 10 * minute;
 
 /**
- * Makes a plan that shows its violation in the playground. A recording ends before its properties get their verdicts,
- * and the playground has no end at which it would give them.
+ * Extends a plan so that it shows its violation in the playground. A recording ends before its properties get their
+ * verdicts, and a run in the playground never ends, so the plan may need a last command that asks for them.
  * @throws ScenarioFailure if a line cannot be typed
  */
 export async function planToVerdict(given: Plan, options: VerdictOptions = {}): Promise<JudgedPlan> {
@@ -194,8 +195,8 @@ export interface PlanWithMoment extends JudgedPlan {
 const maxReadings = 600;
 
 /**
- * As `planToVerdict`. The moment is the last one up to the violation at which the cause is true, or else the first
- * one after it. Without a cause, it is the violation.
+ * Like `planToVerdict`, but also finds the moment to show: the last one up to the violation at which the cause is true,
+ * or else the first one after it. Without a cause, it is the time of the violation.
  *
  * The violation often does not show the cause: a shrunk fault ends just when the limit does, and a report names the
  * cause that took most of the outage, which may last longer than the limit.

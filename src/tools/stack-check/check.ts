@@ -103,12 +103,12 @@ export async function checkStack(
 
 function projectOf(files: readonly StackFile[], given: CheckedProject['settings']): CheckedProject {
   const { setup, ...open } = openProject(files, given, given.cluster);
-  const own = { ...open, setup: { ...setup, lines: [...setup.lines, ...(given.lines ?? [])] } };
-  // The user's addresses may lead through the proxy that is yet to be assumed.
-  const { addresses, ...settings } = own.settings;
-  const described = describeServices({ ...own, settings });
-  const project = withAssumedProxy(own, described);
-  const isDescribed = project === own && addresses === undefined;
+  const withLines = { ...open, setup: { ...setup, lines: [...setup.lines, ...(given.lines ?? [])] } };
+  // Describe the services without the user's addresses first, because those may need a proxy that is not assumed yet.
+  const { addresses, ...settings } = withLines.settings;
+  const described = describeServices({ ...withLines, settings });
+  const project = withAssumedProxy(withLines, described);
+  const isDescribed = project === withLines && addresses === undefined;
   return { ...project, described: isDescribed ? described : describeServices(project) };
 }
 
@@ -119,8 +119,8 @@ async function alsoOnOneMachine(
 ): Promise<Trials> {
   const { cluster, survive, alsoOnOneMachine: isAsked } = settings;
   const smallest = smallestSwarm(several.services, withRepository(settings, files.map(openStack)));
-  const isOpen = cluster === undefined && survive.length === 0 && isOneMachine(smallest);
-  if (isOneMachine(several) || !(isAsked ?? isOpen)) return several;
+  const mayBeOneMachine = cluster === undefined && survive.length === 0 && isOneMachine(smallest);
+  if (isOneMachine(several) || !(isAsked ?? mayBeOneMachine)) return several;
   const single = await trialsOn(projectOf(files, { ...settings, managers: 1, workers: 0, properties: [] }));
   return !isAsked && needsSeveralMachines(several, single)
     ? several

@@ -122,7 +122,7 @@ export type FailOn = Severity | 'caveat';
 export const dataByTrial: unique symbol = Symbol('dataByTrial');
 
 export interface StackResult {
-  /** What the services did with their data, for the judge of a fix. */
+  /** What the services did with their data in each trial. It is used to check whether a fix harms data. */
   readonly [dataByTrial]?: ReadonlyMap<string, readonly DataUse[]>;
   /** The name of the stack, or the names of all stacks. */
   readonly stack: string;

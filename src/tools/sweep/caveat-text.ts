@@ -1,4 +1,4 @@
-// The caveats of a verdict, as every report words them.
+// Formats caveats (caveats.ts) in the same way for every report.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
@@ -23,7 +23,7 @@ export function notableCaveats(caveats: readonly Caveat[] = []): readonly Caveat
 
 const maxSubjects = 12;
 
-/** A line for each caveat of this kind that is not accepted. Caveats that differ only in their subjects share one. */
+/** A line for each caveat of this kind that is not accepted. Caveats that differ only in subject share a line. */
 export function caveatTexts(caveats: readonly Caveat[] | undefined, kind: string): readonly string[] {
   // A caveat that fails the test is printed as the reason of that verdict.
   const own = openCaveats(caveats).filter((each) => each.kind === kind && !each.fails);
@@ -35,7 +35,7 @@ export function caveatTexts(caveats: readonly Caveat[] | undefined, kind: string
   });
 }
 
-/** Equal for caveats that say the same about different machines or services. */
+/** The text of a caveat without its subject. It is equal for the same caveat about different machines or services. */
 export function withoutSubject({ subject = '', text }: Caveat): string {
   return subject.split(',').reduce((rest, name) => rest.replaceAll(name, ''), text);
 }

@@ -1,4 +1,5 @@
-// Caveats: what a verdict rests on, and what no run has shown. Every front end makes them here.
+// Builds the caveats of a verdict for every command. A caveat is an assumption on which the verdict depends, or
+// something that no run has tested.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
@@ -31,7 +32,7 @@ export interface Caveat {
   readonly remedy?: string;
   /** The reason of the entry under `accept:` that lists it. */
   readonly accepted?: string;
-  /** Set if it fails the test, which has not tested what it states. */
+  /** Set if the caveat fails the test, because the test has not checked what it claims. */
   readonly fails?: true | undefined;
 }
 
@@ -40,7 +41,7 @@ export interface WithCaveats {
   readonly caveats?: readonly Caveat[];
 }
 
-/** A member for JSON. */
+/** The `caveats` member of a JSON result, which is left out if there are none. */
 export function caveatsMember(caveats: readonly Caveat[]): WithCaveats {
   return caveats.length === 0 ? {} : { caveats };
 }
@@ -63,7 +64,7 @@ export function caveatsOf(
   guesses: readonly Assumption[] = [],
 ): readonly Caveat[] {
   const { notSimulated = [] } = notSimulatedIn(outcomes);
-  // A node that stays down is no worse than a lost machine, and only chance decides whether a run has that race.
+  // Drop the caveat about a node that registers late if a machine loss was tested, which is at least as bad.
   const triesLosses = properties.some(({ obligations }) =>
     obligations?.some((each) => isMachineLoss(each) && each.isMet),
   );
@@ -99,7 +100,7 @@ function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
   };
 }
 
-/** One for each race whose harmful side no run has taken. A race of a service counts for each service. */
+/** A caveat for each race whose harmful side no run has taken. A race of a service gets a caveat for each service. */
 function raceCaveats(outcomes: Evidence['outcomes']): readonly Caveat[] {
   const sides = outcomes
     .flatMap((outcome) => outcome.races ?? [])

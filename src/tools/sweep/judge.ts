@@ -1,5 +1,5 @@
-// The judge: from the planned runs of a sweep and their outcomes to verdicts, evidence and gaps. It is a pure
-// function, and does not depend on the order of the outcomes.
+// Derives the verdicts, evidence and gaps of a sweep (a set of runs of one test) from its planned runs and their
+// outcomes. `judge` is a pure function, and does not depend on the order of the outcomes.
 //
 // A gap is something that the sweep has not shown. It is either a problem, which keeps the sweep from passing, or a
 // note, which the report lists as a caveat.
@@ -35,7 +35,7 @@ export interface SweepPlan {
 
 export interface Judgement<O extends RunOutcome = RunOutcome> {
   readonly verdict: Verdict;
-  /** One for each planned run that has one, in the order of the plan. */
+  /** The outcomes of the planned runs, in the order of the plan. */
   readonly outcomes: readonly O[];
   readonly failed: readonly O[];
   readonly faults: FaultCounts;
@@ -113,7 +113,7 @@ function furtherNotes(
 function outcomesOfPlan<O extends RunOutcome>({ runs }: SweepPlan, given: readonly O[]): readonly O[] {
   const byRun = new Map<string, O>();
   for (const outcome of given) {
-    // Such a run says nothing about the workload, and counts as missing.
+    // A run that lacked files says nothing about the workload, so it counts as missing.
     if (outcome.lackedFiles) continue;
     const known = byRun.get(outcome.run);
     if (known === undefined || !hasFailed(known)) byRun.set(outcome.run, outcome);
@@ -205,12 +205,12 @@ function mustJudge(outcome: RunOutcome, text: string, plan: SweepPlan): boolean 
 }
 
 function gapOf(property: string, { id, reason, isExcused }: Lack, { isPart }: SweepPlan): RatedGap {
-  const saying = (what: string): Gap => ({
+  const gapWith = (what: string): Gap => ({
     ...(id && { id }),
     subject: property,
     message: `${property}: ${what}`,
   });
-  if (isExcused) return { gap: saying(reason), isProblem: false };
-  if (isPart === true) return { gap: saying(`not tested by these runs alone: ${reason}`), isProblem: false };
-  return { gap: saying(`not tested: ${reason}`), isProblem: true };
+  if (isExcused) return { gap: gapWith(reason), isProblem: false };
+  if (isPart === true) return { gap: gapWith(`not tested by these runs alone: ${reason}`), isProblem: false };
+  return { gap: gapWith(`not tested: ${reason}`), isProblem: true };
 }

@@ -7,7 +7,7 @@ import type { Gap } from './gaps.ts';
 import { isMachineLoss, obligationText } from './obligations.ts';
 import type { PropertyOutcome, RunOutcome } from './outcome.ts';
 
-/** One such reason. `id` is the ID of the caveat that reports it. */
+/** A reason why a property may not have been tested. `id` is the ID of the caveat that reports it. */
 export interface Lack extends Pick<Gap, 'id'> {
   readonly reason: string;
   /** The sweep may pass despite this lack of evidence. */

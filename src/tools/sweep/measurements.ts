@@ -1,4 +1,4 @@
-// What the runs of a sweep together have measured. Lengths are in seconds, as in the lab object.
+// Summarizes the outages that the runs of a sweep have measured. Lengths are in seconds, as in the lab object.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { notMeasuredText } from '../../lab/properties/meter.ts';
@@ -19,7 +19,7 @@ export interface SeedMeasurement extends Omit<FinalMeasurement, 'condition'> {
  * one, in seconds. They are 0 if no seed had one, and `Infinity` for an outage that did not end.
  */
 export interface MeasurementSummary {
-  /** Its text, or the name of its function. */
+  /** The text of the condition, or the name of its function. */
   readonly condition: string;
   /** From 0 to 1: the share of `seeds` that had an outage. */
   readonly share: number;
@@ -36,7 +36,7 @@ export interface MeasurementSummary {
   readonly failedShare?: number;
   /** The seed of the longest outage. Absent if there was none. */
   readonly longestSeed?: string;
-  /** Those with which it was measured. */
+  /** The seeds with which the condition was measured. */
   readonly seeds: readonly SeedMeasurement[];
   /** The seeds with which it could not be measured, and why. Absent if there are none. */
   readonly notMeasured?: readonly { readonly seed: string; readonly problem: string }[];
@@ -83,7 +83,7 @@ function meansOf(
   };
 }
 
-/** One for each condition that no run could measure, as with a misspelled service. A test with one does not pass. */
+/** A gap for each condition that no run could measure, as with a misspelled service. Such a test does not pass. */
 export function unmeasuredIn(runs: readonly MeasuredRun[]): readonly Gap[] {
   return byCondition(runs).flatMap(([first, ...others]) =>
     'problem' in first && others.every((each) => 'problem' in each)

@@ -178,7 +178,7 @@ function workloadVerdict({ workloadFailure, run }: CheckedRun): RunVerdict {
   return { verdict, at, cause, ...(ownMachine !== undefined && { ownMachine }) };
 }
 
-/** If a property was stated several times, the first of these that any statement had counts. */
+/** If a property was stated several times, its exposure is the first in this list that any of the statements had. */
 const exposuresByPriority: readonly Exposure[] = ['exposed', 'missed', 'out of reach'];
 
 interface EndedRun extends Pick<CheckedRun, 'broken' | 'causeOf'> {

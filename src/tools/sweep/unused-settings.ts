@@ -1,4 +1,4 @@
-// The caveats of what had no effect on a run: a fault, a forced race, and the description of an image.
+// Builds caveats for what had no effect on a run: a fault, a forced race, or the description of an image.
 
 import { DescribedImages } from '../../lab/operations/described-images.ts';
 import type { PropertyCaveat } from '../../lab/properties/result.ts';
@@ -8,10 +8,10 @@ import { lacksPart, unusedImages } from '../run/unused-images.ts';
 
 const [unmetRace, lateImage, unusedImage] = ['race-not-met', 'late-image', 'unused-image'];
 
-/** A sweep has these caveats only if all of its runs have them. A search forces a race in only some. */
+/** A sweep has these caveats only if all of its runs have them, because a search forces a race in only some runs. */
 export const unusedSettingIds: readonly string[] = [unmetRace, lateImage, unusedImage];
 
-/** A run without an assertion or a property states nothing, so no caveat fails it. */
+/** Whether a run has an assertion or a property. Without either, it claims nothing, so no caveat fails it. */
 export function hasChecks({ checks, properties }: Session): boolean {
   return checks.assertedAt !== undefined || properties.results.length > 0;
 }

@@ -1,4 +1,4 @@
-// What the checks of a workload leave out, apart from its properties.
+// Builds the caveats about what a workload (a script or scenario) has left unchecked. Properties have their own.
 
 import { listOf } from '../../lab/base/wording.ts';
 import { isYetToComplete, jobProgress } from '../../lab/observe/converged.ts';
@@ -31,7 +31,7 @@ export function workloadCaveats({
     ...(hasChecks(session) ? servicesThatNeverRan(session) : []),
     ...sessionCaveats(session),
     ...assertionCaveats(session),
-    // A property has this caveat itself.
+    // Report lost data here only without properties, because each property has this caveat itself.
     ...(session.properties.results.length === 0 ? lostData(session) : []),
   ];
   const { uncheckedFaults } = session.faults;
@@ -86,7 +86,7 @@ function assertionCaveats(session: Session): readonly PropertyCaveat[] {
   return caveats;
 }
 
-/** For each service that is up only because the run ends before its containers do. */
+/** A caveat for each service that is up only because the run ends before its containers fail. */
 function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
   const state = swarm.state();
   if (state === undefined) return [];
@@ -97,7 +97,7 @@ function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
     const ended = state
       .tasksOfService(id)
       .filter(({ status }) => status.state === TaskState.Failed || status.state === TaskState.Complete);
-    // The run has seen that it keeps ending.
+    // No caveat is needed if the run has already shown that the service's tasks keep ending.
     if (ended.length >= loopLength) return [];
     return {
       id: 'ends-later',
@@ -108,7 +108,7 @@ function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
   });
 }
 
-/** For each service that a property needs, whose command will end, and which Swarm may not start again. */
+/** A caveat for each service that a property needs, whose command will end, and which Swarm may not start again. */
 function laterExits({ swarm, properties }: Session): readonly PropertyCaveat[] {
   const needing = properties.results.filter((result) => boundsOf(result).atLeast > 0);
   return (swarm.state()?.list('service') ?? []).flatMap(({ spec: { name, mode, task } }) => {
@@ -126,7 +126,7 @@ function laterExits({ swarm, properties }: Session): readonly PropertyCaveat[] {
   });
 }
 
-/** For each job that no property is about, and that ends the run without a node or with nothing but failures. */
+/** A caveat for each job that no property is about, and that ends the run without a node or with only failures. */
 function stuckJobs({ swarm, properties, subjects }: Session): readonly PropertyCaveat[] {
   const state = swarm.state();
   if (state === undefined || properties.results.length === 0) return [];

@@ -35,8 +35,8 @@ export class EverySet implements Strategy<RunOutcome> {
   readonly #blocks: readonly Block[];
   /** For each run of phase 1, whether it belongs to this shard. */
   readonly #isOwn: readonly boolean[];
-  /** The cases so far, by run name. Two sets share a run if a machine of one is yet to join the swarm. */
   readonly #early = new EarlyLines();
+  /** The cases so far, by run name. Two sets share a run if a machine of one is yet to join the swarm. */
   readonly #handedOut = new Map<string, SetCase>();
   /** How many runs are planned for the sets in this shard. */
   readonly planned: number;
@@ -61,12 +61,12 @@ export class EverySet implements Strategy<RunOutcome> {
     this.budget = hasLimits ? shares.length * maxNearMissRuns + 2 * ofOtherShards : 0;
     this.size = 2 * this.planned + this.budget;
     const races = (outcomes: Outcomes): Iterable<string> => this.#raceRepeats(outcomes);
-    const looks = this.#blocks.map(() => nearMissPasses<SetCase>(nearMissSeeds, maxNearMissRuns));
-    const repeats = (looks[0] ?? []).map(
-      (_, look) => (outcomes: Outcomes) =>
+    const passesByBlock = this.#blocks.map(() => nearMissPasses<SetCase>(nearMissSeeds, maxNearMissRuns));
+    const repeats = (passesByBlock[0] ?? []).map(
+      (_, passIndex) => (outcomes: Outcomes) =>
         this.#handOut(
           this.#nearMissCandidates(outcomes).flatMap(
-            (each, block) => looks[block]?.[look]?.(each, outcomes) ?? [],
+            (each, block) => passesByBlock[block]?.[passIndex]?.(each, outcomes) ?? [],
           ),
         ),
     );
@@ -79,7 +79,7 @@ export class EverySet implements Strategy<RunOutcome> {
     return this.#handedOut.get(name);
   }
 
-  /** The line that announces the run's violation, unless an earlier run has had it. */
+  /** The line that announces the run's violation, unless an earlier run has had the same violation. */
   earlyLine(outcome: RunOutcome): string | undefined {
     const chosen = this.caseOf(outcome.run);
     return chosen && this.#early.of(outcome, chosen.seed, outcome.schedule ?? chosen.schedule);

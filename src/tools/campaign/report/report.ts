@@ -196,7 +196,7 @@ function otherViolations(
   return row('also violated', atMost(maxListed, names).join('; '));
 }
 
-/** Only for a whole campaign that has passed. */
+/** Only a complete campaign that has passed has these rows. */
 function coverageRows({ coverage }: CampaignSummary): readonly Row[] {
   return [...row('lost', coverage?.lost), ...listRows('not tried', coverage?.untried ?? [])];
 }

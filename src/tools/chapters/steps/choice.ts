@@ -1,4 +1,4 @@
-// Chooses the events of a chapter that are worth a step.
+// Chooses the events of a chapter that get a step (see step.ts).
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 
@@ -20,7 +20,7 @@ const unlisted: readonly StepEvent['what'][] = [
 /** The number of commands in a chapter whose log entries are followed. */
 const maxEntries = 2;
 
-/** The entry of a run's first command, and in each term the first that is committed without some of the managers. */
+/** The log entry of a run's first command, and each term's first entry that is committed without some managers. */
 export function exampleEntries(events: readonly StepEvent[]): readonly EntryEvent[] {
   const entries = events.filter(isEntryEvent);
   const partial = entries.filter(
@@ -29,7 +29,7 @@ export function exampleEntries(events: readonly StepEvent[]): readonly EntryEven
   return [...entries.slice(0, 1), ...groupsOf(partial, ({ term }) => term).map(([first]) => first)];
 }
 
-/** Replication is shown where it is the subject, is held up, or is one of the `examples`. */
+/** Chooses and groups the events. An entry's replication is shown if it is the topic, is held up, or is an example. */
 export function chosenGroups(
   events: readonly StepEvent[],
   examples: readonly EntryEvent[],
@@ -51,7 +51,7 @@ export function chosenGroups(
   return all.length <= maxGroups ? all : merge(withEntries(examples.slice(1)));
 }
 
-/** An entry on the leader, its copies up to a majority, and its commit. */
+/** The events of one log entry: its append on the leader, its copies up to a majority, and its commit. */
 export function progressOf({ index, term }: EntryEvent, events: readonly StepEvent[]): readonly EntryEvent[] {
   return events
     .filter(isEntryEvent)
@@ -68,12 +68,12 @@ function isHeldUp(entry: Group<EntryEvent>): boolean {
   return first.what !== 'appended' || commit === undefined || commit.at - first.at > second;
 }
 
-/** An update, also a paused one, is about its slots and not about their nodes. */
+/** Whether an update is in progress or paused. The steps then show slots, and leave out the choice of nodes. */
 function isUpdating({ update }: ServiceEvent): boolean {
   return update !== undefined && !update.endsWith('completed');
 }
 
-/** Without log entries. Only the first campaign and the first that wins are shown vote by vote. */
+/** The events that get a step, except those of log entries. Only the first campaign and first win show each vote. */
 function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
   const campaigns = ['asks', 'leads'].flatMap((kind) => events.find(({ what }) => what === kind) ?? []);
   const isDetailed = (candidate: string, term: number): boolean =>
@@ -98,7 +98,7 @@ function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
         );
       case 'leads':
         return !earlyWins.some(({ term }) => term === event.term);
-      // The step of its timeout has said which managers it cannot ask.
+      // Skip the vote request if the step of the timeout has already said which managers the candidate cannot ask.
       case 'asks':
         return (
           isDetailed(event.machine, event.term) &&
@@ -123,17 +123,17 @@ function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
           event,
           (next) => next.what === 'update-started' && next.service === event.service,
         );
-      // A container that exits at once has not waited.
+      // Skip the wait for the health check if the container exits at once.
       case 'checking':
         return !isFollowedBy(
           event,
           (next) => next.what === 'failed' && next.task === event.task && next.image === event.image,
         );
-      // The picture of an election has no tasks.
+      // Skip lost tasks just before an election, because the picture of an election shows no tasks.
       case 'tasks-lost':
         return !isFollowedBy(event, ({ what }) => what === 'no-leader');
       case 'excluded':
-        // The reasons why no node fits share the step that says so.
+        // The reasons why no node fits are shown only together with the step that says that the task is pending.
         if (event.isUnplaced)
           return isFollowedBy(
             event,

@@ -1,4 +1,4 @@
-// The memory that the tasks of each machine need. Slides show it only for a run in which memory gets scarce.
+// Computes the memory that the tasks of each machine need. Slides show it only for a run in which memory gets scarce.
 
 import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { cardName } from '../../../lab/observe/view-model/task-view.ts';
@@ -23,7 +23,7 @@ export function watchMemory(swarm: Swarm): () => boolean {
 }
 
 /**
- * Lists the machines that run. The list is empty for a large swarm, whose cards have no room for it.
+ * Lists the memory use of each running machine. Empty for a large swarm, whose machine cards have no room for it.
  * @param events a task that the kernel has killed in these events still counts, because its need explains the kill
  */
 export function memoryIn(swarm: Swarm, events: readonly StepEvent[]): readonly MachineMemory[] {

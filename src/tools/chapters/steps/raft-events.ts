@@ -108,7 +108,7 @@ interface OpenEntry {
   readonly holders: Set<string>;
 }
 
-/** A single manager copies nothing, so its entries are left out. */
+/** Reports the replication of each docker command's log entry. Skips a single manager, which replicates nothing. */
 export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
   const logEnds = new Map(swarm.managers().map(([host, { raft }]) => [host, lastIndex(raft.log)]));
   const open = new Set<OpenEntry>();

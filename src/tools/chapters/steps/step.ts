@@ -20,13 +20,13 @@ export interface Step {
   readonly event: StepEvent;
   /** The events that are merged into this step, oldest first. The last is `event`. */
   readonly merged: Group<StepEvent>;
-  /** What its picture shows. Empty for all machines. */
+  /** What the step's picture shows. Empty if it shows all machines. */
   readonly subjects: readonly DiagramSubject[];
-  /** The docker commands that have caused its events. Unless `areCause`, they are only the last ones before them. */
+  /** The docker commands that caused the events. If `areCause` is false, they only came just before the events. */
   readonly commands?: { readonly lines: readonly string[]; readonly areCause: boolean };
-  /** The services whose tasks wait for a node at its time. Only a presentation has them. */
+  /** The services whose tasks wait for a node at this time. Set only in a presentation. */
   readonly waiting?: readonly Refusal[];
-  /** Only a presentation has it, and only if memory gets scarce in its run. */
+  /** Set only in a presentation, and only if memory gets scarce in the run. */
   readonly memory?: readonly MachineMemory[];
 }
 
@@ -63,11 +63,11 @@ interface Reach {
 
 interface Timeout extends Reach {
   readonly what: 'timeout';
-  /** There is no leader, and the timeout of no other running manager has expired since the last one won. */
+  /** There is no leader, and this is the first timeout of a running manager since the last election was won. */
   readonly isFirst: boolean;
-  /** It was a candidate already. */
+  /** The manager was already a candidate. */
   readonly isRepeated: boolean;
-  /** The managers that the network reaches again, but its connections do not yet (R-R231). */
+  /** The managers that are reachable again, but to which this manager has not reconnected yet (R-R231). */
   readonly unconnected: readonly string[];
 }
 
@@ -76,14 +76,17 @@ interface EntryProgress extends Reach {
   readonly what: 'appended' | 'copied' | 'committed';
   readonly index: number;
   readonly command: string;
-  /** The name of the object that it changes. */
+  /** The name of the object that the command changes. */
   readonly subject: string;
   readonly holders: number;
   /** At a commit, the manager whose acknowledgement has completed the majority. */
   readonly sender?: string;
 }
 
-/** At the time at which the managers record it, unless only a machine knows it. `update` is the update status of the service at that time. */
+/**
+ * An event of a service. `at` is when the managers record it, unless only a machine knows of it. `update` is the
+ * service's update status at that time.
+ */
 export type ServiceEvent = {
   readonly at: number;
   readonly service: string;
@@ -110,7 +113,7 @@ export type ServiceEvent = {
 );
 
 export interface Exclusion {
-  /** A filter. In place of `ready`, a node that is down or not active has that state. */
+  /** The filter that rejects the machines. In place of `ready`, it is the state of a down or inactive node. */
   readonly reason: FilterName | 'down' | 'drain' | 'pause';
   /** The constraints that these machines do not meet. Empty for another reason. */
   readonly constraints: readonly string[];
@@ -123,7 +126,7 @@ export interface Refusal {
   readonly reasons: readonly Exclusion[];
 }
 
-/** With more machines than these, a card has no room for the reason why it refuses a task, so the sentence gives it. */
+/** In a larger swarm, a machine's card has no room to say why it refuses a task, so the step's sentence says it. */
 export const maxMachinesWithReasons = 8;
 
 interface TaskChange {
@@ -141,14 +144,14 @@ interface TaskChange {
   readonly sharesSlot: boolean;
   /** Whether the service has another image by now. */
   readonly isOutdated: boolean;
-  /** Docker's, or empty. */
+  /** Docker's error message, or empty. */
   readonly error: string;
   readonly isRejected: boolean;
   /** How the scheduler chooses its node. */
   readonly rule: 'global' | 'only node' | 'spread' | 'fewest failures' | 'fewest tasks';
-  /** After a placement with a preference. */
+  /** Set for a placement that follows a spread preference. */
   readonly spread?: Spread | undefined;
-  /** At a placement, what has happened to the machine, which the managers have not marked as down yet. */
+  /** For a placement: the outage of the chosen machine, if the managers have not marked it as down yet. */
   readonly unnoticed?: ReturnType<typeof machineOutage>;
   /** At a start, the machine that is marked as down, but still runs the slot's former task. */
   readonly duplicateOn?: string | undefined;
@@ -202,7 +205,7 @@ export function isOnMajority({ holders, managers }: Pick<EntryEvent, 'holders' |
   return 2 * holders > managers;
 }
 
-/** Characters. A longer note would not fit above the picture. */
+/** In characters. A longer note would not fit above the picture. */
 const maxNote = 200;
 
 /** The text that an event shows in place of a picture. */
@@ -212,7 +215,7 @@ export function printedBy(event: StepEvent): string | undefined {
   return event.what === 'note' && event.text.length > maxNote ? event.text : undefined;
 }
 
-/** The requests that the picture of a step draws. Those with the same path are drawn as one, with their number. */
+/** The requests that the picture of a step draws. Requests with the same path are drawn as one, with a count. */
 export function requestsOf({ event, merged }: Step): readonly RequestTrace[] {
   if (event.what === 'load') return [event.trace, ...event.others];
   const traces = merged.flatMap((each) => (each.what === 'request' ? each.trace : []));

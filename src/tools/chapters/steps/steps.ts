@@ -13,7 +13,7 @@ import { captionSubjects, existingSubjects, subjectsOf } from './subjects.ts';
 
 /** These commands and faults start a part of a run without chapters. */
 const actions: readonly StepEvent['what'][] = ['line', 'timed-out', 'initialized', 'forced', ...faults];
-/** A chapter that ends this long after its last step shows its end too. */
+/** A chapter that ends more than this long after its last step gets a step for its end. */
 const quietEnd = 2 * second;
 
 /**
@@ -29,15 +29,15 @@ export function stepsOf(
   const events = unordered.toSorted(byCause);
   const examples = exampleEntries(events);
   const between = (start: number, end: number) => events.filter(({ at }) => at > start && at <= end);
-  const told = chapters.map((chapter) => {
+  const narrated = chapters.map((chapter) => {
     const [start, end] = [Math.max(from, chapter.from), Math.max(from, chapter.to)];
     return chapterSteps({ ...chapter, from: start, to: end }, between(start, end), events, examples);
   });
-  const untold = partsOf(between(chapters.at(-1)?.to ?? from - 1, to))
+  const unnarrated = partsOf(between(chapters.at(-1)?.to ?? from - 1, to))
     .map((part) => stepsFor(chosenGroups(part, examples)))
     .filter(({ length }) => length > 0);
-  const parts = [...told, ...untold];
-  if (chapters.length === 0) parts[0] = [single({ what: 'start', at: from }, []), ...(parts[0] ?? [])];
+  const parts = [...narrated, ...unnarrated];
+  if (chapters.length === 0) parts[0] = [singleStep({ what: 'start', at: from }, []), ...(parts[0] ?? [])];
   const failures = chapters.flatMap(({ entries }) =>
     entries.flatMap((entry) => (entry.what === 'check' && !entry.held ? entry.text : [])),
   );
@@ -45,7 +45,7 @@ export function stepsOf(
     ...parts.flatMap((steps, chapter) =>
       steps.map((step) => ({ ...step, chapter, subjects: existingSubjects(step, events) })),
     ),
-    { ...single({ what: 'end', at: to, failures }, []), chapter: parts.length - 1 },
+    { ...singleStep({ what: 'end', at: to, failures }, []), chapter: parts.length - 1 },
   ];
   return withCommands(all, events, writes);
 }
@@ -68,13 +68,13 @@ function byCause(a: StepEvent, b: StepEvent): number {
 
 type ChapterStep = Omit<Step, 'chapter'>;
 
-function single(event: StepEvent, subjects: Step['subjects']): ChapterStep {
+function singleStep(event: StepEvent, subjects: Step['subjects']): ChapterStep {
   return { at: event.at, event, merged: [event], subjects };
 }
 
 function stepsFor(groups: readonly Group<StepEvent>[], named?: Step['subjects']): readonly ChapterStep[] {
   const subjects = subjectsOf(groups, named);
-  return groups.map((merged, i) => ({ ...single(lastOf(merged), subjects[i] ?? []), merged }));
+  return groups.map((merged, i) => ({ ...singleStep(lastOf(merged), subjects[i] ?? []), merged }));
 }
 
 function partsOf(events: readonly StepEvent[]): readonly (readonly StepEvent[])[] {
@@ -91,15 +91,15 @@ function partsOf(events: readonly StepEvent[]): readonly (readonly StepEvent[])[
 function chapterSteps(
   { text, zh, from, to, subjects: named, entries = [], logs }: Chapter,
   events: readonly StepEvent[],
-  ofRun: readonly StepEvent[],
+  runEvents: readonly StepEvent[],
   examples: readonly EntryEvent[],
 ): readonly ChapterStep[] {
   // The output of a command that scales a service or changes a role repeats the step of that change.
   const hasChanged = (line: string, end: number): boolean =>
     !entries.some((entry) => entry.what === 'command' && entry.line === line && entry.isRead) &&
     events.some(({ what, at }) => (what === 'scaled' || what === 'role') && at <= end && end - at < second);
-  // The requests of a large swarm are not traced, so only their notes tell of them.
-  const hasTraces = ofRun.some(({ what }) => what === 'request');
+  // The requests of a large swarm are not traced, so their notes are shown instead.
+  const hasTraces = runEvents.some(({ what }) => what === 'request');
   const printed = entries.flatMap((entry) =>
     entry.at > from &&
     ((entry.what === 'result' && (entry.hasFailed || !hasChanged(entry.line, entry.at))) ||
@@ -113,13 +113,13 @@ function chapterSteps(
   const steps = stepsFor(chosenGroups(all, examples, isAboutEntries), named);
   const caption = (what: 'opening' | 'caption', at: number): ChapterStep => {
     const event = { what, at, text, ...(zh !== undefined && { zh }) };
-    return single(event, captionSubjects(event, named, steps, ofRun));
+    return singleStep(event, captionSubjects(event, named, steps, runEvents));
   };
   const last = steps.at(-1);
   if (last === undefined) return [caption('caption', to)];
   const isUnseen = named !== undefined && !steps.some((step) => step.subjects[0]?.kind === named[0]?.kind);
-  // The caption returns only for a picture that no step has shown.
+  // The caption is repeated at the end only if no step has shown the picture that the chapter names.
   const end = caption('caption', to);
-  const quiet = to - last.at > quietEnd ? [single({ what: 'chapter-end', at: to }, end.subjects)] : [];
+  const quiet = to - last.at > quietEnd ? [singleStep({ what: 'chapter-end', at: to }, end.subjects)] : [];
   return [caption('opening', from), ...steps, ...(isUnseen ? [end] : quiet)];
 }

@@ -1,4 +1,4 @@
-// Chooses the pictures of steps and captions.
+// Chooses the subjects of each step and caption: what its picture shows, such as a service or an election.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { type DiagramSubject, viewOf } from '../../../lab/observe/view-model/subject.ts';
@@ -53,7 +53,7 @@ export function subjectsOf(groups: readonly Group<StepEvent>[], named: Subjects 
   });
 }
 
-/** @param earlier the events of the chapter before these @returns none if the events have no picture of their own */
+/** The subjects that a group needs for itself, if any. @param earlier the chapter's events before the group */
 function ownSubjects(group: Group<StepEvent>, earlier: readonly StepEvent[]): Subjects {
   const event = lastOf(group);
   const services = asSubjects(group.flatMap(servicesOf));
@@ -91,9 +91,9 @@ export function captionSubjects(
   { what, text }: { readonly what: 'opening' | 'caption'; readonly text: string },
   named: Subjects | undefined,
   steps: readonly Pick<Step, 'subjects'>[],
-  ofRun: readonly StepEvent[],
+  runEvents: readonly StepEvent[],
 ): Subjects {
-  const known = new Set(ofRun.flatMap(servicesOf));
+  const known = new Set(runEvents.flatMap(servicesOf));
   const mentioned = asSubjects(text.split(/[^\w-]+/).filter((word) => known.has(word)));
   const pictures = steps.map(({ subjects }) =>
     subjects.filter(({ kind }) => kind !== 'entry' && kind !== 'task'),
@@ -112,10 +112,10 @@ export function captionSubjects(
 /** Leaves out the services that are yet to be created. An opening whose main subject is one of them shows all machines. */
 export function existingSubjects(
   { at, event, subjects }: Omit<Step, 'chapter'>,
-  ofRun: readonly StepEvent[],
+  runEvents: readonly StepEvent[],
 ): Subjects {
   const isFuture = ({ name }: DiagramSubject): boolean =>
-    ofRun.find(
+    runEvents.find(
       (each) => (each.what === 'created' || each.what === 'removed') && each.at > at && each.service === name,
     )?.what === 'created';
   const isNew = event.what === 'opening' && subjects.slice(0, 1).some(isFuture);

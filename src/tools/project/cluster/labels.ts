@@ -33,7 +33,7 @@ export function labelsFor(
   counts: ReadonlyMap<string, number>,
   scripted: ScriptedLabels,
 ): ReadonlyMap<string, MachineRequest> {
-  // The labels with the least freedom choose first.
+  // Assign the most constrained labels first.
   const required = requiredLabels(placed).toSorted(
     byDescending(pinsFiles, (label) => isScriptedForRole(label, scripted)),
   );
@@ -125,7 +125,7 @@ class Assignment {
         (machine) => workers.includes(machine),
         // The fewest labels, so that different labels go on different machines.
         (machine) => -this.labelsOn(machine).length,
-        // Of equal machines, the last.
+        // Among equal machines, prefer the last.
         (machine) => eligible.indexOf(machine),
       ),
     );
@@ -149,7 +149,7 @@ function isSamePair(one: Label, other: Label): boolean {
   return one.key === other.key && one.value.toLowerCase() === other.value.toLowerCase();
 }
 
-/** Its service needs a manager or a worker, so all labels of its node must go on such a machine. */
+/** Whether a script adds the label, and a service with it needs a role. Its node must then have that role. */
 function isScriptedForRole(label: Label, scripted: ScriptedLabels): boolean {
   const needsRole = ({ constraints }: Placement): boolean =>
     constraints.some(({ field }) => field === 'role');
@@ -177,7 +177,7 @@ function nodesOf(label: Label, scripted: ScriptedLabels): readonly string[] {
   return scripted.filter(([node, pair]) => node !== '' && pair === pairOf(label)).map(([node]) => node);
 }
 
-/** The node on which a script runs is any manager, and not the one that happens to have its name. */
+/** Whether a command names this machine for the label. The script's own host is skipped: it means any manager. */
 function isNamedBy({ name }: Machine, label: Label, scripted: ScriptedLabels): boolean {
   const named = scripted.filter(([node, , source]) => node !== scriptHost || source === 'fix');
   return nodesOf(label, named).includes(name);
@@ -212,7 +212,7 @@ function requiredLabels(placed: readonly Placement[]): readonly Label[] {
   return [...required.values()];
 }
 
-/** Whether it keeps a service with local files on its machines. A global service has those on every machine. */
+/** Whether the label pins a service with local files to its machines. A global service has files on every machine. */
 function pinsFiles({ services }: Label): boolean {
   return services.some(({ isBound, isSingle, replicas }) => isBound && (replicas !== undefined || isSingle));
 }
@@ -222,7 +222,7 @@ const clusterMachines = 3;
 
 /**
  * The number of machines that one service of a label needs. Members of a cluster are not meant to share one.
- * @param valueCount how many values the key has. Each selects other machines, which spreads a cluster already.
+ * @param valueCount how many values the key has. Different values already spread a cluster over different machines
  */
 function machinesOfPinned(service: Placement, services: readonly Placement[], valueCount: number): number {
   const { isBound, replicas = 1, maxPerMachine, cluster } = service;

@@ -1,4 +1,4 @@
-// What the placement of the services shows about the number of machines.
+// Derives the number of managers and workers of a generated swarm from the placement of its services.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { defaultCluster } from '../../../lab/setup/cluster.ts';
@@ -15,8 +15,8 @@ type StatedSize = Pick<Settings, 'managers' | 'workers' | 'labels'>;
 const maxWorkers = 20;
 
 /**
- * The size of a generated swarm. The settings decide where they say anything.
- * @param stacks their number. One stack says nothing about the machines that other stacks use.
+ * The size of a generated swarm. Numbers in the settings take precedence.
+ * @param stacks the number of stacks. A single stack says nothing about the machines that other stacks use
  */
 export function sizeFor(placed: readonly Demand[], stacks: number, settings: StatedSize): Size {
   const isOnManager = placed.every(isOnAnyManager) || placed.every(isOnNamedManager);
@@ -31,7 +31,7 @@ export function isOneMachine({ managers, workers }: Size): boolean {
   return managers + workers === 1;
 }
 
-/** A label or a host name besides the role chooses among several managers. */
+/** Whether a service needs only the manager role. A further label or host name implies several managers. */
 function isOnAnyManager({ constraints }: Demand): boolean {
   const choices = constraints.filter(({ field }) => field !== 'os' && field !== 'architecture');
   return choices.length > 0 && choices.every((each) => roleOf(each) === 'manager');

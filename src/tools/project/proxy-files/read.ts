@@ -54,7 +54,7 @@ export function readProxyFiles(
     const isOfficial = officialImage.test(image) && !new Map(stack.builds).has(image);
     const input = inputOf(new Map([...builtIn, ...texts]), service, isOfficial);
     const { mistake, ...files } = readSettingsFiles(format, input, targets, names);
-    // An error in the files stops the proxy (a refusal) only if it is sure to read them as they are here.
+    // Report an error in the files as a refusal to start only if the proxy is sure to read exactly these files.
     const readsTheseFiles = isOfficial && copies.length === 0 && hasDefaultStartup(service, format, targets);
     const faultyMount = readsTheseFiles && mistake && mountContaining(mistake.place, mounts);
     const refusal = faultyMount && mistake && { ...mistake, target: faultyMount };

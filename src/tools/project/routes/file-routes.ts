@@ -34,7 +34,7 @@ interface Upstream extends FileRoute {
   /** The position among the proxy's routes, from 1. The lowest that matches applies. */
   readonly order: number;
   readonly services: readonly StackService[];
-  /** Why its hosts are not known, as a clause. */
+  /** Why the route's hosts are not known, as a clause. */
   readonly unknown: string | undefined;
 }
 

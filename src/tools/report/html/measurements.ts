@@ -1,4 +1,4 @@
-// The measurements and records of `swarmlab run --html`.
+// Renders the measurements and records of `swarmlab run --html`.
 
 import type { MeasurementSummary } from '../../sweep/measurements.ts';
 import type { RunFigures } from '../figures.ts';

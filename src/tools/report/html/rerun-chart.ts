@@ -1,4 +1,4 @@
-// Makes a run again and draws its timeline.
+// Repeats a run, and draws its timeline for an HTML report.
 
 import { endOf } from '../../../lab/session/faults/schedule.ts';
 import type { Session } from '../../../lab/session/session.ts';
@@ -10,7 +10,7 @@ import { timeAfterViolation, timelineChart } from './timeline-chart.ts';
 
 /**
  * If the run cannot be repeated, the result says why in place of the chart.
- * @param isWhole whether to draw the run from its start. It may then also be a run that passes
+ * @param isWhole whether to draw the run from its start. A run that passes is then drawn too
  */
 export async function rerunChart(failed: FailedRun, isWhole = false): Promise<Html> {
   try {
@@ -43,7 +43,7 @@ async function chartOf(failed: FailedRun, isWhole: boolean): Promise<Html> {
   return timelineChart(timeline(), { verdict, at, property }, isWhole);
 }
 
-/** A run ends at its violation. This lets the swarm go on, but not past a repair that the run will no longer make. */
+/** Runs the swarm on after its violation, but stops at the next scheduled repair, which would no longer happen. */
 function continueAfter(violatedAt: number, { swarm: { world }, faults }: Session): void {
   const repairs = faults.schedule.faults
     .map((fault) => (faults.beganAt ?? 0) + endOf(fault))

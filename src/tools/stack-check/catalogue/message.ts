@@ -4,7 +4,7 @@ import type { Arguments, CatalogueMessage } from '../../../lab/base/catalogue-me
 import { render } from '../../../lab/explain/catalogue/message.ts';
 import { type Catalogue, english } from './english.ts';
 
-/** `column` gives two lines, so it is no message. */
+/** Leaves out `column`, which returns two lines and so is not a message. */
 type Id = Exclude<keyof Catalogue, 'column'>;
 
 export type Message = CatalogueMessage<Id>;

@@ -1,5 +1,6 @@
-// Chooses the finding that a cell names. A service can have several findings in one kind of trial, such as lost data
-// and lost requests in an update, and only the fix of the finding behind the cell's harm changes that cell.
+// Chooses the finding that a cell of the grid (grid.ts) refers to. A service can have several findings in one kind of
+// trial, such as lost data and lost requests in an update. The cell names the finding that causes its harm, because
+// only that finding's fix changes the cell.
 
 import { byDescending } from '../../../lab/base/order.ts';
 import { type FindingRecord, findingRecords } from '../../project/load/finding-records.ts';

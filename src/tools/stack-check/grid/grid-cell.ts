@@ -1,4 +1,4 @@
-// What the grid says about one address or service under one failure.
+// One cell of the stack check's grid (grid.ts): what happens to one address or service under one failure.
 
 import type { Harm } from '../../../lab/observe/harm.ts';
 import { type FindingName, hasSymptom, type Severity } from '../../project/load/finding-records.ts';
@@ -23,10 +23,10 @@ export interface GridCell {
   readonly isSpan?: true;
   /** Absent without a finding. A service that waits for its machine is down without one. */
   readonly severity?: Severity | 'accepted';
-  /** The service that has the findings. For an address, the one on its route at which it breaks. */
+  /** The service that has the findings. For an address, it is the service on the route at which requests fail. */
   readonly service: string;
   readonly findings: readonly FindingName[];
-  /** The number of the finding that its harm comes from. Absent until the check has ended. */
+  /** The number of the finding that causes the cell's harm. Absent until the check has ended. */
   readonly number?: number;
   /** Why it was not tested, or does not apply. */
   readonly reason?: string;
@@ -63,7 +63,7 @@ export function isLasting(state: CellState | undefined): boolean {
   return state === 'stays down' || state === 'waits for its machine';
 }
 
-/** Worst first. What was not tested is worse than what has held. */
+/** Both lists are ordered worst first. A cell that was not tested ranks as worse than one that has held. */
 const severities = ['error', 'warning', 'accepted', undefined] as const;
 const states: readonly CellState[] = [
   'data is lost',

@@ -1,4 +1,5 @@
-// The addresses and services of a stack check against its failures. It grows with each trial that ends.
+// Builds the grid of a stack check, with a row for each address or service and a column for each failure. The grid
+// grows with each trial (one simulated failure or update) that ends.
 
 import { hasSymptom } from '../../project/load/finding-records.ts';
 import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
@@ -12,7 +13,7 @@ import { type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts'
 import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
 
 export interface Grid {
-  /** The loss of each machine, and a new image: the table of addresses in the report, with the machines apart. */
+  /** The report's table of addresses, but with a column for the loss of each machine, and one for a new image. */
   readonly byMachine: GridTable;
   /** The table of services in the report. */
   readonly byGroup: GridTable;
@@ -25,7 +26,7 @@ export interface GridTable {
 
 export interface Column {
   readonly group: TrialGroup;
-  /** Default: the worst of all. */
+  /** The machine that the trials affect. Default: the worst result of all machines. */
   readonly machine?: string;
 }
 
@@ -41,7 +42,7 @@ export interface GridRow {
 const growingGroups: readonly TrialGroup[] = ['engine restart', 'rebooted'];
 
 export class GridBuilder {
-  /** The result of the trial without a fault. A second setting is the swarm in which findings are repaired. */
+  /** The result of the trial without a fault, by setting. A second setting is a swarm with repaired findings. */
   readonly #deployments = new Map<TrialSetting, TrialResult>();
   readonly #trials: JudgedTrial[] = [];
   readonly #repaired: JudgedTrial[] = [];
@@ -58,7 +59,7 @@ export class GridBuilder {
     return first;
   }
 
-  /** For `onResult`. */
+  /** Adds the result of a trial. Pass it as `onResult` of the check. */
   add(result: TrialResult, setting: TrialSetting): void {
     const deployment = this.#deployments.get(setting) ?? result;
     this.#deployments.set(setting, deployment);
@@ -117,7 +118,7 @@ export class GridBuilder {
     return { ...cell, number, severity: finding.severity, state: explainsHarm ? cell.state : 'violated' };
   }
 
-  /** The trials that measure an address in an update leave proxies and databases alone. Another one updates those. */
+  /** Update trials for an address skip proxies and databases, so add the harm from their own updates. */
   #addressCell(address: string, column: Column, result?: StackResult): GridCell | undefined {
     const measured = this.#measuredCell(address, column, result);
     const known = addressesOf(this.#setting?.settled.services ?? []).find((each) => each.address === address);
@@ -148,7 +149,7 @@ export class GridBuilder {
       within(column, trials).flatMap(({ services }) => services.get(service) ?? []);
     const [own, repaired] = [cellsIn(this.#trials), cellsIn(this.#repaired)];
     const reported = result?.cells.find((cell) => cell.service === service && cell.group === column.group);
-    // A repaired swarm has other machines, or other tasks on them, so it says nothing about the loss of this one.
+    // For a single machine, ignore the trials of a repaired swarm, which has other machines or other tasks on them.
     if (reported === undefined || column.machine !== undefined) return this.#worstSoFar(own, column, result);
     const cell = gridCellOf(reported);
     // The longest outage of a column and its finding may come from different trials. The report may have

@@ -1,4 +1,4 @@
-// One trial as a column of cells. The judges of the report decide each of them.
+// Turns the result of one trial (a simulated failure or update) into cells of the grid, with the checks in ../judge/.
 
 import { hasSymptom } from '../../project/load/finding-records.ts';
 import { isPlainPort } from '../../project/routes/addresses.ts';

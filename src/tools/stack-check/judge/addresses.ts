@@ -1,4 +1,5 @@
-// What the trials of the stack check say about each address.
+// Derives what happens to each address (a URL or published port) from the trials of the stack check. An episode is what
+// happens to one address in one trial, and a hop is the service on its route at which requests fail.
 
 import { distinctBy } from '../../../lab/base/groups.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
@@ -48,7 +49,7 @@ export function addressAnswers(
         .flatMap((result) => {
           const measured = episodeOf(address, result, stuck);
           const seen = measured && isEntryAssumed ? withoutEntry(measured, address, result) : measured;
-          // What a trial has shown does not rest on a guess about host paths.
+          // Prefer an outage that the trial has shown, because it does not depend on a guess about host paths.
           const episode = seen?.isDown ? seen : (tiedEpisode(address, result, services, swarm) ?? seen);
           return episode === undefined || (episode.isDown && result.trial.arrangement) ? [] : episode;
         });
@@ -97,7 +98,7 @@ function lostHop(address: ProjectAddress, { observed }: TrialResult): string | u
   return indispensable(address).find((name) => observed.services.get(name)?.readyImages.length === 0);
 }
 
-/** A failure at an assumed proxy counts only if the project has failed too. */
+/** A failure at a proxy that is only assumed counts only if a service of the project has failed too. */
 function withoutEntry(episode: Episode, address: ProjectAddress, result: TrialResult): Episode {
   if (serviceCalled(episode.hop ?? address.entry, address.route)?.name !== address.entry) return episode;
   const hop = result.trial.group === 'machine lost' ? lostHop(address, result) : address.service;
@@ -106,7 +107,7 @@ function withoutEntry(episode: Episode, address: ProjectAddress, result: TrialRe
     : { ...episode, hop };
 }
 
-/** What the tasks on its route have done, for an address to which requests fail anyway. */
+/** Derives episodes from the tasks on the route, for an address whose requests fail even without a fault. */
 function taskEpisodes(
   address: ProjectAddress,
   group: Cell['group'],
@@ -138,12 +139,12 @@ function portEpisode(
   return isClosed ? { isDown: true, seconds: 0, hop } : undefined;
 }
 
-/** Its files are still there, but may be corrupt or incomplete, so they do not count as kept. */
+/** Whether the service's files are still there, but may be corrupt or incomplete. They then do not count as kept. */
 function endangersData({ findings }: Cell): boolean {
   return hasSymptom(findings, 'endangered data');
 }
 
-/** A proxy on a worker has no routes, so the requests that reach it fail. A single request may miss it. */
+/** An outage for a global proxy that also runs on workers, where it has no routes. One request may miss those tasks. */
 function blindEntry(
   { address, entry }: ProjectAddress,
   services: readonly StackService[],
@@ -159,8 +160,8 @@ function blindEntry(
 }
 
 /**
- * Without a quorum no task is replaced. So an address survives the loss of such a manager only by luck, if the one
- * task of a service that it needs may run there.
+ * Adds an outage for each critical manager whose loss the address has survived only by luck. Without a quorum no task
+ * is replaced, so the address goes down if the only task of a service that it needs runs on that manager.
  */
 function unluckyLosses(
   address: ProjectAddress,
@@ -182,7 +183,7 @@ function unluckyLosses(
   });
 }
 
-/** On one machine, the power cut is the trial of its loss. */
+/** In a swarm of one machine, the power cut is the trial that tests the loss of that machine. */
 function lossOfOnlyMachine(results: readonly TrialResult[], hop: string): readonly Episode[] {
   return results.flatMap(({ trial: { group, touched } }) =>
     group === 'power cut' && touched.length === 1
@@ -191,7 +192,7 @@ function lossOfOnlyMachine(results: readonly TrialResult[], hop: string): readon
   );
 }
 
-/** The simulated file servers never fail. One outside the swarm is only named below the table. */
+/** Adds an outage for each file server that seems to be a machine of the swarm, because simulated ones never fail. */
 function lossOfFileServers(address: ProjectAddress, results: readonly TrialResult[]): readonly Episode[] {
   if (results.every(({ trial }) => trial.group !== 'machine lost')) return [];
   const machines = results.flatMap(({ trial }) => trial.touched);
@@ -200,7 +201,7 @@ function lossOfFileServers(address: ProjectAddress, results: readonly TrialResul
     .map(({ server, hop }) => ({ machine: server, isDown: true, seconds: 0, hop }));
 }
 
-/** Generated machines have other names than the user's. */
+/** Recognises a machine of the swarm by its name, because the generated machines do not have the user's names. */
 const swarmMachineName = /^[^.]*(?:manager|master|worker|swarm)/i;
 
 /** @param stuck the services whose update never ends */
@@ -210,7 +211,7 @@ function episodeOf(
   stuck: readonly string[],
 ): Episode | undefined {
   const [machine] = trial.touched;
-  // The proxy's own addresses have no part in a release.
+  // A release does not update the proxy, so it says nothing about the proxy's own addresses.
   if (trial.isRelease && observed.services.get(address.service)?.update === undefined) return undefined;
   const isStuck = stuck.includes(address.service) && trial.group === 'new image';
   if (!isPlainPort(address)) {
@@ -238,8 +239,8 @@ function episodeOf(
 }
 
 /**
- * The trials give every machine every host path. Without that, a service that needs one stays down with its
- * machine.
+ * An outage for a service that needs a host path which only the lost machine has. The trials cannot show it, because
+ * they give every machine every host path.
  */
 function tiedEpisode(
   address: ProjectAddress,
@@ -255,17 +256,17 @@ function tiedEpisode(
   if (machine === undefined) return undefined;
   const hop = indispensable(address).find((name) => {
     const { storage = [] } = services.find((each) => each.name === name) ?? {};
-    const others = observed.services.get(name)?.machines.filter((each) => each !== machine) ?? [];
+    const otherMachines = observed.services.get(name)?.machines.filter((each) => each !== machine) ?? [];
     return (
-      others.length > 0 &&
-      others.every((each) => storage.some((mount) => !hasMountSource({ swarm }, mount, each)))
+      otherMachines.length > 0 &&
+      otherMachines.every((each) => storage.some((mount) => !hasMountSource({ swarm }, mount, each)))
     );
   });
   return hop === undefined ? undefined : { machine, isDown: true, seconds: 0, hop };
 }
 
 /**
- * An address that fails without a fault must not pass, whatever the reason.
+ * Finds an address that fails without a fault, so that the check cannot pass, whatever the reason.
  * @param explained the services that have another finding in the deployment
  */
 export function failingAddress(

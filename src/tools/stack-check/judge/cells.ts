@@ -67,7 +67,7 @@ function updateEnd(state: UpdateState): NonNullable<Measurements['update']> {
   return state === 'paused' ? 'paused' : 'completed';
 }
 
-/** Only in the trials does every machine have the sources of bind mounts. */
+/** The harm to a service, corrected for bind mounts, whose sources exist on every machine only in the trials. */
 function harmOf(subject: ServiceTrial): Harm | undefined {
   const { service, seen } = subject;
   if (missingPath(subject) === undefined) return seen.harm;

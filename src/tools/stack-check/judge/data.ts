@@ -1,4 +1,4 @@
-// Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
+// Judges data safety: whether a service finds its data wherever it runs, and is its only writer.
 
 import { isDataTarget, isIn, type Storage } from '../../../lab/observe/data/storage.ts';
 import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
@@ -113,7 +113,7 @@ function leavesEveryMountBehind(subject: ServiceTrial): boolean {
   );
 }
 
-/** A database certainly writes to its data directory, unless something that the check does not read moves it. */
+/** Guesses that data is in the usual directory. That is certain for a database, unless an unread file may move it. */
 function dataDirectoryGuess(service: StackService, path: Text): readonly Guess[] {
   const { profile, spec, storage, hasEnvFile } = service;
   const file = settingsFileOf(profile, spec.task.container);
@@ -134,7 +134,7 @@ function dataDirectoryGuess(service: StackService, path: Text): readonly Guess[]
   return profile.data === undefined && profile.isRebuilt ? dataGuess(service, msg('isDatabase')) : [];
 }
 
-/** One local volume that is used from two machines is two volumes. */
+/** Finds a local volume that is used on several machines, each of which has its own copy. */
 export function splitVolume(subject: Deployed): Violation | undefined {
   const { service, all } = subject;
   const { name, storage, hosts, profile, role } = service;
@@ -192,7 +192,7 @@ export function splitVolume(subject: Deployed): Violation | undefined {
   };
 }
 
-/** Each run of a job is placed anew. */
+/** The machines of a service. A job may use any allowed machine, because each run is placed again. */
 function placesOf({ role, hosts, allowedHosts }: StackService): readonly string[] {
   return role === 'job' ? allowedHosts : hosts;
 }
@@ -224,7 +224,7 @@ function leftBehind(subject: ServiceTrial): Violation | undefined {
   };
 }
 
-/** The reason for a finding about data that stays on a machine, with what it rests on. */
+/** The reason for a finding about data that stays on a machine, with the guesses on which it depends. */
 function localDataReason(subject: Deployed, volume: Storage, why: Message): Reason {
   const { service } = subject;
   const cause = ['volumes', volume.target];
@@ -245,7 +245,7 @@ function localDataReason(subject: Deployed, volume: Storage, why: Message): Reas
   };
 }
 
-/** Services may use one volume only for their logs or caches, and never read each other's files. */
+/** Guesses that services read each other's files in a volume. They might use it only for their logs or caches. */
 function sharedFilesGuess({ service, all }: Deployed, volume: Storage): readonly Guess[] {
   const mounts = [service, ...volumeSharers(service, volume, all)].flatMap(({ storage }) =>
     storage.filter(({ source }) => source === volume.source),
@@ -261,7 +261,7 @@ function twoWriters({ service, trial, seen: { overlap }, all }: ServiceTrial): V
   // A new leader can start a task before the old one has stopped. No stack file prevents that.
   if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;
   const { storage, machines } = overlap;
-  // The bad image is a stand-in, which takes no lock. The trial of a good image shows whether the server does.
+  // Skip a server that locks its files: the simulated bad image takes no lock, so the good image's trial decides.
   if (trial.group === 'bad image' && machines.length === 1 && service.profile.build?.lock) return undefined;
   const guesses = [
     ...exclusiveAccessGuess(service, storage, machines.length > 1),
@@ -293,8 +293,9 @@ function hasKnownDatabase({ profile }: StackService, { target }: Storage): boole
 }
 
 /**
- * Certain for a known server that keeps its data in that mount. SQLite's own locks work within a machine, and
- * settings that are not read may name a database server.
+ * Guesses that only one process may use the files. No guess is needed for a known server that keeps its data in that
+ * mount. SQLite needs one if the writers share a machine, where its locks work, or if unread settings may name a
+ * database server.
  */
 function exclusiveAccessGuess(
   service: StackService,

@@ -79,7 +79,7 @@ function fact(name: Fact['name'], services: readonly string[], message: Message)
   return { name, services, text: inEnglish(message), message };
 }
 
-/** No fact without a service. */
+/** A note about these services, or none if the list is empty. */
 export function note(name: Fact['name'], services: readonly string[], text: Message): readonly Fact[] {
   return services.length === 0 ? [] : [fact(name, services, msg('about', list(services, 6), text))];
 }
@@ -103,19 +103,19 @@ function singleReplica(
   };
   const outages = [outage('new image'), outage('machine lost')].filter((text) => text !== false);
   if (outages.length === 0) return [];
-  const able = services.filter(canOverlap).map(({ name }) => name);
-  const whose = able.length === services.length ? '' : list(able, 6);
+  const overlapping = services.filter(canOverlap).map(({ name }) => name);
+  const whose = overlapping.length === services.length ? '' : list(overlapping, 6);
   const needsCheck = !services.filter(canOverlap).every(hasHealthCheck);
   const sentences = [
     msg('oneReplica', outages),
     services.some(({ name }) => down.has(name)) && msg('downAfterBadImage'),
-    able.length === 0 ? msg('cannotOverlap') : msg('startFirstHelps', whose, needsCheck),
+    overlapping.length === 0 ? msg('cannotOverlap') : msg('startFirstHelps', whose, needsCheck),
     msg('askForFindings'),
   ].filter((text) => text !== false);
   return note('one-copy', namesOf(services), msg('fullStopSeparated', sentences));
 }
 
-/** What the size of the swarm costs. */
+/** Notes on the risks of a swarm with only one manager or one machine. */
 export function sizeFacts({ managers, workers, isReal }: Surroundings): readonly Fact[] {
   if (managers > 1) return [];
   if (workers === 0) return [fact('one-machine-swarm', [], msg('oneMachineSwarm'))];

@@ -146,7 +146,7 @@ export function isOnWorkers({ spec }: StackService): boolean {
   );
 }
 
-/** The labels that its constraints require, as `KEY=VALUE`. */
+/** The labels that the constraints of a service require, as `KEY=VALUE`. */
 export function labelsOf({ spec }: StackService): readonly string[] {
   return usableConstraints(spec.task.placement.constraints)
     .filter(({ operator, label }) => operator === '==' && label !== '')
@@ -168,7 +168,7 @@ export function severalMachinesGuesses(subject: Deployed): readonly Guess[] {
   return guesses.length > 0 ? guesses : secondMachineGuesses(subject.all, subject.swarm.settings);
 }
 
-/** Guesses a second machine for a project that fits on one. It takes both settings to say otherwise. */
+/** Guesses a second machine for a project that fits on one. Correcting it needs both `managers` and `workers`. */
 export function secondMachineGuesses(all: readonly StackService[], settings: Settings): readonly Guess[] {
   if (!isOneMachine(smallestSwarm(all, settings))) return [];
   const text = msg('severalMachines');

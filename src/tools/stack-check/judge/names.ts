@@ -1,4 +1,4 @@
-// Violations of the host names that a service connects to: a name does not resolve, or several stacks answer to it.
+// Judges the host names that a service connects to: a name may not resolve, or several stacks may answer to it.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { isStore } from '../../../lab/observe/data/storage.ts';
@@ -53,7 +53,7 @@ interface UsedName extends Pick<Dependency, 'host' | 'cause'> {
   readonly meant: StackService;
 }
 
-/** The first name in its settings that would resolve only under Docker Compose. */
+/** The first host name in a service's settings that is a `container_name`, which only Docker Compose resolves. */
 function usedContainerName(service: StackService, all: readonly StackService[]): UsedName | undefined {
   // The hostname of a container resolves too (R-N11).
   const answersTo = (other: StackService, host: string): boolean =>

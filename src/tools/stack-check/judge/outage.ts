@@ -1,5 +1,5 @@
-// The one standard for outages. Every service is measured alike. What its file asks for decides whether the
-// outage of an update is a finding or a note.
+// Defines how the stack check measures an outage, and how long one may last. Every service is measured in the same way.
+// Its stack file decides whether an outage during an update is a finding or only a note.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import {

@@ -1,5 +1,5 @@
-// Violations between a proxy and a service: no manager to ask, labels that it does not read, networks that it is not
-// on, stale addresses.
+// Judges the link between a proxy and a service: the proxy may have no manager to ask, ignore the service's labels,
+// lack its network, or keep stale addresses.
 
 import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -21,7 +21,7 @@ export const proxyJudges = [needsManager, ignoredLabels, proxyNetwork].map(
   (judge) => (subject: ServiceTrial) => behindAssumedProxy(judge(subject), subject.service, subject.all),
 );
 
-/** What a proxy makes of a service's labels is a guess if the proxy itself is one. */
+/** Adds a guess to a violation if the proxy is only assumed, because the real proxy may read the labels differently. */
 export function behindAssumedProxy(
   violation: Violation | undefined,
   service: StackService,
@@ -37,12 +37,12 @@ export function behindAssumedProxy(
 
 const serviceLabels = ['deploy', 'labels'];
 
-/** A label or a hostname may well select managers. */
+/** Whether a service has a constraint that may select managers. Any label or hostname may, but a platform does not. */
 function isPlaced({ spec }: StackService): boolean {
   return spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
 }
 
-/** The Docker socket of a service that needs that of a manager, and may run anywhere. */
+/** The mount of the Docker socket, if the service needs a manager's socket but may run on any machine. */
 export function unplacedSocket(service: StackService): Storage | undefined {
   const { profile, spec, storage, proxyFiles } = service;
   const settings = [settingsOf(spec.task.container), ...(proxyFiles?.settings ?? [])].join(' ');
@@ -220,7 +220,7 @@ function proxyNetwork({ service, trial }: ServiceTrial): Violation | undefined {
   };
 }
 
-/** Even a service that may be down during its update has to be back afterwards. */
+/** Finds an address that stays down after an update, because its proxy resolved the tasks' IPs only at startup. */
 export function staticUpstream(
   service: StackService,
   addresses: readonly AddressObservation[],
@@ -240,7 +240,7 @@ export function staticUpstream(
   };
 }
 
-/** An update that has an outage anyway is judged for that. */
+/** Finds requests that a proxy sends to stopped tasks. Skips an update that has an outage anyway. */
 export function staleAddresses(
   service: StackService,
   addresses: readonly AddressObservation[],

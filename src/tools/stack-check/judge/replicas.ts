@@ -1,4 +1,4 @@
-// Violations of servers with several replicas. Protocols are not simulated, so they follow from the deployment.
+// Judges servers with several replicas. Replication protocols are not simulated, so this reasons from the deployment.
 
 import { settingsFileOf, settingsOf } from '../../../simulation/model/images/data-directory.ts';
 import { peerOptions } from '../../../simulation/model/images/known-images.ts';
@@ -36,7 +36,7 @@ function divergingReplicas(subject: ServiceTrial): Violation | undefined {
   };
 }
 
-/** What it rests on that the replicas know nothing of each other. Undefined if they do, or need not. */
+/** The guesses needed to conclude that the replicas do not replicate. Undefined if they do, or do not need to. */
 function unrelatedGuesses(subject: ServiceTrial): readonly Guess[] | undefined {
   const { service, all, swarm } = subject;
   const { name, role, profile, spec, hasEnvFile } = service;

@@ -39,7 +39,7 @@ export function volumeAdvice({ name, replicas, profile }: StackService, cause: F
   return msg('mountVolume', replicas > 1, paths, name);
 }
 
-/** Where the finding names what the proxy lacks, general advice on labels would lead away from that. */
+/** Advice for labels that a proxy ignores. It is specific where possible, because general advice could mislead. */
 export function labelAdvice({ routing }: StackService): Message {
   const { refusal, routerMistake, exposure } = routing?.link?.labels ?? {};
   if (refusal !== undefined) return msg('reachEngine');
@@ -50,7 +50,7 @@ export function labelAdvice({ routing }: StackService): Message {
   return msg((routerMistake ?? exposure?.unknownLabel) === undefined ? 'checkLabels' : 'correctLabel');
 }
 
-/** Only files that no service writes can be copied: the copies of others would drift apart. */
+/** Advice for a missing host path. It advises copies only of files that no service writes, which cannot diverge. */
 export function pathAdvice(service: StackService, target: string, all: readonly StackService[]): Message {
   const mount = service.storage.find((each) => each.target === target);
   if (mount !== undefined && (mount.holdsData || volumeSharers(service, mount, all).length > 0))

@@ -41,7 +41,7 @@ export function affectedGroups(finding: Finding, before: StackResult): readonly 
 /** Whether the finding is gone, with evidence: a cell that is no longer tested shows nothing. */
 export function isFixed(finding: Finding, before: StackResult, after: StackResult): boolean {
   if (after.findings.some((other) => isSame(finding, other))) return false;
-  // A new volume turns a missing password into a condition, which an empty volume cannot meet.
+  // Never count a missing variable as fixed. A new volume only turns a missing password into an unmet condition.
   if (finding.name === 'never-comes-up' && finding.cause[0] === 'environment') return false;
   const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after.cells) ?? []);
   const untested = cells.filter((cell) => !wasJudged(cell));
@@ -76,7 +76,7 @@ export function worseCells(
   });
 }
 
-/** Whether the judge of changes finds harm to the data of a service, in a trial that both checks have run. */
+/** Whether the fixes harm the data of a service (see `harmOf`), in a trial that both checks have run. */
 export function harmsData(fullName: string, before: StackResult, after: StackResult): boolean {
   return [...(after[dataByTrial] ?? [])].some(([trial, uses]) => {
     const data = uses.filter(({ service }) => service === fullName);

@@ -1,4 +1,4 @@
-// Takes remedies from the table as changes to a stack file, and adds those that change the file outside its services.
+// Turns the remedies of lab/fixes/ into changes to a stack file, and adds remedies that change more than a service.
 // `remedies.ts` chooses them for each finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
 
 import { fileChanges } from '../../../lab/fixes/forms.ts';
@@ -111,14 +111,14 @@ export function noHealthCheck({ name }: StackService): StackRemedy {
   );
 }
 
-/** It starts from the test as it is written, so that its variables stay. */
+/** Corrects a malformed health test. It starts from the text in the stack file, so that its variables are kept. */
 export function wellFormedTest({ service: { name }, stack }: RemedyContext): Option {
   const written = writtenTest(stack?.contents ?? [], name);
   const value = mistakeIn(written) && correctedTest(written);
   return value !== undefined && fileRemedy([{ at: ['services', name, 'healthcheck', 'test'], value }]);
 }
 
-/** Cluster members get none: DNS hides them from each other until they are healthy. */
+/** Adds a health check. Cluster members get none, because DNS would hide them from each other until it passes. */
 function healthCheck(context: RemedyContext): Option {
   const { service, stack } = context;
   const { profile, role, port } = service;
@@ -142,7 +142,7 @@ export function separateMembers(context: RemedyContext): Option {
   );
 }
 
-/** False for `replicas: ${N}` without a value for N, where the number is a guess. */
+/** Whether a service has exactly one replica. False for `replicas: ${N}` if N is unset, and so only guessed. */
 function hasOneReplica({ service: { name, spec, replicas }, stack }: RemedyContext): boolean {
   const variable = replicasVariable(stack?.contents ?? [], name);
   const isGuessed = stack?.unset.some((each) => each.name === variable) === true;

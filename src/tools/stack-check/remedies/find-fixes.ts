@@ -27,7 +27,7 @@ export interface FixSubject {
 
 /** The number of confirmations after which a service gets no further remedy, and the limit for all. */
 const confirmations = { withRetry: 3, max: 6 };
-/** The most remedies in one chain. */
+/** The most remedies in one chain, in which each further remedy fixes a finding that the previous ones cause. */
 const maxChain = 3;
 
 interface QueuedRemedy {
@@ -39,7 +39,7 @@ interface QueuedRemedy {
 /** The search for the fix of one finding. */
 interface FindingSearch {
   readonly finding: Finding;
-  /** The first is being tried, or is chosen. Undefined until the earlier findings of the service are done. */
+  /** The remedies left. The first is being tried, or is chosen. Undefined until earlier findings are done. */
   queue?: QueuedRemedy[] | undefined;
   /** The result with which the first remedy was chosen. */
   chosenIn?: StackResult | undefined;
@@ -173,7 +173,7 @@ class Search {
         ];
       }),
     );
-    // Further managers are safe only with these pins, so all of them are one fix.
+    // Further managers are safe only if the services that they would let move are pinned, so combine these fixes.
     const isPin = (step: FindingSearch) => fixes.get(step)?.label && this.#isFreed(step.finding.service);
     const parts = [...chosen.filter(isPin), ...chosen.filter((step) => fixes.get(step)?.promotes)];
     const whole = combined(...parts.flatMap((step) => fixes.get(step) ?? []));

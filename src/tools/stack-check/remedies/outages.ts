@@ -47,7 +47,7 @@ export function longerOutages(
   });
 }
 
-/** In the other trials, the time also depends on which machine the task lands on, and on when a leader is elected. */
+/** The trials with repeatable outages. In the others, the time also depends on placement and on elections. */
 const repeatable: readonly TrialGroup[] = ['new image', 'bad image', 'machine drained'];
 
 /** Whether the outage is longer because of the fix, and not by chance or by the wait for a new probe. */

@@ -1,3 +1,5 @@
+// The remedies for findings about proxies: changes to the networks and the routing labels of a service.
+
 import type { Change } from '../../../lab/fixes/change.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
@@ -34,7 +36,7 @@ function networkLabel(context: RemedyContext, link: ProxyLink, network: string):
   );
 }
 
-/** Traefik refuses a service that has labels with both. */
+/** Chooses between `traefik.docker` and `traefik.swarm`, because Traefik refuses a service that has both prefixes. */
 function traefikPrefix({ service: { spec } }: RemedyContext, { labels }: ProxyLink): string {
   const hasOld = [...spec.labels, ...spec.task.container.labels].some(([key]) =>
     /^traefik\.docker\./i.test(key),
@@ -91,7 +93,7 @@ export function labelRemedies(context: RemedyContext): readonly StackRemedy[] {
   return [fileRemedy(changes)];
 }
 
-/** Labels are written as a list or as a mapping. */
+/** Sets a label under `deploy`, in the form that the file uses: a list or a mapping. */
 function setLabel(context: RemedyContext, key: string, value: string): readonly Change[] {
   const at = ['services', context.service.name, 'deploy', 'labels'];
   const labels = written(context, 'labels', 'deploy');

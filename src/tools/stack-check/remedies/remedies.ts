@@ -1,4 +1,4 @@
-// What can be done about each finding: the fixes to try, and the advice if none of them is verified.
+// The table of remedies for each kind of finding: the fixes to try, and the advice if none of them is verified.
 
 import type { Offer, Remedy } from '../../../lab/fixes/remedies.ts';
 import { untagged } from '../../../simulation/model/images/image.ts';

@@ -1,5 +1,5 @@
-// The safety rules that only a spec can decide; lab/explain/future/harm.ts judges what the trials show. They compare
-// the services as deployed with and without the fixes, so they hold for every remedy and every chain.
+// The safety rules for fixes that can be checked on a service's spec. lab/explain/future/harm.ts checks what the trials
+// show. The rules compare a service with and without the fixes, so they cover any combination of remedies.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Mount, ServiceSpec } from '../../../simulation/model/spec.ts';
@@ -45,7 +45,7 @@ function timesOf({ task: { container, restart }, update, rollback }: ServiceSpec
   ].map((time) => time ?? 0);
 }
 
-/** A program may need to run alone although it has no volume, as a scheduler does. No trial shows that. */
+/** Whether a change may run two tasks of a program that must run alone. No trial shows that if it has no volume. */
 function addsWriter(before: StackService, after: StackService): boolean {
   if (toleratesOverlap(before) && toleratesOverlap(after)) return false;
   const overlaps = ({ spec }: StackService): number =>

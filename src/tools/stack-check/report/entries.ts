@@ -66,8 +66,7 @@ export function causeOf({ name, cause, why }: FindingWithFix): unknown {
 }
 
 /**
- * Describes the errors of one cause. An error with a fix stands for them, because mere advice may not suit
- * all.
+ * Describes the errors of one cause. An error that has a fix represents the group, because advice may not suit all.
  */
 export function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
   const first = group.find(({ fix }) => fix !== undefined) ?? group[0];
@@ -127,7 +126,7 @@ export function questionEntry(question: Question<FindingWithFix>, index: number,
   };
 }
 
-/** Only the fix, for findings that have been printed before the search: in full, and as a hint. */
+/** Two entries with only the fix, in full and as a hint, for findings that were printed before the search for fixes. */
 export function fixEntries(group: Group<FindingWithFix>, context: Context): readonly Entry[] {
   const [first] = group;
   const heading = { tag: { text: nameOf(first, context), tone: 'partial' }, title: first.breaks } as const;

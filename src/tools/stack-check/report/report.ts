@@ -63,15 +63,15 @@ const longCell = 60;
 
 /** For a language other than English, pass its catalogue and a result from `localizeResult`. */
 export function stackReport(result: Result, options: ReportOptions, t: Catalogue = english): Report {
-  return fitted({ ...options, result, t }).report;
+  return fittedReport({ ...options, result, t }).report;
 }
 
 /** The findings whose fixes the short level can show, grouped by cause. */
 export function shownCauses(result: Result, options: ReportOptions): readonly Group<FindingWithFix>[] {
-  return fitted({ ...options, result, t: english }).causes;
+  return fittedReport({ ...options, result, t: english }).causes;
 }
 
-function fitted(context: Context): ReturnType<typeof reportWith> {
+function fittedReport(context: Context): ReturnType<typeof reportWith> {
   let detail = mostDetail;
   for (const reduction of reductions) {
     const built = reportWith(detail, context);
@@ -85,7 +85,7 @@ export function lineCount(text: string): number {
   return text.split('\n').length;
 }
 
-/** Leaves out the best rows while long cells make the table too tall. */
+/** The table of addresses. It drops the rows with the best results until the table is short enough. */
 function tableOf({ result, t }: Context): Report['addresses'] {
   const more = (count: number): string => t.seeVerbose(t.andMore(count));
   const downServices = result.cells.filter((cell) => cell.waitsForMachine).map(({ service }) => service);

@@ -18,9 +18,9 @@ import { PollObserver } from './time-bounds.ts';
 export interface AddressObservation extends ProjectAddress {
   /** The longest outage of its requests, with the proxy's poll at the worst moment. */
   readonly failsFor: number;
-  /** The same, for those that a proxy sent to a task that had stopped. */
+  /** Like `failsFor`, but only for the requests that a proxy sent to a task that had stopped. */
   readonly staleFor: number;
-  /** The full name of the service at which the last one broke. */
+  /** The full name of the service at which the last failed request broke. */
   readonly hop: string | undefined;
   readonly lastHop: Hop | undefined;
   /** Requests still failed at the end. */

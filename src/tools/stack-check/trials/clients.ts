@@ -16,7 +16,7 @@ import { sampleInterval } from '../../project/deploy/settle.ts';
 import type { Probe, StackService } from '../../project/services/services.ts';
 import type { RequestStats } from '../result.ts';
 
-/** A service that has been stable for this long gets only one request in this time, until that changes. */
+/** Once a service has been stable for this long, it gets only one request per interval, until it becomes unstable. */
 const idleInterval = 5 * second;
 const maxRequestsPerSample = 20;
 /** Between containers, this port reaches a program wherever it listens. */
@@ -68,7 +68,7 @@ export class Clients {
 
   #sendTo(route: Route | undefined): void {
     this.#turn += 1;
-    // The outage of a service that it needs is judged there, and at their addresses.
+    // Ask only the service itself. An outage of a dependency is judged for that dependency and at the addresses.
     const ping = this.#service.routing?.needs.length ? { http: { ...serverPing } } : {};
     this.#client.send(route === undefined ? [] : [{ ...route, target: { ...route.target, ...ping } }]);
   }

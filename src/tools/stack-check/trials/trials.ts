@@ -29,7 +29,7 @@ export interface Trial {
   readonly leader?: string;
   /** Steps that move tasks before the trial. Such a trial only supplies the outage times of addresses. */
   readonly arrangement?: Trial['steps'];
-  /** It is not judged, and the later trials start from its end. */
+  /** Set if the trial is not judged, and the later trials start from its end. */
   readonly isPreparation?: true;
   /** Only the services that answer addresses are updated, and only those addresses are judged. */
   readonly isRelease?: true;
@@ -92,9 +92,9 @@ function badImageLine(image: string, { stopsIn, hasHealthCheck }: ImageProfile):
   return `lab image ${quoted(image)} --listens-after 1h --stop ${stopsIn} --exit 1 --after ${badImageLifetime}${health}`;
 }
 
-/** Ends the tag of the image that never responds and exits soon. */
+/** The tag suffix of the bad image, which never responds and exits soon. */
 export const badTag = 'swarmlab-bad';
-/** Ends the tag of the image that behaves like the current one. */
+/** The tag suffix of the good image, which behaves like the current one. */
 const goodTag = 'swarmlab-next';
 
 /** The tag starts with the current one, which selects the variant of a well-known image. */
@@ -106,7 +106,7 @@ function nextImage(image: string, suffix: string): string {
 function updateLines(services: readonly StackService[], tag: string): readonly TrialAction[] {
   const lineOf = tag === badTag ? badImageLine : pushLine;
   const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
-  // A stand-in would ignore the lock that the old container holds.
+  // Do not describe the good image of a program that locks its data. A stand-in would ignore the old container's lock.
   const described = images.filter(({ service }) => tag === badTag || dataLockOf(service) === undefined);
   const pushes = new Set(described.map(({ service, image }) => lineOf(image, service.profile)));
   return [
@@ -223,7 +223,7 @@ export function lost(machine: string): Trial {
   };
 }
 
-/** As in a Docker upgrade. Only the way each program exits matters, so one machine per service is enough. */
+/** Restarts engines, as a Docker upgrade does. Only a program's exit matters, so one machine per service is enough. */
 export function engineRestarts(topology: Topology): readonly Trial[] {
   const chosen: string[] = [];
   for (const { hosts } of topology.services.toSorted((a, b) => a.hosts.length - b.hosts.length))

@@ -77,7 +77,7 @@ function keyOf(set: FailureSet): string {
 }
 
 function pairs({ sets, counterexamples, minimalFailures }: PropertyTolerance, search: SearchScope): Content {
-  // A sequence shares its cell with the reverse one.
+  // A sequence of two failures shares its cell with the reverse sequence.
   const results = new Map<string, SetResult[]>();
   for (const result of sets)
     results.set(keyOf(result.set), [...(results.get(keyOf(result.set)) ?? []), result]);

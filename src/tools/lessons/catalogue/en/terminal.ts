@@ -1,4 +1,4 @@
-// The terminal player's own words, in English.
+// English texts of the terminal interface for lessons. The texts of the lessons themselves are in their files.
 
 export const terminal = {
   course: 'How a swarm behaves: a course',

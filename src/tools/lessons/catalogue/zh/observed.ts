@@ -1,4 +1,4 @@
-// What a failed `lab expect` of a goal has observed, in Chinese. Scripts rely on its own message, which is only English.
+// Says in Chinese what a failed `lab expect` has observed. Its own message stays English, because scripts rely on it.
 
 import { countReachedMembers } from '../../../../lab/observe/blockers.ts';
 import { ContainerTracker } from '../../../../lab/observe/running.ts';
@@ -8,7 +8,7 @@ import type { Session } from '../../../../lab/session/session.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 
 /**
- * It reads the world again, and has a sentence for every kind of condition.
+ * Reads the world again, and returns a sentence for any kind of condition.
  * @param isTrue the value of the condition
  */
 export function observed(condition: Condition, session: Session, isTrue: boolean): string {

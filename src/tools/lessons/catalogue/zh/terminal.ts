@@ -1,4 +1,4 @@
-// The terminal player's own words, in Chinese.
+// Chinese texts of the terminal interface for lessons. The texts of the lessons themselves are in their files.
 
 import type { Messages } from '../en/terminal.ts';
 
