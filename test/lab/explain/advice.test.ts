@@ -147,3 +147,14 @@ test.each([
   `);
   expect(all).toBe('1/1\n');
 });
+
+test('of two host ports, an explanation names the one that is in use', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 0
+    docker service create -q --name other -p mode=host,published=443,target=443 nginx > /dev/null
+    docker service create -d --name web -p mode=host,published=80,target=80 -p mode=host,published=443,target=443 nginx
+    sleep 10; lab explain web
+  `);
+  expect(all).toContain('The scheduler finds host port tcp/443 held by other.1 on manager1.');
+  expect(all).toContain('waits for a suitable node (--publish mode=host,published=443)');
+});

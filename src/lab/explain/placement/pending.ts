@@ -9,6 +9,7 @@ import { assert } from '../../../simulation/sim/assert.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { placementFacts } from '../../observe/cause/facts.ts';
+import { busyHostPort } from '../../observe/cause/host-port.ts';
 import { isUnqueued } from '../../observe/cause/obstacles.ts';
 import { isSameSlot } from '../../observe/same-slot.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -237,7 +238,8 @@ function describeBlocker(
       };
     }
     case 'host ports': {
-      const [port = ''] = demandOf(task, view.store).hostPorts;
+      const nodes = rejecting.flatMap(({ nodeId }) => view.scheduler.nodes.get(nodeId) ?? []);
+      const port = busyHostPort(task, nodes) ?? '';
       const holders = rejecting.flatMap(({ nodeId }) => portHolders(record, view, nodeId, port));
       return {
         sentence: msg('hostPortHeld', port, list(holders, 3)),

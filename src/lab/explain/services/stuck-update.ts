@@ -4,6 +4,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { remediesFor } from '../../fixes/remedies.ts';
+import { busyHostPort } from '../../observe/cause/host-port.ts';
 import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
 import { type ChainLink, type Draft, sourceRule } from '../draft.ts';
@@ -85,14 +86,13 @@ function explainDeadlock(
     );
   if (waiting === undefined) return undefined;
   const name = record.taskName(waiting);
-  const port = waiting.endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
-  const text = port === undefined ? '' : `${port.protocol}/${port.publishedPort}`;
+  const port = busyHostPort(waiting, view.scheduler.nodes.values()) ?? '';
   const holdsPort = ({ id, nodeId }: Task) =>
-    view.scheduler.nodes.get(nodeId)?.tasks.get(id)?.hostPorts.includes(text) === true;
+    view.scheduler.nodes.get(nodeId)?.tasks.get(id)?.hostPorts.includes(port) === true;
   if (!state.tasksOfService(service.id).some((old) => isSameSlot(old, waiting) && holdsPort(old)))
     return undefined;
   const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
-    portHolders(record, view, nodeId, text),
+    portHolders(record, view, nodeId, port),
   );
   const pending = record.historyOf('task', waiting.id).at(-1);
   const moment = pending ?? record.last;
@@ -110,8 +110,8 @@ function explainDeadlock(
       ...startLinks,
       linkAt(recorded, 'updater', msg('startFirst', name)),
       {
-        ...linkAt(moment, 'scheduler', msg('hostPortBusy', text, list(holders))),
-        facts: { port: text, holders: holders.length },
+        ...linkAt(moment, 'scheduler', msg('hostPortBusy', port, list(holders))),
+        facts: { port, holders: holders.length },
       },
       ...causesOf(record, pending).slice(-1),
       linkAt(moment, 'updater', msg('oldTaskNeverStops', name)),

@@ -8,6 +8,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Loss, Outage, ServiceCount, StoppedUpdate } from '../cause/cause.ts';
+import { busyHostPort } from '../cause/host-port.ts';
 import { isLostToFault, isPeriodic } from '../cause/losses.ts';
 import { hasFailedByOwnFault, whyNoRollback } from '../cause/no-rollback.ts';
 import { gapOf } from '../cause/obstacles.ts';
@@ -31,23 +32,21 @@ export function nodeWait(scope: ServiceScope, task: Task): LastingWait {
 }
 
 /** The demand that excludes the available nodes. A constraint counts only if no allowed node is available. */
-function placementSetting(scope: ServiceScope, { status, spec, endpoint }: Task): Setting {
-  const { swarm } = scope;
-  const { placement, reservations } = spec;
-  const filters = rejectionsIn(status.err).map(({ filter }) => filter);
+function placementSetting(scope: ServiceScope, task: Task): Setting {
+  const { placement, reservations } = task.spec;
+  const filters = rejectionsIn(task.status.err).map(({ filter }) => filter);
+  const nodes = scope.swarm.leadership()?.reactors?.scheduler.nodes.values() ?? [];
   if (filters.includes('resources')) {
     const { memoryBytes, nanoCpus, generic } = reservations;
     if (generic[0] !== undefined) return { setting: '--generic-resource', value: generic[0].kind };
-    const nodes = [...(swarm.leadership()?.reactors?.scheduler.nodes.values() ?? [])];
-    return nodes.some((node) => node.memoryBytes < memoryBytes)
+    return [...nodes].some((node) => node.memoryBytes < memoryBytes)
       ? { setting: '--reserve-memory', value: formatBytes(memoryBytes) }
       : { setting: '--reserve-cpu', value: String(nanoCpus / 1e9) };
   }
   if (filters.includes('max replicas'))
     return { setting: '--replicas-max-per-node', value: String(placement.maxReplicas) };
-  const port = endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
-  if (filters.includes('host ports') && port)
-    return { setting: '--publish', value: `mode=host,published=${port.publishedPort}` };
+  const port = filters.includes('host ports') ? busyHostPort(task, nodes) : undefined;
+  if (port) return { setting: '--publish', value: `mode=host,published=${port.split('/')[1]}` };
   const isConstrained = filters.includes('constraints') && !filters.includes('platform');
   return isConstrained && hasSpareNode(scope) ? constraintSetting(placement.constraints) : {};
 }
