@@ -78,7 +78,7 @@ export function factText(fact: ErrorFact): string {
     case 'no link setting':
       return '请至少指定链路的一项设置，例如 `--latency 50ms`。';
     case 'no property':
-      return '没有生效的性质。请先用 `lab property` 声明一个。';
+      return '没有生效的属性。请先用 `lab property` 声明一个。';
     case 'no measure':
       return '没有在测量这样的条件。请先运行 `lab measure`。';
     case 'why-not without task':

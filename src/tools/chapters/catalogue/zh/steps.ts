@@ -56,7 +56,7 @@ export const stepTexts: StepTexts = {
   start: '这是开始时的集群。',
   end: '运行到此结束。如果当时发生了别的事呢？',
   failedEnd: '运行失败，到此结束。',
-  violated: (property) => `性质“${property}”被违反。`,
+  violated: (property) => `属性“${property}”被违反。`,
   result: (hasFailed, machine = '') =>
     hasFailed ? `这条命令${machine && `在 ${machine} 上`}失败了。` : '一条命令输出了结果。',
   longNote: '运行输出了这段文字。',
