@@ -285,8 +285,10 @@ export interface UserFile {
 /** The maximum length of a file that can be edited, in characters. */
 export const maxFileLength = 256_000;
 
+/** The OSC code of `clickMark`. */
+export const clickCode = 7700;
 /** Marks a line that a click has typed. It is an escape sequence that terminals do not display. */
-export const clickMark = '\u001b]7700;click\u0007';
+export const clickMark = `\u001b]${clickCode};click\u0007`;
 
 /** What the page draws. Sent about 30 times per second while something changes. */
 export interface Frame {

@@ -40,7 +40,7 @@ interface Subject extends ServiceFacts {
 }
 
 /** The description of a remedy as plain data, which a message catalogue can render in any language. */
-export interface RemedyWords {
+export interface RemedyDescription {
   readonly name: RemedyName;
   /** An imperative clause, such as `give web 2 replicas`. */
   readonly action: string;
@@ -50,13 +50,13 @@ export interface RemedyWords {
   readonly detail?: string;
 }
 
-interface Row extends Omit<RemedyWords, 'name'> {
+interface Row extends Omit<RemedyDescription, 'name'> {
   readonly edit: SpecEdit;
   /** Set if the remedy can have an effect although no setting changes. */
   readonly mayKeepSettings?: true;
 }
 
-export interface Remedy extends Row, RemedyWords {
+export interface Remedy extends Row, RemedyDescription {
   readonly spec: ServiceSpec;
 }
 
@@ -401,7 +401,7 @@ export function remediesFor(spec: ServiceSpec, facts: Partial<ServiceFacts> = {}
   };
 }
 
-export function wordsOf({ name, action, drawback, detail = '' }: Remedy): RemedyWords {
+export function remedyDescription({ name, action, drawback, detail = '' }: Remedy): RemedyDescription {
   return { name, action, ...(drawback !== undefined && { drawback }), detail };
 }
 

@@ -100,10 +100,10 @@ export interface ClusterRequest extends TickOptions {
   readonly content?: SwarmContent;
 }
 
-/** @internal */
 /** The machines of a swarm whose size the user has not chosen. */
 export const defaultCluster = { managers: 3, workers: 3 } as const satisfies ClusterRequest;
 
+/** @internal */
 export const clusterChecks = {
   managers: number,
   workers: number,

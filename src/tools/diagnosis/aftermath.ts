@@ -92,7 +92,7 @@ export function aftermathOf(checked: CheckedRun): Aftermath {
       ...waits.map(({ place }) => `${place?.file}: wait in line ${place?.line}`),
       ...(observations.get(session)?.stalled ?? []),
     ],
-    hasPassingCheck: observations.get(session)?.holdsLater?.() === false,
+    passesOnlyBriefly: observations.get(session)?.holdsLater?.() === false,
   };
 }
 

@@ -2,8 +2,8 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import { isIn } from '../../lab/observe/data/storage.ts';
 import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
+import { isIn } from '../../simulation/model/images/known-images.ts';
 import { inEnglish } from '../project/catalogue/message.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
 import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';

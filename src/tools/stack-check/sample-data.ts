@@ -1,7 +1,6 @@
 // Gives a service data in the replay of a trial. Trials need none, because they follow where its containers keep it.
 
 import { quoted } from '../../lab/base/shell-words.ts';
-import { isIn } from '../../lab/observe/data/storage.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
@@ -10,6 +9,7 @@ import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, parseDuration } from '../../simulation/model/duration.ts';
+import { isIn } from '../../simulation/model/images/known-images.ts';
 import { play } from '../run/plan.ts';
 
 interface DataPlace {

@@ -19,7 +19,7 @@ export interface Aftermath {
   /** The locations of failed commands and timed-out waits, and the updates whose new task fits on no node. */
   readonly failures?: readonly string[];
   /** Set if the check that failed without the change now passes, but fails again once the swarm has settled. */
-  readonly hasPassingCheck?: boolean;
+  readonly passesOnlyBriefly?: boolean;
 }
 
 export type Harm =
@@ -69,7 +69,7 @@ export function harmOf(
       return before && mayLackTasks(after) && missingTasks(before, after);
     }),
     changed.failures?.some((place) => !without.failures?.includes(place)) && { kind: 'failed command' },
-    changed.hasPassingCheck && { kind: 'passing check' },
+    changed.passesOnlyBriefly && { kind: 'passing check' },
   ];
   return harms.flatMap((harm) => harm || []);
 }
@@ -95,8 +95,13 @@ export function harmByChance(before: Standing, after: Standing, uses: readonly D
 }
 
 /** False if a change is harmless in any case. The caller can then skip the comparison run without the change. */
-export function mayBeHarmful({ data, failures = [], hasPassingCheck = false, services }: Aftermath): boolean {
-  if (data.length + failures.length > 0 || hasPassingCheck) return true;
+export function mayBeHarmful({
+  data,
+  failures = [],
+  passesOnlyBriefly = false,
+  services,
+}: Aftermath): boolean {
+  if (data.length + failures.length > 0 || passesOnlyBriefly) return true;
   return services?.().some((each) => mayLackTasks(each) || databasesOf(each) > 1) === true;
 }
 

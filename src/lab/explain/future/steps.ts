@@ -19,7 +19,7 @@ import {
   type RemedyArguments,
   type RemedyName,
   remediesFor,
-  wordsOf,
+  remedyDescription,
 } from '../../fixes/remedies.ts';
 import { observedNeeds } from '../../fixes/values.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
@@ -128,7 +128,7 @@ export function stepFor(record: RunRecord, remedy: Remedy | false, edit?: SpecEd
   if (!service) return undefined;
   return withDrawback(
     remedy,
-    changeService(record, msg('remedy', wordsOf(remedy)), service, edit ?? remedy.edit),
+    changeService(record, msg('remedy', remedyDescription(remedy)), service, edit ?? remedy.edit),
   );
 }
 
@@ -136,7 +136,7 @@ function withDrawback(remedy: Remedy, step: CommandStep): CommandStep {
   if (remedy.drawback === undefined) return step;
   return {
     ...step,
-    note: msg('sentences', [...(step.note ? [step.note] : []), msg('drawback', wordsOf(remedy))]),
+    note: msg('sentences', [...(step.note ? [step.note] : []), msg('drawback', remedyDescription(remedy))]),
   };
 }
 
@@ -172,7 +172,9 @@ export function sendLogin({ spec }: Service, ...flags: readonly string[]): Remed
   const remedy = remediesFor(spec)('registryLogin');
   const update = ['docker service update --with-registry-auth', ...flags, spec.name].join(' ');
   const command = `${loginCommand(spec.task.container.image)} && ${update}`;
-  return remedy ? withDrawback(remedy, { text: msg('remedy', wordsOf(remedy)), command }) : undefined;
+  return remedy
+    ? withDrawback(remedy, { text: msg('remedy', remedyDescription(remedy)), command })
+    : undefined;
 }
 
 /**

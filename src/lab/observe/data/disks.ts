@@ -14,12 +14,11 @@ import {
 } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
-import { isInitialFile } from '../../../simulation/model/images/known-images.ts';
+import { isIn, isInitialFile } from '../../../simulation/model/images/known-images.ts';
 import { backingOf, cleanPath } from '../../../simulation/model/volume-options.ts';
 import { diskContent } from '../../../simulation/sim/disk.ts';
 import type { DataMount } from './mounts.ts';
 import type { DataAccess } from './observer.ts';
-import { isIn } from './storage.ts';
 
 export type DataFate =
   | 'kept'

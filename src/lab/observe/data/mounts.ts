@@ -5,7 +5,7 @@ import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { settingsFileOf, settingsOf } from '../../../simulation/model/images/data-directory.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
-import { peerOptions } from '../../../simulation/model/images/known-images.ts';
+import { isIn, peerOptions } from '../../../simulation/model/images/known-images.ts';
 import { unkeptData, unkeptPath, wholeContainer } from '../../../simulation/model/images/persistence.ts';
 import {
   type ServiceProfile,
@@ -16,7 +16,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { ContainerSpec, Mount, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { servicePrograms } from '../programs.ts';
-import { isIn, type Storage, storageOf } from './storage.ts';
+import { type Storage, storageOf } from './storage.ts';
 
 /** A path in a container whose files a later task may need. */
 export interface DataMount {

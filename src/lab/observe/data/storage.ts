@@ -2,7 +2,7 @@
 
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { ImageProfile } from '../../../simulation/model/images/image-profile.ts';
-import { knownImages } from '../../../simulation/model/images/known-images.ts';
+import { isIn, knownImages } from '../../../simulation/model/images/known-images.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 
@@ -154,9 +154,4 @@ export function isDataTarget(target: string, profile: DataProfile): boolean {
   if (isSettingsFile(target) || target.includes('initdb.d')) return false;
   // Databases and queues have data directories with names such as `log`.
   return (isStore(profile) && !isProxy && !isIn(target, '/var/log')) || !disposableTarget.test(target);
-}
-
-export function isIn(path: string, folder: string): boolean {
-  const whole = folder.replace(/\/+$/, '');
-  return path === whole || path.startsWith(`${whole}/`);
 }

@@ -92,8 +92,9 @@ export function dataDirectories(
   return mayDiffer ? undefined : row.data;
 }
 
+/** Whether a path is a directory, or is below it. */
 export function isIn(path: string, directory: string): boolean {
-  return `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
+  return `${path}/`.startsWith(`${directory.replace(/\/+$/, '')}/`);
 }
 
 const namePatterns = [...knownImages].flatMap(([kind, { names }]) =>

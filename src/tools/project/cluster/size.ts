@@ -54,7 +54,7 @@ function workersNeeded(placed: readonly Demand[], managers: number): number {
   return Math.min(maxWorkers, Math.max(machinesNeeded(anywhere) - managers, machinesNeeded(elsewhere)));
 }
 
-function needsRole({ constraints }: Demand, role: NodeRole): boolean {
+export function needsRole({ constraints }: Pick<Demand, 'constraints'>, role: NodeRole): boolean {
   return constraints.some((each) => roleOf(each) === role);
 }
 

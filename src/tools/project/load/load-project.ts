@@ -1,8 +1,8 @@
 // Loads a project from a stack file, a folder or a `swarmlab.yml`. Every command and test loads projects here.
 
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
-import { isIn } from '../../../lab/observe/data/storage.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { placeholder } from '../../io/hiding/rules.ts';
 import type { Project, StackText } from '../project.ts';
 import { MountedFiles } from '../proxy-files/mounted.ts';

@@ -1,6 +1,6 @@
 // Finds what a proxy mounts among the files of its project.
 
-import { isIn } from '../../../lab/observe/data/storage.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { confined, type FileTree } from '../load/file-tree.ts';
 import { folderOf, type ProjectFolder, withSameEnd } from '../load/folder.ts';
 import { folder as managerFolder } from '../load/stack-file.ts';

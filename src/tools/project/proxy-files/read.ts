@@ -2,12 +2,12 @@
 // to the reader for nginx, Caddy or Traefik. The project loader keeps only the result (see types.ts).
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { isIn } from '../../../lab/observe/data/storage.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
 import { profileOf } from '../../../simulation/model/images/image-profile.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { placeholder } from '../../io/hiding/rules.ts';
 import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';

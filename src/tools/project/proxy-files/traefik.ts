@@ -6,7 +6,7 @@
 
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { parse as parseYaml, YAMLParseError } from 'yaml';
-import { isIn } from '../../../lab/observe/data/storage.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { flagsIn } from '../../../simulation/model/proxy/options.ts';
 import { mainFileMark, traefikOptions } from '../../../simulation/model/proxy/traefik.ts';

@@ -1,9 +1,10 @@
 // Predicts whether a well-known image exits at startup because of a service's settings (a refusal). Only what
 // the stack file states counts as evidence. The rules are in the table of well-known images.
 
-import { isIn, type Storage } from '../../../lab/observe/data/storage.ts';
+import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { isMapping, isSequence, type Mapping, printValue } from '../../../simulation/docker/compose/value.ts';
 import type { ImageProfile } from '../../../simulation/model/images/image-profile.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { refusalsOf, type StartRefusal, startSettings } from '../../../simulation/model/images/refusals.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
 import type { ProxyFiles, SettingsMistake } from '../proxy-files/types.ts';

@@ -1,12 +1,13 @@
 // Judges data safety: whether a service finds its data wherever it runs, and is its only writer.
 
-import { isDataTarget, isIn, type Storage } from '../../../lab/observe/data/storage.ts';
+import { isDataTarget, type Storage } from '../../../lab/observe/data/storage.ts';
 import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
 import {
   holdsEmbeddedDatabase,
   knownDatabasePath,
 } from '../../../simulation/model/images/embedded-database.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import {
   hidingVolume,
   losesNodeName,

@@ -11,7 +11,7 @@ import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { untagged } from '../../../simulation/model/images/image.ts';
 import { stackOf } from '../../../simulation/model/images/service-profile.ts';
-import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
+import { isOneMachine, needsRole, smallestSwarm } from '../../project/cluster/size.ts';
 import type { FindingName } from '../../project/load/finding-records.ts';
 import type { Settings } from '../../project/load/settings.ts';
 import { memoryOf } from '../../project/services/memory.ts';
@@ -135,15 +135,11 @@ export function scopeGuess({ name, scope, isScopeGuessed }: Storage, text?: Mess
 }
 
 export function isOnManagers({ spec }: StackService): boolean {
-  return spec.task.placement.constraints.some((each) =>
-    /node\.role\s*(?:==\s*manager|!=\s*worker)/i.test(each),
-  );
+  return needsRole({ constraints: usableConstraints(spec.task.placement.constraints) }, 'manager');
 }
 
 export function isOnWorkers({ spec }: StackService): boolean {
-  return spec.task.placement.constraints.some((each) =>
-    /node\.role\s*(?:==\s*worker|!=\s*manager)/i.test(each),
-  );
+  return needsRole({ constraints: usableConstraints(spec.task.placement.constraints) }, 'worker');
 }
 
 /** The labels that the constraints of a service require, as `KEY=VALUE`. */

@@ -2,15 +2,16 @@
 // `remedies.ts` chooses them for each finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
 
 import { fileChanges } from '../../../lab/fixes/forms.ts';
-import { type Offer, type Remedy, remediesFor, wordsOf } from '../../../lab/fixes/remedies.ts';
+import { type Offer, type Remedy, remediesFor, remedyDescription } from '../../../lab/fixes/remedies.ts';
 import { usualValues } from '../../../lab/fixes/values.ts';
-import { isIn, isSettingsFile } from '../../../lab/observe/data/storage.ts';
+import { isSettingsFile } from '../../../lab/observe/data/storage.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration } from '../../../simulation/model/duration.ts';
 import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
 import { settingsFileOf } from '../../../simulation/model/images/data-directory.ts';
 import { rowOf } from '../../../simulation/model/images/image-profile.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { requiredPaths } from '../../../simulation/model/images/persistence.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable, writtenTest } from '../../project/load/written.ts';
@@ -59,7 +60,10 @@ export function inFile({ service }: RemedyContext, remedy: Remedy | false): Opti
       ? { ...change, value: String(change.value).replace(/ ?== ?/, ' == ') }
       : change,
   );
-  return fileRemedy(changes, ...(remedy.drawback === undefined ? [] : [msg('drawback', wordsOf(remedy))]));
+  return fileRemedy(
+    changes,
+    ...(remedy.drawback === undefined ? [] : [msg('drawback', remedyDescription(remedy))]),
+  );
 }
 
 /** The MINOR of version 3.MINOR. */

@@ -6,7 +6,7 @@
 
 import type { Group } from '../../../lab/base/groups.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
-import { isIn } from '../../../lab/observe/data/storage.ts';
+import { isIn } from '../../../simulation/model/images/known-images.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';

@@ -1,14 +1,12 @@
 // The terminal's screen: a machine's output, followed by the line being typed. Loaded after the first picture.
 
+import { clickCode } from '../../protocol.ts';
 import '@xterm/xterm/css/xterm.css';
 import { FitAddon } from '@xterm/addon-fit';
 import { type IMarker, type ITheme, Terminal } from '@xterm/xterm';
 import { InputMethod } from './input-method.ts';
 import { breakRows, cellsOf, columnAfter, wrapProse } from './layout.ts';
 import { type Draft, empty } from './line-editor.ts';
-
-/** The OSC code of `clickMark`. */
-const clickCode = 7700;
 
 export interface ScreenOptions {
   readonly onData: (data: string) => void;

@@ -1,10 +1,10 @@
 // English messages for suggested fixes.
 
-import type { RemedyWords } from '../../../fixes/remedies.ts';
+import type { RemedyDescription } from '../../../fixes/remedies.ts';
 
 export const advice = {
-  remedy: ({ action }: RemedyWords) => `${action.charAt(0).toUpperCase()}${action.slice(1)}`,
-  drawback: ({ drawback }: RemedyWords) => `The change ${drawback}.`,
+  remedy: ({ action }: RemedyDescription) => `${action.charAt(0).toUpperCase()}${action.slice(1)}`,
+  drawback: ({ drawback }: RemedyDescription) => `The change ${drawback}.`,
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   waitForBoot: (hosts: string, time: string) => `Wait for ${hosts} to boot, which takes another ${time}.`,
   ifGoneForGood: (host: string, isManager: boolean) =>

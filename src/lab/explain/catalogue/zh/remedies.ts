@@ -1,6 +1,6 @@
 // Chinese translations of the remedies in fixes/remedies.ts. Explanations and the stack check both use them.
 
-import type { RemedyName, RemedyWords } from '../../../fixes/remedies.ts';
+import type { RemedyDescription, RemedyName } from '../../../fixes/remedies.ts';
 import { zh } from './spacing.ts';
 
 type Translation = readonly [action: string, drawback?: string];
@@ -55,6 +55,6 @@ const table: Readonly<Record<RemedyName, (detail: string) => Translation>> = {
   touch: () => ['更新服务'],
 };
 
-export function translated({ name, detail = '' }: RemedyWords): Translation {
+export function translated({ name, detail = '' }: RemedyDescription): Translation {
   return table[name](detail);
 }

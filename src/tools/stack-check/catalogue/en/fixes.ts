@@ -1,7 +1,7 @@
 // English messages for the trade-off and the outcome of a fix.
 
 import { listOf } from '../../../../lab/base/wording.ts';
-import type { RemedyWords } from '../../../../lab/fixes/remedies.ts';
+import type { RemedyDescription } from '../../../../lab/fixes/remedies.ts';
 import { seconds } from '../../report/format.ts';
 import type { TrialGroup } from '../../result.ts';
 
@@ -13,7 +13,7 @@ const endings = {
 };
 
 export const fixes = {
-  drawback: ({ drawback }: RemedyWords) => `it ${drawback}`,
+  drawback: ({ drawback }: RemedyDescription) => `it ${drawback}`,
   moreManagers: (drawback: string) => `it ${drawback}`,
   hangsUnnoticed: () => 'a replica that hangs is no longer replaced',
   filesToManager: () => 'if NODE is a worker, move the files to a manager and label that one',
