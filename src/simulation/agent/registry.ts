@@ -1,6 +1,8 @@
-// The simulated registry. It answers a pull after the image's pull time, or with an error. It has an image
-// for every name that is not known to be missing. A repository that was pushed to has only the pushed images, and so has
-// a registry on one of the machines.
+// The simulated registry. It answers a pull after the image's pull time, or with an error. It has an image for every
+// name that is not known to be missing, with two exceptions that have only the pushed images: a repository that was
+// pushed to, and an "own" registry, which is one that runs on a simulated machine.
+//
+// A scenario can give an image a script (`ImageBehaviour`), which sets its pull time, errors, content and platforms.
 
 import { decodeBase64 } from '../model/encoding/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -44,7 +46,7 @@ export interface RegistryState {
 export interface PushedImage {
   readonly digest: string;
   readonly origin: ImageOrigin;
-  /** It was declared with `lab image`, which says nothing about the other tags of its repository. */
+  /** Set if `lab image` has pushed it. Unlike after a real push, the repository's other tags still exist. */
   readonly isDeclared?: true;
 }
 
@@ -71,15 +73,15 @@ export interface RegistryContext {
   isMachine(name: string): boolean;
 }
 
-/** The state in which an image does not exist until it is pushed. Docker Hub hides missing repositories. */
+/** Returns the state with the image marked as missing until it is pushed. Docker Hub reports that as `denied`. */
 export function withMissing(state: RegistryState, image: string): RegistryState {
   const kind = parseImage(image).domain === 'docker.io' ? 'denied' : 'unknown';
   return { ...state, missing: new Map(state.missing).set(imageName(image), kind) };
 }
 
 /**
- * Whether a script for all hosts declares that the registry has an image. A script for a built image only describes
- * its program, unless it gives the tag other content, or describes nothing.
+ * Whether an image's script for all hosts declares that the registry has the image. For an image that is marked as
+ * missing, the script counts only if it sets `content` or is empty. Any other script just describes the program.
  */
 export function isDeclared(
   { missing }: RegistryState,
@@ -124,7 +126,7 @@ export function handlePull(
   context.later(time, { kind: 'registry.done', to: from, pull, digest });
 }
 
-/** The digest and platforms of an image, or an error. */
+/** Returns the reply to a lookup: the digest and platforms of the image, or an error. */
 export function answerLookUp(
   context: Pick<RegistryContext, 'behaviour' | 'isDeclared' | 'isMachine'>,
   state: RegistryState,
@@ -141,7 +143,7 @@ export function answerLookUp(
   return { kind: 'registry.looked-up', id, digest, platforms };
 }
 
-/** Scripted content takes precedence over a pushed image. */
+/** Returns the digest of an image. The `content` in the image's script takes precedence over a pushed image. */
 export function digestOf(state: RegistryState, image: string, { content }: ImageBehaviour): string {
   return (
     (content === undefined ? findPushed(state, image)?.digest : undefined) ?? imageDigest(image, content)
@@ -154,7 +156,7 @@ export function isLocalhost(server: string): boolean {
   return server === 'localhost' || isLoopback(server);
 }
 
-/** The port of an image's registry, if that is on one of the machines. */
+/** Returns the port of the image's registry if that registry runs on a simulated machine; otherwise undefined. */
 function ownPort(machines: Machines, image: string): string | undefined {
   const { domain } = parseImage(image);
   if (domain === 'docker.io') return undefined;
@@ -162,7 +164,10 @@ function ownPort(machines: Machines, image: string): string | undefined {
   return isLocalhost(server) || machines.isMachine(server) ? port : undefined;
 }
 
-/** A registry on one of the machines has many names. This is the reference under which an image was pushed to it. */
+/**
+ * Returns the reference under which the image was pushed, or else `image`. The two can differ, because a registry on a
+ * machine has several names, such as `localhost:5000` and `manager1:5000`.
+ */
 function storedName(machines: Machines, state: RegistryState, image: string): string {
   const port = state.pushed && ownPort(machines, image);
   if (port === undefined) return image;
@@ -188,12 +193,12 @@ export function lacksOwnImage(machines: Machines, state: RegistryState, image: s
   if (ownPort(machines, image) === undefined) return false;
   const { path, tag, digest } = parseImage(image);
   if (path.startsWith('library/') || buildOf(image) !== undefined) return false;
-  // A service keeps the digest that the registry has given out.
+  // A service may be pinned to the tag's default digest from an earlier lookup. That image stays available.
   if (tag !== undefined && digest === imageDigest(imageName(image))) return false;
   return findPushed(state, storedName(machines, state, image)) === undefined;
 }
 
-/** A reference with a digest names that digest, wherever its tag points now. */
+/** Finds a pushed image by its digest if one is given, wherever the tag points now, and otherwise by its tag. */
 function findPushed({ pushed }: RegistryState, image: string, digest?: string): PushedImage | undefined {
   if (pushed === undefined) return undefined;
   const wanted = digest ?? parseImage(image).digest;
@@ -213,7 +218,7 @@ export function handleRegistryTimer(
   context.send(to, { kind: 'registry.pulled', id, image, ...end });
 }
 
-/** Scripted platforms take precedence over those of a pushed image. Undefined if the image has all. */
+/** Returns the platforms in the image's script, or else those of the pushed image. Undefined means all platforms. */
 function platformsOf(
   state: RegistryState,
   image: string,
@@ -232,8 +237,8 @@ function platformError(platforms: readonly Platform[] | undefined, node: Platfor
 }
 
 /**
- * Whether the repository (`denied`) or only the tag (`unknown`) of an image is missing, unless a script
- * declares it.
+ * Returns `denied` if the image's repository is missing, `unknown` if only its tag is, and undefined if the image
+ * exists. The caller checks whether a script declares the image.
  */
 function absenceOf(
   machines: Machines,
@@ -246,7 +251,7 @@ function absenceOf(
   const prefix = `${repositoryOf(image)}@`;
   if (![...(state.pushed ?? [])].some(([key, pushed]) => key.startsWith(prefix) && !pushed.isDeclared))
     return state.missing.get(name);
-  // A service keeps the digest that the registry gave out for a tag before the first push.
+  // A service may be pinned to the digest that the tag had before the first push. That image stays available.
   const { tag, digest } = parseImage(image);
   return tag !== undefined && digest === imageDigest(name) ? undefined : 'unknown';
 }

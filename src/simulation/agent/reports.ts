@@ -34,7 +34,10 @@ export function sendReports(context: AgentContext, state: AgentState): void {
   session.report = leader === undefined ? call : { ...call, leader };
 }
 
-/** Stops waiting for the report of a session that has ended, unless it is stuck on its way to the leader. */
+/**
+ * Cancels the timeout of a report whose session has ended. If the report waits in a stalled connection to the leader,
+ * it is recorded as stuck.
+ */
 export function abandonReport(
   context: AgentContext,
   state: AgentState,
@@ -54,8 +57,11 @@ export function resumeReports(context: AgentContext, state: AgentState): void {
 }
 
 /**
- * A connection to the join address is closed with its session, which cancels the report. The local socket is not.
- * An earlier election would have moved the agent to the local socket, and the race stands for that history.
+ * Whether a stuck report blocks further reports. If it does not, the stuck report is forgotten.
+ *
+ * A report blocks only if the agent has sent it through its own manager's local socket. A connection to the join
+ * address is closed with its session, which cancels the report. But an earlier election would have moved the agent to
+ * the local socket, so in that case the race `silent-manager` decides whether to assume such an election.
  */
 function isBlocked(context: AgentContext, state: AgentState): boolean {
   const { stuckReport } = state;

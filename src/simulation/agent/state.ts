@@ -33,8 +33,8 @@ interface StuckReport {
 }
 
 /**
- * How a real agent would be connected, where the simulated one calls its own manager. The first session of a
- * manager that has joined uses the address at which it joined.
+ * How a real agent would be connected while the simulated agent calls its own node's manager. That is the local socket,
+ * except in the first session after a manager has joined, which uses the address given to `swarm join`.
  */
 type OwnSocket = 'local' | 'join address';
 
@@ -57,7 +57,7 @@ export interface OpenSession {
   readonly manager: string;
   /** The ID of the session call. Managers push further messages as replies to it. */
   readonly call: number;
-  /** The number of the last message of its streams. */
+  /** The sequence number of the last message that the manager has pushed in this session. */
   sequence: number;
   /** The timer until the next heartbeat, or the heartbeat in flight. */
   heartbeat: { readonly timer: number } | PendingCall;
@@ -83,16 +83,13 @@ export interface LocalTask {
   task: Task;
   /** An operation is in progress. The task continues when it ends. */
   busy: boolean;
-  /** The ID of the pull that it waits for; `ended` after the pull, and undefined before it. */
+  /** The ID of the image pull that the task waits for; `ended` after the pull, and undefined before it. */
   pull: number | 'ended' | undefined;
   /** Why that pull has failed, if the engine reports it. */
   pullError?: string;
   /** The retry timer. The task does not continue until it fires. */
   retry: number | undefined;
-  /**
-   * Since when it has waited for the node's network attachments, by this host's clock; undefined if it is not
-   * waiting.
-   */
+  /** When the task began to wait for the node's network attachments, by this host's clock; otherwise undefined. */
   unattachedSince: number | undefined;
   /**
    * For a stopping task without a running program: when its load balancer drain ends, by this host's clock.
@@ -103,7 +100,10 @@ export interface LocalTask {
   wasInterrupted?: true;
   /** For a program that has exited at once: how long after its start the engine reports that. */
   exitReportAfter?: number;
-  /** Once it is prepared on overlays: when, which of them it joins for its node, and whether their syncs are out. */
+  /**
+   * Set when the preparation of the task reaches its overlay networks (network/bulk-sync.ts): the time, the overlays
+   * that the node has to join for the task, and whether the node has sent its gossip syncs for them.
+   */
   join?: { readonly at: number; readonly overlays: readonly string[]; isSent: boolean };
 }
 
@@ -112,16 +112,19 @@ export interface LocalTask {
  * the session is closed and there are no tasks.
  */
 export interface AgentState {
-  /** The manager that was dialled last, and this machine's address at that time. Absent for its own manager. */
+  /** The manager that was dialled last, and this machine's address at that time. Absent for the node's own manager. */
   connection?: { readonly peer: ManagerPeer; readonly source: string } | undefined;
-  /** Absent unless the last session was with the node's own manager, and that had finished starting. */
+  /** Set only if the last session was with the node's own manager, after that manager had finished starting. */
   ownSocket?: OwnSocket | undefined;
   session: Session;
-  /** While it is set, the agent reports nothing. */
+  /** While a report is stuck, the agent sends no other reports (reports.ts). */
   stuckReport?: StuckReport | undefined;
   /** The daemon is about to exit: it accepts no assignments and restarts no containers. */
   shuttingDown: boolean;
-  /** Set in a shutdown until drained containers are removed: the tasks whose containers have exited so far. */
+  /**
+   * The IDs of the tasks whose networked containers have exited during a daemon shutdown, and that a real daemon would
+   * not have removed yet. Undefined outside a shutdown, and after that removal.
+   */
   unremoved?: string[] | undefined;
   /** The exit codes of the containers that the previous daemon did not get to remove, by task ID. */
   leftExitCodes?: Map<string, number>;
@@ -134,7 +137,7 @@ export interface AgentState {
   /** The description last sent to a manager. */
   description: NodeDescription;
   descriptionTimer: number | undefined;
-  /** By host. A host that runs a manager uses them only while that starts. */
+  /** The known managers, by host. A node that runs a manager uses them only while its own manager starts. */
   readonly remotes: Map<string, Remote>;
   /** The ID of the last call or pull. */
   lastCall: number;

@@ -1,5 +1,5 @@
-// The task managers of a node: each moves one task step by step towards its desired state (R-O124).
-// The local status is the true one and only goes forward (R-R180, R-O1).
+// Moves each task of a node step by step towards its desired state, as SwarmKit's task managers do (R-O124). The node's
+// own status of a task overrides the managers' copy, and only goes forward (R-R180, R-O1).
 
 import { millisecond, second } from '../model/duration.ts';
 import { equalAssignments } from '../model/equal.ts';
@@ -56,7 +56,7 @@ type Step = 'moved' | 'busy' | 'unattached' | 'draining' | 'parked' | 'retry';
 /** Starts a newly assigned task. */
 export function startTask(context: AgentContext, state: AgentState, task: Task): void {
   const local = addLocalTask(state, task);
-  // An orderly shutdown has dropped the task, and the managers still list it as running.
+  // A new task that is listed as running was dropped in an orderly shutdown of the daemon.
   if (task.status.state === TaskState.Running) local.wasInterrupted = true;
   saveTask(context, task);
   runTask(context, state, local);
@@ -70,8 +70,8 @@ function addLocalTask(state: AgentState, task: Task): LocalTask {
 }
 
 /**
- * Creates a task manager from the disk, with the task's last recorded status. It takes no step yet (R-R190).
- * @param kept the task's container, if it still exists after a change of the node's program
+ * Restores a task from the disk with its last recorded status, but does not advance it yet (R-R190).
+ * @param kept the task's container, if it has kept running while the node's program was replaced by another version
  */
 export function recoverTask(
   context: AgentContext,
@@ -347,8 +347,9 @@ function wait(context: AgentContext, state: AgentState, local: LocalTask): Step 
 }
 
 /**
- * How much longer the engine needs to report the exit of a container that has only just started. The dispatcher
- * writes a batch in that time, so the managers see even a program that exits at once as running.
+ * Returns the microseconds until the engine reports the exit of a container that has only just started; 0 or less if
+ * there is no delay. The dispatcher writes a batch of statuses during the delay, so the managers see the task as
+ * running even if its program exits at once.
  */
 function exitReportDelay(context: AgentContext, local: LocalTask, { startedAt }: Container): number {
   const uptime = context.now() - startedAt;
@@ -359,7 +360,10 @@ function exitReportDelay(context: AgentContext, local: LocalTask, { startedAt }:
   return local.exitReportAfter - uptime;
 }
 
-/** Passes an attachment's address to its container, which can then start. */
+/**
+ * Starts an attachment task, which connects a standalone container to a swarm network: passes the task's address to the
+ * container, which can then start.
+ */
 function attach(context: AgentContext, state: AgentState, local: LocalTask): Step {
   const container = attachedContainer(state, local.task);
   if (container !== undefined) {
@@ -415,12 +419,14 @@ function specError(context: AgentContext, task: Task): string | undefined {
   }
 }
 
-/** The container has the name of the task (R-O11). */
+/** The error names the task, because a container has the name of its task (R-O11). */
 function noSuchContainerError(task: Task): string {
   return `No such container: ${task.annotations.name}`;
 }
 
-/** Ends a task with an error: it is rejected before it starts, failed after; its message stays (R-O6). */
+/**
+ * Ends a task with an error: as `rejected` before it starts, and as `failed` after. The status message stays (R-O6).
+ */
 function fail(context: AgentContext, state: AgentState, local: LocalTask, err: string): Step {
   const { status } = local.task;
   const to = status.state < TaskState.Starting ? TaskState.Rejected : TaskState.Failed;

@@ -1,5 +1,5 @@
-// The CPU time that a container has used, from its image's figures and the requests that it has served. It is only
-// reported: nothing in the simulation runs slower for it.
+// Computes the CPU time that a container has used, from the `usage` in its image's behaviour and the requests that it
+// has served. The result is only reported: CPU load slows nothing down in the simulation.
 
 import { second } from '../model/duration.ts';
 import type { NodeDescription } from '../model/objects.ts';
@@ -9,7 +9,7 @@ import type { AgentContext } from './context.ts';
 import type { AgentState } from './state.ts';
 
 export interface CpuMeter {
-  /** When it was last brought up to date, by this host's clock. */
+  /** When the meter was last updated, by this host's clock. */
   readonly at: number;
   /** CPU time since the program started, in nanoseconds. */
   readonly used: number;
@@ -17,7 +17,7 @@ export interface CpuMeter {
   readonly owed: number;
 }
 
-/** An overloaded container falls behind by no more than this, so its CPU drops soon after the load does. */
+/** The limit on an overloaded container's backlog of work, so that its CPU usage drops soon after the load does. */
 const longestBacklog = second;
 const defaultCpuPeriod = 100_000;
 
@@ -29,10 +29,14 @@ export function cpuCapacity({ tasks }: AgentState, container: Container, node: N
   return Math.ceil(Math.min(node.resources.nanoCpus, ...limits.filter((limit) => limit > 0)) / 1e6);
 }
 
-/** @param now by this host's clock */
+/**
+ * Returns the container's meter as of `now`, without storing it.
+ * @param capacity the result of `cpuCapacity`
+ * @param now by this host's clock
+ */
 export function readCpuMeter(container: Container, capacity: number, now: number): CpuMeter {
   const { at, used, owed } = container.cpu ?? { at: container.startedAt, used: 0, owed: 0 };
-  // Microseconds times thousandths are nanoseconds.
+  // Microseconds multiplied by thousandths of a CPU give nanoseconds of CPU time.
   const elapsed = container.paused === undefined ? Math.max(0, now - at) : 0;
   const idle = Math.min(container.behaviour.usage?.milliCpus ?? 0, capacity);
   const worked = Math.min(owed, elapsed * (capacity - idle));

@@ -8,7 +8,7 @@ import { type ContainerConfig, stringsOf } from './config.ts';
 
 export const minMemoryBytes = 6 * 1024 * 1024;
 
-/** Why the daemon does not create a container; undefined if it does. */
+/** Returns the daemon's error for an invalid working directory, stop signal or variable; otherwise undefined. */
 export function configError({
   workingDir,
   stopSignal,
@@ -27,14 +27,14 @@ export function configError({
   return nameless === undefined ? undefined : `invalid environment variable: ${nameless}`;
 }
 
-/** @param memoryBytes 0 for no limit */
+/** Returns the daemon's error for a memory limit that is too low. @param memoryBytes 0 for no limit */
 export function memoryLimitError(memoryBytes: number): string | undefined {
   return memoryBytes !== 0 && memoryBytes < minMemoryBytes
     ? 'Minimum memory limit allowed is 6MB'
     : undefined;
 }
 
-/** Those of Linux 5.9 and later, without `CAP_`. */
+/** The capabilities of Linux 5.9 and later, without the prefix `CAP_`. */
 const capabilities = new Set(
   `AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF CHECKPOINT_RESTORE CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER
   FSETID IPC_LOCK IPC_OWNER KILL LEASE LINUX_IMMUTABLE MAC_ADMIN MAC_OVERRIDE MKNOD NET_ADMIN NET_BIND_SERVICE
@@ -60,7 +60,7 @@ export function privilegesError(
     : undefined;
 }
 
-/** `privilegesError` for the settings of a task, which must not ask for the isolation of Windows either. */
+/** Returns the error for a task that sets an isolation mode, which needs Windows, or else its `privilegesError`. */
 export function taskSettingsError(settings: Settings = {}): string | undefined {
   const { CapabilityAdd, CapabilityDrop, OomScoreAdj = 0, Isolation } = settings;
   if (Isolation !== undefined) return `invalid isolation '${Isolation}' on linux`;

@@ -1,4 +1,5 @@
-// What the agent knows about a task that does not run: what it waits for, and why its container has ended.
+// Queries for explanations: what a task that is starting or stopping waits for on its node, and why a container has
+// ended. A probe is one run of a container's health check.
 
 import { killSignal } from '../model/signal.ts';
 import { TaskState } from '../model/state.ts';
@@ -9,22 +10,22 @@ import type { JoinRace } from './network/state.ts';
 import { dependencyExitCode } from './program.ts';
 import type { AgentState } from './state.ts';
 
-/** Times are in microseconds. */
+/** What a task waits for on its node. Times are in microseconds. */
 export type AgentWait =
   | { readonly kind: 'pull' | 'container start' }
   | { readonly kind: 'overlay join'; readonly race: JoinRace }
-  /** `grace` is set if the program will be killed at the end of that period, because it does not exit before. */
+  /** `grace` is the stop grace period. It is set only if the program will outlast that period and be killed. */
   | { readonly kind: 'stop'; readonly grace?: number }
   | NextProbe;
 
-/** The probe for which a container waits that is not healthy yet. */
+/** The next probe of a container that is not healthy yet. */
 interface NextProbe {
   readonly kind: 'probe';
   /** How many probes have ended. */
   readonly number: number;
   /** The time between the previous probe, or the start, and this one. */
   readonly interval: number;
-  /** Whether that is the interval of the start period. */
+  /** Whether `interval` is the one that applies during the start period. */
   readonly isStartInterval: boolean;
   /** The last probe has failed, but the program has become ready since. */
   readonly isReady: boolean;
@@ -33,7 +34,7 @@ interface NextProbe {
 }
 
 /**
- * Undefined if the agent lacks the task, or only waits for the managers.
+ * Returns what a task waits for on this node. Undefined if the agent lacks the task, or only waits for the managers.
  * @param now by the clock of the agent's machine
  */
 export function waitOfTask(state: AgentState, taskId: string, now: number): AgentWait | undefined {
@@ -74,7 +75,7 @@ function nextProbeOf(container: Container, now: number): NextProbe | undefined {
   };
 }
 
-/** The address for whose lack the program has exited. */
+/** If the program has exited because it could not reach a dependency, returns the name of that dependency. */
 export function missedDependency({ phase, lacks, exitCode, behaviour }: Container): string | undefined {
   const hasExited = phase === 'exited' && exitCode === dependencyExitCode;
   return hasExited && behaviour.needs?.without === 'exits' ? lacks : undefined;

@@ -1,5 +1,6 @@
-// A leader that is frozen or cut off does not learn that another manager has replaced it. The logs of the other
-// members show it, even after that successor has crashed: every leader commits an entry of its own term first.
+// Detects a leader that has been replaced without knowing it, because it is frozen or cut off. The logs of the other
+// members show the replacement even after the successor has crashed, because every leader first commits an entry of its
+// own term.
 
 import type { ManagerState } from '../manager/state.ts';
 import { readStorage } from '../manager/storage.ts';
@@ -10,25 +11,25 @@ import { readFile } from '../sim/disk.ts';
 import { isManagerRecord } from './boot.ts';
 import type { SwarmState } from './swarm-view.ts';
 
-/** Whether a manager that believes that it leads has had a successor. */
+/** Whether a manager that still acts as the leader has been replaced by the leader of a later term. */
 export function isDeposed(swarm: SwarmState, { raft: { term }, members }: ManagerState): boolean {
-  // A wait asks after every event, so the usual case reads no log.
+  // This runs often, so the usual case reads no log: if a majority has no later term, there is no successor.
   let missing = majority(members.size);
   for (const { host, raftId } of members.values()) {
     const raft = swarm.managerOf(host)?.raft;
     if (raft?.id === raftId && raft.term <= term && --missing === 0) return false;
   }
-  // The winner of an election is a successor only once it starts to act.
+  // Ignore the terms of election winners that have not started their leader components yet.
   const starting = swarm
     .managers()
     .flatMap(([, { raft, leadership }]) => (raft.role === 'leader' && !leadership ? raft.term : []));
   return [...members.values()].some((member) => lastTerm(swarm, member, starting) > term);
 }
 
-/** The last term in the stored log of a manager that does not run, by its disk. A fault or a sync changes that log. */
+/** By disk, a cache of the last term in a stopped manager's log. `version` changes with each fault or disk sync. */
 const storedTerms = new WeakMap<object, { readonly version: string; readonly term: number }>();
 
-/** The term of a member's last log entry; 0 if its log is gone. */
+/** The term of a member's last log entry, skipping entries of the `ignored` terms; 0 if its log is gone. */
 function lastTerm(swarm: SwarmState, { host, raftId }: Member, ignored: readonly number[]): number {
   const counts = ({ term }: { readonly term: number }): boolean => !ignored.includes(term);
   const raft = swarm.managerOf(host)?.raft;

@@ -1,5 +1,5 @@
-// A cache of the hosts that run managers. A wait queries them after every event, and a swarm may have
-// thousands of workers. An event changes only its own host, so all machines are scanned only if that host has
+// A cache of the hosts that run managers. Code that waits for a condition queries them after every event, and a swarm
+// may have thousands of workers. An event changes only its own host, so all machines are scanned only if that host has
 // a new manager, after a fault, or if several events have passed since the last query.
 
 import type { MachineShape } from './shape.ts';

@@ -58,7 +58,10 @@ function draw(context: Context, host: string, bound: number): number {
   return context.random(`phase/${host}`, bound);
 }
 
-/** Draws the ticks since the leader's last heartbeat and quorum check, and counts its followers' ticks since then. */
+/**
+ * Picks the number of ticks since the leader's last heartbeat and quorum check at random, and sets the election timers
+ * of its followers to match. Does nothing during a leadership transfer, or if the leader reaches no majority.
+ */
 function drawRaftCounters(
   context: Context,
   { raft, self: { host }, leadership }: ManagerState,
@@ -78,7 +81,7 @@ function drawRaftCounters(
   if (raft.transferTarget !== NONE || 2 * (followers.length + 1) <= raft.configuration.voters.length) return;
   raft.electionElapsed = draw(context, host, electionTimeout);
   raft.heartbeatElapsed = draw(context, host, heartbeatInterval);
-  // The next quorum check may now come before the next response.
+  // Mark the followers as active, because the next quorum check may now come before their next response.
   for (const member of raft.progress)
     if (followers.some((follower) => follower.raft.id === member.id)) member.recentlyActive = true;
 
@@ -94,7 +97,10 @@ function drawRaftCounters(
   }
 }
 
-/** Draws the period and the age of the last heartbeat of each node that has a working session. */
+/**
+ * For each node with a working session, picks the heartbeat period and the age of the last heartbeat at random. Adds
+ * the resulting delays of the agent's heartbeat timer and the dispatcher's grace timer to `delays`.
+ */
 function drawHeartbeats(
   context: Context,
   dispatcher: DispatcherState,
@@ -112,7 +118,7 @@ function drawHeartbeats(
       canCall(context.world, host, manager) &&
       canCall(context.world, manager, leader);
     if (!isWorking || 'call' in heartbeat) continue;
-    // A random moment is more likely to fall into a long period, so an age beyond the period draws both again.
+    // If the age exceeds the period, pick both again: a random moment is more likely to fall into a long period.
     let [period, age] = [0, 0];
     while (age >= period) {
       period = dispatcher.period - periodJitter + draw(context, host, 2 * periodJitter);
@@ -123,7 +129,7 @@ function drawHeartbeats(
   }
 }
 
-/** The time until a node's next gossip probe. It stays while a probe waits for its response. */
+/** Returns a random delay for a node's next gossip probe. Undefined keeps the timer, as while a probe is in flight. */
 function drawProbe(context: Context, host: string, agent: AgentState | undefined): number | undefined {
   const watch = agent?.network.watch;
   if (watch === undefined || watch.probed !== undefined) return undefined;

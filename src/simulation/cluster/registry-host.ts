@@ -1,6 +1,7 @@
-// The program of the registry host, which has the images of all registries (agent/registry.ts). Before it gives out an image
-// that was pushed to a registry on one of the machines, it asks that registry's container on behalf of the client. So a pull
-// fails while the container is down or out of reach, and after it has lost its files.
+// The program of the registry host, which holds the images of all registries (agent/registry.ts). An image may have
+// been pushed to a registry that runs in a container on one of the machines. Before the host serves such an image, it
+// sends that container a request on behalf of the client. So a pull fails while the container is down or unreachable,
+// and after it has lost its files.
 
 import {
   answerLookUp,
@@ -26,7 +27,7 @@ interface Question {
 
 export interface RegistryMemory {
   readonly role: 'registry';
-  /** The messages that wait for the answer of a container, by the ID of its request. */
+  /** The pulls and lookups that wait for a registry container's response, by the ID of the request to it. */
   waiting?: Map<number, Question>;
   lastRequest?: number;
 }
@@ -71,7 +72,11 @@ function hostNamed(context: Context<SwarmTypes>, name: string): string | undefin
   return name !== context.host && context.hosts().includes(name) ? name : context.addresses.hostBehind(name);
 }
 
-/** @returns false if the image's name has no port, so that its registry may use that of HTTP or of HTTPS */
+/**
+ * Asks the registry container whether it has the image.
+ * @returns false if no request was sent, because the image's name has no known machine, or has no port, so that the
+ *   registry may listen on either 80 or 443
+ */
 function askContainer(context: Context<SwarmTypes>, memory: RegistryMemory, question: Question): boolean {
   const { from, message } = question;
   const { domain, path, tag, digest } = parseImage(message.image);
@@ -99,7 +104,7 @@ function failureOf({ message: { kind, id, image } }: Question, error: string): S
     : { kind: 'registry.looked-up', id, error, digest: '', platforms: [] };
 }
 
-/** Undefined if the container has the image. */
+/** Returns the client's error for the registry container's response; undefined if the container has the image. */
 function errorOf(image: string, answer: Answer): string | undefined {
   if (answer.kind === 'response') return answer.status === 404 ? unknownManifestError(image) : undefined;
   const { domain } = parseImage(image);

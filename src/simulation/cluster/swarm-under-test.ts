@@ -1,5 +1,6 @@
-// The machines of a world can form several swarms. Observers report on one of them, the swarm under test, whose ID is
-// the world's `focus`. It is the first swarm of the run, until another replaces it or a property chooses another.
+// The machines of a world can form several swarms. Reports and checks cover one of them, the swarm under test, whose ID
+// is `World.focus`. It is the first swarm of the run, until another swarm replaces it (`succeedSwarm`), or a property
+// that the scenario checks selects another swarm.
 
 import { readFile } from '../sim/disk.ts';
 import { identityFile, identityIn, swarmIdOf } from './membership/identity.ts';
@@ -31,7 +32,9 @@ export function swarmsOf(world: SwarmWorld): readonly string[] {
   return [...new Set(world.hostNames().flatMap((host) => swarmOfMachine(world, host) ?? []))];
 }
 
-/** Calls `read` while another swarm is the one under test. */
+/**
+ * Calls `read` with `swarmId` as the swarm under test, and then restores the previous one. Undefined means all swarms.
+ */
 export function inSwarm<R>(world: SwarmWorld, swarmId: string | undefined, read: () => R): R {
   const { focus } = world;
   world.focus = swarmId;
@@ -43,9 +46,10 @@ export function inSwarm<R>(world: SwarmWorld, swarmId: string | undefined, read:
 }
 
 /**
- * Call it when a machine has started, joined or restored a swarm. That swarm replaces the one under test if the latter
- * has no machine left, or no manager.
- * @param isKept a property is about the swarm under test, so the loss of its managers must not go unnoticed
+ * Makes the swarm of `host` the swarm under test, if the current one has no manager left. Call it when a machine has
+ * initialized, joined or restored a swarm.
+ * @param isKept whether the scenario checks properties of the current swarm. That swarm is then replaced only if it has
+ *   no machine left, so that the loss of its managers is noticed
  */
 export function succeedSwarm(world: SwarmWorld, host: string, isKept: boolean): void {
   const swarmId = identityOf(world, host)?.swarmId;

@@ -12,7 +12,7 @@ import type { MachineShape } from './shape.ts';
 import { inSwarm, swarmOfMachine } from './swarm-under-test.ts';
 import type { NodeMemory, SwarmTypes } from './types.ts';
 
-/** The queries that need only the world, and not the shapes of its machines. */
+/** The queries that need only the world, and not the definitions of its machines (`MachineShape`). */
 export type SwarmState = Omit<SwarmView, 'machines'>;
 
 export class SwarmView {
@@ -26,7 +26,7 @@ export class SwarmView {
     this.#managerHosts = new ManagerHosts(world);
   }
 
-  /** The state of a world that has no swarm object, such as a replay. It knows the machines that exist now. */
+  /** Creates a view of a world that has no `Swarm` object, such as a replay. It covers the machines that exist now. */
   static of(world: World<SwarmTypes>): SwarmState {
     const view = new SwarmView(world);
     view.#hosts = world.hostNames().map((name) => ({ name }));
@@ -73,8 +73,8 @@ export class SwarmView {
   }
 
   /**
-   * The host of the announced leader. If several managers believe that they lead, the one with the highest
-   * term wins. A manager that has had a successor does not count.
+   * The host of the leader that has started its components. If several managers believe that they lead, the one with
+   * the highest term wins. A manager that a later leader has replaced does not count.
    */
   leader(): string | undefined {
     let leader: string | undefined;
@@ -99,7 +99,7 @@ export class SwarmView {
 
   /** The most advanced committed state of all running managers; undefined if none runs. */
   state(): Reader | undefined {
-    // This is called after every event of a wait, so it must not create lists.
+    // Code that waits for a condition calls this after every event, so it must not create lists.
     let best: ManagerState | undefined;
     for (const name of this.#managerHosts.among(this.#hosts)) {
       const manager = this.testedManagerOf(name);

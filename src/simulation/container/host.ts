@@ -1,4 +1,5 @@
-// What the processes of a container need from their daemon.
+// The interface through which the simulated processes of a container reach their daemon. A session is a process that
+// the daemon has started, with its descendants: the main command, a health check or an exec.
 
 import type { LogStream } from '../model/messages.ts';
 import type { HttpRequest } from '../model/networking/traffic.ts';
@@ -11,13 +12,13 @@ export const echoPort = 0;
 
 export interface NetworkInterface {
   readonly name: string;
-  /** The kernel's number for it. The other end of its veth pair has the next one. */
+  /** The kernel's interface index. The other end of the veth pair has the next index. */
   readonly index: number;
   readonly mac: string;
   /** With the length of the prefix: `10.0.1.3/24`. */
   readonly address: string;
   readonly mtu: number;
-  /** Set if the default route leaves through it. */
+  /** The gateway's address, if the default route uses this interface. */
   readonly gateway: string | undefined;
 }
 
@@ -52,17 +53,20 @@ export interface Host {
   write(session: string, stream: LogStream, text: string): void;
   /** The first process of a session has exited. */
   exited(session: string, exitCode: number): void;
-  /** A session needs something that is not simulated. Its processes are gone. */
+  /** Reports that a session without a user was ended, because it needs `what`, which is not simulated. */
   abandoned(session: string, what: string): void;
-  /** A command that a client attends needs something that is not simulated. It has failed. */
+  /** Reports that a user's command has failed, because it needs something that is not simulated. */
   refused(omission: Omission): void;
-  /** Whether a session's result must not depend on the stand-in for a response's body. */
+  /**
+   * Whether a session needs the real body of an HTTP response. An image's program is not simulated, so its responses
+   * have a placeholder body, which must not decide a health check.
+   */
   needsRealResponses(session: string): boolean;
   /** A process has signalled a PID 1 that is not in the process table: an init, or the image's program. */
   signalMain(signal: number): void;
   /** The addresses of a name in the order of the DNS answer; empty if it has none. */
   resolve(name: string): readonly string[];
-  /** Its network interfaces, without the loopback. @throws NotSimulated */
+  /** The container's network interfaces, without the loopback. @throws NotSimulated */
   interfaces(): readonly NetworkInterface[];
   /** Whether the container has a route to an address. */
   hasRoute(address: string): boolean;

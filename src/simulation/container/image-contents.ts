@@ -1,11 +1,11 @@
-// What is known about the contents of `alpine` and `busybox`. Only there can a missing program or file be an
-// error: any other image may contain anything.
+// The known programs, folders and users of the images `alpine` and `busybox`. Only for these images is it certain that
+// a program or file is missing. Any other image may contain anything.
 
 import type { BaseImage } from '../model/images/known-images.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** The applets of BusyBox in either image. A name too many only means "not simulated" instead of "not found". */
+/** The applets of BusyBox in either image. An extra name is harmless: it fails as "not simulated", not "not found". */
 const applets = names(`
   [ [[ acpid add-shell addgroup adduser adjtimex ar arch arp arping ascii ash awk base32 base64 basename bbconfig bc beep
   blkdiscard blkid blockdev brctl bunzip2 busybox bzcat bzip2 cal cat chat chattr chgrp chmod chown chpasswd chpst chroot
@@ -31,7 +31,7 @@ export function hasProgram(image: BaseImage, name: string): boolean {
   return applets.has(name) || (image !== 'busybox' && alpinePrograms.has(name));
 }
 
-/** What people run with `docker exec` in other images. */
+/** Programs that users commonly run with `docker exec` in other images. */
 const commonPrograms = names(`
   apt apt-get bash curl dig dnf drill etcdctl getent git go haproxy host htop java jq make mariadb mongo mongosh mysql
   mysqladmin mysqldump nano nginx node npm openssl perl pg_dump pg_isready php pip psql python python3 rabbitmqctl
@@ -45,7 +45,7 @@ export function isCommonProgram(name: string): boolean {
 const commonTopLevel =
   /^\/(?:app|boot|code|config|data|docker-entrypoint.*|entrypoint.*|home|lib\w*|media|mnt|opt|run|sbin|src|srv|.*\.sh)$/;
 
-/** Whether an image of unknown contents is unlikely to have a path: a name of its own directly below `/`. */
+/** Whether an image of unknown contents is unlikely to have a path. True for an uncommon name directly below `/`. */
 export function isUnlikelyPath(path: string): boolean {
   return /^\/[^/]+$/.test(path) && !commonFolders.has(path) && !commonTopLevel.test(path);
 }

@@ -1,4 +1,4 @@
-// The limit of the supported subset.
+// The error and the exit code for a command in a container that needs a program or feature that is not simulated.
 
 /** A command needs something that the simulation does not have. The message is a noun phrase that names it. */
 export class NotSimulated extends Error {
@@ -12,5 +12,5 @@ export class NotSimulated extends Error {
   }
 }
 
-/** As for a command that is found and cannot be executed. */
+/** The exit code that a shell gives for a command that exists but cannot be executed. */
 export const notSimulatedExitCode = 126;

@@ -25,7 +25,10 @@ const maxThrottle = 10 * second;
 const shells: readonly string[] = ['sh', 'ash', 'dash', 'bash'];
 const brokenPipeExitCode = 141;
 
-/** @returns when they have to run again, by the host's clock; undefined if they wait only for other things */
+/**
+ * Runs the processes until all of them wait, or until they have used up their time slice.
+ * @returns when to call it again, by the host's clock; undefined if no process waits for a time
+ */
 export function runProcesses(host: Host, table: ProcessTable): number | undefined {
   const now = host.now();
   const { processes } = table;
@@ -55,7 +58,7 @@ function advance(system: System): void {
   const { host, table, proc } = system;
   proc.waiting = undefined;
   const step = guardedStep(system);
-  // It may have killed itself.
+  // The process may have killed itself.
   if (!table.processes.has(proc.pid)) return;
   if (typeof step === 'number') endProcess(host, table, proc, step);
   else if (step.kind === 'wait') proc.waiting = step;
@@ -76,7 +79,7 @@ function guardedStep(system: System): Step {
       return (error instanceof ToolFailure ? error.status : undefined) ?? 1;
     }
   } catch (error) {
-    // Also where the message itself could not be written.
+    // This outer block also catches a failure to write the error message above.
     if (error instanceof BrokenPipe) return brokenPipeExitCode;
     if (error instanceof FileError || error instanceof NotSimulated) return 1;
     throw error;
@@ -123,7 +126,7 @@ function start(system: System, argv: readonly string[], caller: string): Step {
   system.proc.argv = argv;
   if (shells.includes(found.name)) return startShell(system, argv);
   const tool = tools.get(found.name);
-  // Not thrown: every health check may end here, and an error takes long to create.
+  // Call `refuse` instead of throwing NotSimulated: every health check may end here, and creating an error is slow.
   if (tool === undefined) return refuse(system, `the program ${command}`, remedyFor(found.name));
   return tool(system, args);
 }
@@ -143,7 +146,10 @@ export function isSimulatedProgram(name: string): boolean {
   return shells.includes(name) || tools.has(name);
 }
 
-/** Handles something that is not simulated. */
+/**
+ * Handles a process that needs `what`, which is not simulated. A session without a user (see `isAttended`) is removed.
+ * Otherwise the user gets an error message, and the whole command line fails.
+ */
 function refuse(system: System, what: string, remedy?: string): Step {
   const { host, table, proc } = system;
   const { session } = proc;
@@ -154,7 +160,7 @@ function refuse(system: System, what: string, remedy?: string): Step {
   }
   const omission = { what: `${what} is not simulated`, ...(remedy !== undefined && { remedy }) };
   host.refused(omission);
-  // Not to the process's own standard error, which the script may have redirected.
+  // Write to the session's standard error, because the script may have redirected that of the process.
   host.write(session, 'stderr', `swarmlab: ${omissionText(omission)}\n`);
   // The rest of the command line would run on a wrong result, so all of it fails.
   const top = outermostCommand(table, proc);

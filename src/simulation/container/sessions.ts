@@ -1,5 +1,6 @@
-// The daemon's side of a container's processes: it starts sessions, feeds their input and signals them. After
-// each of these calls it has to call `runProcesses`.
+// The daemon's side of a container's processes: starts sessions, feeds their input and signals them. A session is the
+// main command, a health check or an exec, with its descendants. After each of these calls, the daemon has to call
+// `runProcesses`.
 
 import { absolute } from '../text/path.ts';
 import type { FileSystem } from './files.ts';
@@ -27,14 +28,14 @@ export interface SessionSpec {
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** The runtime's own processes take the IDs between 1 and this one. */
 const firstFreePid = 7;
-/** Stands for the ID of a user that only the image knows. */
+/** The ID that is assumed for a user or group name that the simulation cannot look up in the image. */
 const unknownUid = 1_000;
 
 export function createProcessTable(): ProcessTable {
   return { processes: new Map(), sessions: new Map(), lastPid: firstFreePid - 1, throttle: 0 };
 }
 
-/** Undefined for a name that the image is known to lack. */
+/** Resolves `USER[:GROUP]` to IDs. Returns undefined for a user name that the image is known to lack. */
 export function resolveUser(image: FileSystem['layout']['image'], spec: string): User | undefined {
   const [user = '', group = ''] = spec.split(':');
   const users = image === undefined ? new Map([['root', 0]]) : knownUsers[image];
@@ -175,7 +176,7 @@ export function awaitsInput({ processes, sessions }: ProcessTable, session: stri
   );
 }
 
-/** @returns whether a process waits for this reply */
+/** Passes a reply to the process that sent request `id`. @returns whether a process was waiting for the reply */
 export function deliver({ processes }: ProcessTable, id: number, reply: Reply): boolean {
   for (const proc of processes.values()) {
     const request = 'request' in proc.program ? proc.program.request : undefined;

@@ -17,7 +17,10 @@ export interface ProcessTable {
 export interface Session {
   readonly pid: number;
   readonly stdin: Pipe;
-  /** Whether the processes get an error for what is not simulated. Otherwise the whole session is abandoned. */
+  /**
+   * Whether a user reads the output, as for an exec. If so, a command that is not simulated fails with an error
+   * message. Otherwise the whole session is removed, and the daemon assumes an outcome.
+   */
   readonly isAttended: boolean;
 }
 
@@ -30,7 +33,7 @@ export interface Pipe {
   pendingEnd?: boolean;
   /** The text stands in for the response of a program that is not simulated. */
   isStandIn?: boolean;
-  /** Set if a device fills it. `position` is the number of bytes that it has given. */
+  /** Set if a device such as `/dev/zero` fills the pipe. `position` is the number of bytes read from the device. */
   readonly device?: { readonly source: DeviceSource; position: number };
 }
 
@@ -62,7 +65,7 @@ export interface Process {
   readonly parent: number;
   readonly session: string;
   readonly user: User;
-  /** Its command line, as `ps` shows it. A loaded session may lack it. */
+  /** Its command line, as `ps` shows it. It may be missing in a world that an older version has saved. */
   argv?: readonly string[] | undefined;
   /** The exported variables. */
   readonly env: Map<string, string>;
@@ -75,7 +78,7 @@ export interface Process {
   readonly children: Map<number, number | undefined>;
 }
 
-/** A process may be woken before what it waits for has happened. */
+/** What a blocked process waits for. The process may be woken early, and then has to check again. */
 export interface Wait {
   readonly kind: 'wait';
   /** When it continues at the latest, by the host's clock. */
@@ -97,7 +100,10 @@ export type Program =
   | Ping
   | Connection;
 
-/** A text tool. `lines` and `matches` are counts of its own: of lines or bytes taken, and of what it has selected. */
+/**
+ * A running text tool, such as `cat` or `grep`. Each tool uses the inherited counters in its own way: `lines` for the
+ * lines or bytes that it has read, and `matches` for those that it has selected.
+ */
 export interface Filter extends SearchProgress {
   readonly kind: 'filter';
   readonly argv: readonly string[];
@@ -196,10 +202,10 @@ export interface Shell {
   readonly stack: Continuation[];
 }
 
-/** `isTested` is set where a failure does not end the shell under `set -e`. */
+/** An item on the shell's stack. `isTested` is set where `set -e` ignores a failure, as in the condition of `if`. */
 export type Continuation =
   | { readonly kind: 'run'; readonly command: Command; readonly isTested: boolean }
-  /** Continues by the status. Without a command for it, the status is kept, or reset if `resets` is set. */
+  /** Runs `yes` if `$?` is 0, and otherwise `no`. If that command is absent, `$?` stays, or becomes 0 with `resets`. */
   | {
       readonly kind: 'branch';
       readonly yes: Command | undefined;

@@ -39,7 +39,8 @@ const badFlagsExitCode = 125;
 export function* docker(args: readonly string[], host: DockerHost): Fiber<number> {
   let printed = '';
   const err = (text: string): void => {
-    // A command with several arguments prints the error of each, and then fails without a reason.
+    // Keep the first printed error for `onRemark`. A command with several arguments may print an error for each, and
+    // then fail without a message.
     if (printed === '' && text.startsWith('Error')) printed = text;
     host.err(text);
   };
@@ -308,7 +309,7 @@ function argumentFailure(path: string, command: Command, count: number): Command
   return new CommandFailure(`docker: '${path}' ${rule}\n\n${usage}\n\n${more}`);
 }
 
-/** The arity message and the first word of the help hint, which docker 28.2.2 spells in three ways (0.3). */
+/** The arity message and the first word of the help hint. Docker 28.2.2 uses `Run`, `See` and the typo `SRun`. */
 function arityMessage({ min, max }: Arity): readonly [rule: string, hint: string] {
   if (max === 0) return ['accepts no arguments', 'Run'];
   if (min === max) return [`requires ${min} ${argumentWord(min)}`, 'Run'];

@@ -1,4 +1,4 @@
-// How a proxy turns the names of its upstreams into addresses. nginx does so at its start, and keeps them.
+// Resolves the names of a proxy's upstreams to addresses. nginx resolves them once at startup, and keeps the addresses.
 
 import { tryParseImage } from '../../model/images/image.ts';
 import { kindOf } from '../../model/images/known-images.ts';
@@ -9,12 +9,15 @@ import { isVirtualIp } from '../network/balancers.ts';
 import { type Resolution, resolveName } from '../network/names.ts';
 import type { AgentState } from '../state.ts';
 
-/** Resolves a name for the proxy. It passes the task, from which the resolver knows to skip ingress. */
+/** Resolves a name from inside the proxy. The resolver gets the proxy's task, so that it skips the ingress network. */
 export function resolveFor(state: AgentState, proxy: Container, name: string): Resolution | undefined {
   return resolveName(state, state.tasks.get(proxy.taskId)?.task ?? proxy, name);
 }
 
-/** Replaces the names in `resolvesOnce` by their addresses. Undefined if a name does not resolve. */
+/**
+ * Returns the routes with addresses in place of the names that the proxy resolves only at startup (`resolvesOnce`), or
+ * undefined if one of those names does not resolve.
+ */
 export function resolveUpstreams(
   state: AgentState,
   proxy: Container,
@@ -32,7 +35,10 @@ export function resolveUpstreams(
   return resolved;
 }
 
-/** How the proxy forwards requests. If its script gives only routes, its image decides. */
+/**
+ * Returns the forwarding rules of the product or server that the proxy's behaviour names. If it names neither, returns
+ * Caddy's rules for a Caddy image, and undefined for any other image.
+ */
 export function forwardingOf(state: AgentState, proxy: Container): Forwarding | undefined {
   const { product, server } = proxy.behaviour.proxy ?? {};
   if (product !== undefined) return products[product];

@@ -1,4 +1,4 @@
-// The commands that change the shell itself.
+// The builtins of the shell in containers that change the shell's own state, such as `cd`, `export` and `set`.
 
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { parseSignal } from '../../model/signal.ts';
@@ -10,7 +10,9 @@ import { setVariable } from './expand.ts';
 import { parseScript } from './parse.ts';
 import { ShellError } from './syntax.ts';
 
-/** Returns its status. One that has to wait pushes a continuation, which sets the status. */
+/**
+ * Returns the exit status. A builtin that has to wait pushes an item on the shell's stack, which sets the status later.
+ */
 type Builtin = (system: System, shell: Shell, args: readonly string[]) => number;
 
 const optionNames: ReadonlyMap<string, string> = new Map([
@@ -35,7 +37,7 @@ export function applyOptions({ options }: Shell, args: readonly string[], ignore
   return rest;
 }
 
-/** Drops what remains to be done, down to a depth of the stack, and ends its redirections. */
+/** Drops the items of the shell's stack from index `depth` on, and undoes their redirections. */
 export function unwind({ proc }: System, { stack }: Shell, depth: number): void {
   for (const item of stack.splice(depth).reverse()) if (item.kind === 'restore') proc.streams = item.streams;
 }
@@ -157,7 +159,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map([
   ['wait', wait],
 ]);
 
-/** Builtins of a real shell that are missing here. They are not "not found". */
+/** Builtins of a real shell that are missing here. They fail as "not simulated" instead of "not found". */
 export const otherBuiltins: ReadonlySet<string> = new Set(
   'alias bg command declare eval fg getopts hash history jobs let local readonly return times type ulimit umask'.split(
     ' ',

@@ -114,7 +114,7 @@ export function stepFollow(system: System, follow: Follow): Step {
   const added = content.slice(content.length < follow.length ? 0 : follow.length);
   follow.length = content.length;
   system.print(added);
-  // Another container may write to a mounted file, so that one is polled, as tail does.
+  // Another container may write to a mounted file, so poll such a file, as the real `tail` does.
   const isShared = system.files.layout.mounts.some(({ target }) => follow.path.startsWith(target));
   return { kind: 'wait', until: isShared ? system.host.now() + second : undefined };
 }
@@ -178,7 +178,7 @@ const grep: Planner = (system, args, progress) => {
     showsName: operands.length > 1 || (operands.length > 0 && name !== operands[0]),
   });
   return {
-    // An empty directory does not stand for standard input.
+    // If `grep -r` finds no files, it must not fall back to standard input.
     files: files.length === 0 && operands.length > 0 ? ['/dev/null'] : files,
     unit: 'lines',
     describe: (name) => (options.has('s') ? undefined : `grep: ${name}`),
@@ -300,7 +300,7 @@ export function stepFilter(system: System, filter: Filter): Step {
   assert(plan !== undefined, 'a filter belongs to a tool');
   const { unit, take, isDone = () => false, finish = (exitCode) => exitCode } = plan;
   const files = plan.files.length > 0 ? plan.files : ['-'];
-  // A filter of an older session has no `file`, although it has taken lines.
+  // A filter that an older version has saved has no `file`, although it has read lines.
   if (filter.lines > 0) filter.file ??= 0;
   let isOpen = filter.file !== undefined || openNext(system, filter, files, plan);
   while (isOpen) {

@@ -5,7 +5,10 @@ import { assert } from '../../sim/assert.ts';
 import { type Command, flagsOf, type Invocation } from './command.ts';
 import { readFlags } from './flags.ts';
 
-/** @param flags their values by name. A flag without values is not given */
+/**
+ * Runs `command` with one argument as a part of the caller's command, and returns its exit code.
+ * @param flags the values of each flag, by name. A flag with an empty list counts as not given
+ */
 export function delegate(
   caller: Invocation,
   command: Command,

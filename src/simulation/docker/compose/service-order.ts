@@ -21,16 +21,19 @@ export interface PortMove {
 
 export interface DeployedServices {
   readonly byName: Order;
-  /** As the only stack file lists them. Undefined for several files, because their merge sorts the services. */
+  /** The order in the stack file. Undefined if there are several files, because merging them sorts the services. */
   readonly inFile: Order | undefined;
   readonly moves: readonly PortMove[];
 }
 
 export interface ChosenOrder {
   readonly order: Order;
-  /** Whether it differs from the order by name. */
+  /** Whether `order` differs from the order by name. */
   readonly isReordered: boolean;
-  /** Whether a moved port has another outcome than in the order by name. Undefined if all orders have the same. */
+  /**
+   * Whether a port move makes the deploy fail in only one of `order` and the order by name. Undefined if every rotation
+   * has the same outcome as the order by name.
+   */
   readonly changesPortMove: boolean | undefined;
 }
 
@@ -62,7 +65,7 @@ function drawOrder({ byName, inFile }: DeployedServices, random: MapOrder): Orde
   return order;
 }
 
-/** A start beyond the last item changes nothing, as an empty slot is skipped. */
+/** Rotates the order so that it begins at `start`. A start past the end changes nothing, as Go skips empty slots. */
 function rotated(order: Order, start: number): Order {
   return [...order.slice(start), ...order.slice(0, start)];
 }
@@ -72,7 +75,7 @@ export function comesTooEarly({ from, to }: PortMove, order: Order): boolean {
   return order.indexOf(to) < order.indexOf(from);
 }
 
-/** @param existing the services of the stack before the deploy */
+/** Finds the ports that the deploy moves between services. @param existing the stack's services before the deploy */
 export function portMoves(specs: readonly ServiceSpec[], existing: readonly Service[]): readonly PortMove[] {
   const portsOf = (spec: ServiceSpec): readonly PortConfig[] => spec.EndpointSpec?.Ports ?? [];
   return existing.flatMap(({ Spec: old }) => {
@@ -88,7 +91,7 @@ export function portMoves(specs: readonly ServiceSpec[], existing: readonly Serv
   });
 }
 
-/** R-A33. */
+/** Whether two services cannot both publish these ports. They can share a port only if both use host mode (R-A33). */
 function conflicts(a: PortConfig, b: PortConfig): boolean {
   if (!a.PublishedPort || a.PublishedPort !== b.PublishedPort) return false;
   return (

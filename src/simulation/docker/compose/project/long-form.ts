@@ -1,5 +1,6 @@
-// Rewrites a service or another object in Compose's long syntax. It follows the tables of `docker stack`, but keeps
-// the keys that they lack, and differs from them in a few fields.
+// Rewrites a service, network, volume, secret or config in the long syntax of `docker compose`. It uses the field
+// tables of `docker stack` (../shape.ts), but keeps the keys that those tables lack, and expands a few fields
+// differently.
 
 import { formatNanoseconds, parseNanoseconds } from '../../../model/duration.ts';
 import { parseBytes } from '../../../model/encoding/size.ts';
@@ -20,7 +21,7 @@ import {
   type Value,
 } from '../value.ts';
 
-/** What paths are relative to. */
+/** The folders against which relative paths and `~` are resolved. */
 export interface Folders {
   readonly project: string;
   readonly home: string;
@@ -28,7 +29,7 @@ export interface Folders {
 
 type Rewrite = (value: Value, folders: Folders) => Value;
 
-/** In bytes. -1 means no limit. */
+/** Converts a size such as `1g` to bytes. -1 means no limit, and is kept. */
 const size: Rewrite = (value) => (printValue(value) === '-1' ? '-1' : String(parseBytes(printValue(value))));
 
 /** The fields of a service that Compose expands in its own way. */
@@ -105,7 +106,7 @@ function cast(value: Value, read: (text: string) => Exclude<Value, null> | Probl
 }
 
 function expanded(expansion: Expansion, value: Value): Value {
-  // The only warning is that a swarm ignores the address of a port.
+  // Discard warnings. The only one says that a swarm ignores a port's IP address, which does not apply to Compose.
   const result = expand(expansion, value, () => {});
   if ('problem' in result) throw new CommandFailure(result.problem);
   return result.value;
@@ -166,7 +167,7 @@ function envFile(item: Value, folders: Folders): Mapping {
   return file.set('path', resolvePath(stringAt(file, 'path'), folders));
 }
 
-/** A range gives several. */
+/** Expands one item of `ports` to long syntax. A port range gives one mapping for each port. */
 function ports(item: Value): readonly Mapping[] {
   const address = isMapping(item) ? '' : parsePorts(printValue(item)).address;
   return itemsOf(expanded('ports', [item])).map((each) => {

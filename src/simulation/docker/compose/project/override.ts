@@ -3,10 +3,10 @@
 import { stringAt } from '../read.ts';
 import { isMapping, isSequence, type Mapping, printValue, type Value } from '../value.ts';
 
-/** Lists that are one value. All others add up. */
+/** The keys whose lists a later file replaces as a whole. All other lists are merged. */
 const commandLists = ['command', 'entrypoint', 'test'];
 
-/** Both are in long syntax. */
+/** Merges `later` into a copy of `base`. Both must be in long syntax. */
 export function override(base: Mapping, later: Mapping): Mapping {
   const merged = new Map(base);
   for (const [key, value] of later) merged.set(key, overrideValue(key, base.get(key), value));
@@ -27,7 +27,7 @@ function overrideValue(key: string, base: Value | undefined, later: Value): Valu
   return [...new Map([...base, ...later].map((item) => [identityOf(item), item])).values()];
 }
 
-/** A mount, a secret or a config replaces an earlier one at the same path. */
+/** Returns the key by which a list item replaces an earlier item: its `target` path if it has one, or else its text. */
 function identityOf(item: Value): string {
   return (isMapping(item) && stringAt(item, 'target')) || printValue(item);
 }

@@ -7,7 +7,7 @@ import { compareKeys, emitYaml } from '../yaml/emit.ts';
 import type { Project } from './project.ts';
 import { sectionShapes } from './read-file.ts';
 
-/** For a key that a stack does not have, the one that it follows. Any other comes last. */
+/** Maps a key that only Compose has to the key after which it is printed. Other unknown keys are printed last. */
 const predecessors: ReadonlyMap<string, string> = new Map([
   ['profiles', ''],
   ['host_ip', 'mode'],

@@ -32,7 +32,7 @@ export function findSources(options: Flags, host: DockerHost): Sources {
     const paths = envFiles.length > 0 ? envFiles : [`${folder}/.env`].filter((path) => exists(path, host));
     return { ...scope, variables: new Map([...readEnvFiles(paths, scope, host), ...scope.variables]) };
   };
-  // A `.env` may name the files, whose folder may have another.
+  // Read `.env` twice: the first may set `COMPOSE_FILE`, and the folder of those files may have another `.env`.
   const start = folderOf(named);
   const scope = withEnvFiles(shellScope(host), start);
   const files =
@@ -70,7 +70,7 @@ export function exists(path: string, host: DockerHost): boolean {
   return attempt(FileError, () => host.readFile(path)) !== undefined;
 }
 
-/** Only what the files set. Their values may refer to the scope and to earlier lines. */
+/** Returns only the variables that the env files set. Their values may refer to `scope` and to earlier lines. */
 export function readEnvFiles(paths: readonly string[], scope: Scope, host: DockerHost): Variables {
   const own = new Map<string, string>();
   const variables = new Map(scope.variables);

@@ -1,10 +1,10 @@
-// Finds the invisible cause of a rejected file, which Docker's message does not name.
+// Finds stray characters that make Docker reject a compose file, so that a hint can name them. Docker's error does not.
 
 import { parseDocument } from 'yaml';
 
 /**
- * What copying leaves in a file: a code fence, or a character that looks like a space where YAML needs one, which is
- * in the indentation and after a key or a dash.
+ * Patterns and hints for characters that copy and paste leaves in a file: a no-break space or a tab where YAML needs a
+ * space (in the indentation, or after a key or a dash), and a Markdown code fence.
  */
 const strayCharacters = [
   [
@@ -16,7 +16,7 @@ const strayCharacters = [
 ] as const;
 
 export function strayCharacterIn(text: string): { readonly line: number; readonly hint: string } | undefined {
-  // Scripts in block scalars may well contain tabs.
+  // Look for tabs and code fences only if the YAML is invalid, because a block scalar may well contain them.
   const hasSyntaxError = parseDocument(text, { uniqueKeys: false }).errors.length > 0;
   for (const [pattern, remedy] of hasSyntaxError ? strayCharacters : strayCharacters.slice(0, 1)) {
     const index = text.search(pattern);
